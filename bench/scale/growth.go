@@ -9,8 +9,8 @@ import (
 const (
 	growthAccounts = 100_000
 	// A ledger grows by stretches of this many payments.
-	stretchPayments = 2_000_000
-	stretches       = 10
+	stepPayments = 2_000_000
+	growthSteps  = 10
 	// crashPayments are committed right before a node is killed.
 	crashPayments = 100_000
 	// growthMiB is the node's memory_bytes.
@@ -19,30 +19,30 @@ const (
 
 // measureGrowth takes a ledger to one stretch and a copy of it to all, and restarts both in turns.
 func (s *settings) measureGrowth() error {
-	stretch := shape{
+	step := shape{
 		id: "stretch", workload: posts(s.scaled(growthAccounts), randomReferences),
-		transfers: s.scaled(stretchPayments),
+		transfers: s.scaled(stepPayments),
 	}
 	short, long := filepath.Join(s.data, "short"), filepath.Join(s.data, "long")
-	if err := s.copyFunded(stretch.workload, short); err != nil {
+	if err := s.copyFunded(step.workload, short); err != nil {
 		return err
 	}
 	setting := fmt.Appendf(nil, "memory_bytes = %d\n", growthMiB<<20)
 	if err := os.WriteFile(filepath.Join(short, "juno.conf"), setting, 0o600); err != nil {
 		return err
 	}
-	if err := s.grow(short, stretch, 0, 1); err != nil {
+	if err := s.grow(short, step, 0, 1); err != nil {
 		return err
 	}
 	if err := copyLedger(short, long); err != nil {
 		return err
 	}
-	if err := s.grow(long, stretch, 1, stretches); err != nil {
+	if err := s.grow(long, step, 1, growthSteps); err != nil {
 		return err
 	}
 	for round := range s.rounds {
 		for _, dir := range inTurns([]string{short, long}, round) {
-			if err := s.restart(dir, stretch.workload, round); err != nil {
+			if err := s.restart(dir, step.workload, round); err != nil {
 				return err
 			}
 		}
@@ -51,14 +51,14 @@ func (s *settings) measureGrowth() error {
 }
 
 // grow takes a ledger from one number of stretches to another in one process.
-func (s *settings) grow(dir string, stretch shape, from, to int) error {
+func (s *settings) grow(dir string, step shape, from, to int) error {
 	w, err := s.open(dir)
 	if err != nil {
 		return err
 	}
 	defer w.kill()
 	for n := from; n < to; n++ {
-		if err := s.load(w, stretch, n); err != nil {
+		if err := s.load(w, step, n); err != nil {
 			return err
 		}
 		s.results.Add("juno/setting", "MiB", growthMiB)

@@ -264,11 +264,11 @@ func (a *admission) hear(from juno.NodeID, peer p2p.ID, text string) {
 func (a *admission) run(quit <-chan struct{}) {
 	look := time.NewTicker(admissionEvery)
 	defer look.Stop()
-	doubted := make(map[p2p.ID]bool)
+	suspects := make(map[p2p.ID]bool)
 	for {
 		select {
 		case <-look.C:
-			doubted = a.look(doubted)
+			suspects = a.look(suspects)
 		case <-quit:
 			return
 		}
@@ -277,7 +277,7 @@ func (a *admission) run(quit <-chan struct{}) {
 
 // look ends the connections to peers that were not admitted at the last look either, and returns
 // those that are not now.
-func (a *admission) look(doubted map[p2p.ID]bool) map[p2p.ID]bool {
+func (a *admission) look(suspects map[p2p.ID]bool) map[p2p.ID]bool {
 	n := a.node
 	if key := n.Secret(); !slices.Contains(a.shown, key.Public()) {
 		n.notary.introduce(a.id, introduce(n.options.Cluster, n.options.ID, a.id,
@@ -295,7 +295,7 @@ func (a *admission) look(doubted map[p2p.ID]bool) map[p2p.ID]bool {
 		who, _ := p.Get(introductionKey).(introduction)
 		switch {
 		case a.admits(p.ID(), who):
-		case doubted[p.ID()]:
+		case suspects[p.ID()]:
 			n.comet.Switch().StopPeerForError(p, errNoMember)
 		default:
 			now[p.ID()] = true

@@ -42,7 +42,7 @@ type application struct {
 	writing sync.Mutex
 
 	mu sync.Mutex // guards the rest
-	judge
+	txChecker
 	deadlines
 	waiting   waiting
 	finalized int64 // height of the newest block that was executed

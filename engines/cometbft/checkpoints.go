@@ -134,11 +134,11 @@ func (n *notary) certify() error {
 	if len(k.Votes) < config.Quorum() {
 		return nil
 	}
-	return n.believeState(k)
+	return n.acceptState(k)
 }
 
-// believeState takes a certificate if it is of the state that this node has computed.
-func (n *notary) believeState(k *juno.CheckpointCertificate) error {
+// acceptState takes a certificate if it is of the state that this node has computed.
+func (n *notary) acceptState(k *juno.CheckpointCertificate) error {
 	mine := n.states.mine
 	if mine == nil || k.Pos() != (juno.Pos{Index: mine.Index, Hash: mine.Hash}) ||
 		k.StateRoot != mine.StateRoot {

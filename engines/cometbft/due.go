@@ -73,11 +73,11 @@ func (a *application) propose(r *abci.RequestPrepareProposal, now time.Time) [][
 }
 
 // checkSteps returns why steps cannot be the next entries, or nil.
-func (j *judge) checkSteps() error {
+func (c *txChecker) checkSteps() error {
 	switch {
-	case j.prefix.Rules() < juno.RulesAtomic: // validators of earlier releases would refuse them
+	case c.prefix.Rules() < juno.RulesAtomic: // validators of earlier releases would refuse them
 		return fmt.Errorf("noop entries need rules version %d", juno.RulesAtomic)
-	case j.prefix.Mode().Halted:
+	case c.prefix.Mode().Halted:
 		return juno.ErrHalted
 	}
 	return nil

@@ -345,7 +345,7 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 		if d.Done() != nil {
 			return nil
 		}
-		err := n.believe(c)
+		err := n.acceptCertificate(c)
 		if n.proven() > before {
 			n.ask() // there may be a next one
 		}
@@ -367,7 +367,7 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 		return n.takeCheckpoint(from, d)
 	case frameCertified:
 		if k := d.CheckpointCertificate(); d.Done() == nil {
-			return n.believeState(k)
+			return n.acceptState(k)
 		}
 	case frameExport:
 		n.exports.serve(from, d)
@@ -439,12 +439,12 @@ func (n *notary) count() error {
 		o := ring.OpenAll([]juno.Envelope{v.Envelope()}, 0)
 		return o[0].By(v.Node) != nil
 	})
-	return n.believe(c)
+	return n.acceptCertificate(c)
 }
 
 // believe takes a certificate if it proves a position of the own log that is not proven yet. One
 // whose votes are too far apart to be detached is good for nothing, and the sender's fault.
-func (n *notary) believe(c *juno.QuorumCertificate) error {
+func (n *notary) acceptCertificate(c *juno.QuorumCertificate) error {
 	log := history{n.options.Log}
 	if c.Pos.Index <= n.proven() || c.Pos.Index > n.self.executed {
 		return nil

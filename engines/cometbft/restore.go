@@ -197,7 +197,7 @@ func (n *Node) install(b *bootstrap, reach func() error) error {
 		return err
 	}
 	n.options.Prefix.HaltedBy(n.chain.halt)
-	n.judge = newJudge(n.options.Prefix, at, juno.Millis(b.state.LastBlockTime.UnixMilli()),
+	n.txChecker = newTxChecker(n.options.Prefix, at, juno.Millis(b.state.LastBlockTime.UnixMilli()),
 		n.chain.rounds)
 	n.finalized = height
 	n.done.Store(height)

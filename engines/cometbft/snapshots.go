@@ -170,7 +170,7 @@ func (n *Node) LoadSnapshotChunk(
 
 // tell tells a member what this node has for a height. One is answered at a time; the others ask
 // again. Before CometBFT has started, the node does not know what it has, and says nothing.
-func (n *Node) tell(to juno.NodeID, height int64) {
+func (n *Node) sendBootstrap(to juno.NodeID, height int64) {
 	if n.stores.Load() == nil || !n.telling.CompareAndSwap(false, true) {
 		return
 	}

@@ -99,12 +99,12 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 		}
 	}
 	o.Prefix.Committed(tip.Index)
-	n.judge = newJudge(o.Prefix, tip, now, n.chain.rounds)
+	n.txChecker = newTxChecker(o.Prefix, tip, now, n.chain.rounds)
 	n.keys = newNodeKeys(o)
 	if n.notary, err = newNotary(o, g, n.keys, &n.writing, n.Fail); err != nil {
 		return nil, err
 	}
-	n.notary.asked, n.notary.heard, n.notary.exports = n.tell, n.finder.hear, &n.exports
+	n.notary.asked, n.notary.heard, n.notary.exports = n.sendBootstrap, n.finder.hear, &n.exports
 	n.notary.self.chain = n.chain.document.ChainID
 	if err := n.findTurn(); err != nil {
 		return nil, err

@@ -70,11 +70,11 @@ func (f *finder) find(ctx context.Context, height int64) (*bootstrap, error) {
 	defer tick.Stop()
 	for {
 		f.ask()
-		b, err := f.judge()
+		b, err := f.decide()
 		for b == nil && err == nil {
 			select {
 			case <-f.news:
-				b, err = f.judge()
+				b, err = f.decide()
 				continue
 			case <-tick.C:
 			case <-ctx.Done():
@@ -141,7 +141,7 @@ func (f *finder) hear(from juno.NodeID, height int64, text []byte) {
 
 // judge returns what enough voters say, if it is proven. There is no state when none can get enough
 // voices any more.
-func (f *finder) judge() (*bootstrap, error) {
+func (f *finder) decide() (*bootstrap, error) {
 	members, faulty := f.node.notary.known(), f.node.options.Known.Faulty()
 	f.mu.Lock()
 	defer f.mu.Unlock()

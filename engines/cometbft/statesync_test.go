@@ -220,7 +220,7 @@ func TestNoState(t *testing.T) {
 		for asked := range asksMin + 1 {
 			f.begin(0)
 			f.heard, f.asked = c.heard, asked
-			b, err := f.judge()
+			b, err := f.decide()
 			if want := c.none && asked == asksMin; b != nil || errors.Is(err, errNoState) != want {
 				t.Errorf("asked %d times, with %v: %v, %v", asked, c.heard, b, err)
 			}
@@ -285,7 +285,7 @@ func (n *Node) prove(t *testing.T, height int64, text []byte) *bootstrap {
 	t.Helper()
 	n.finder.begin(height)
 	n.finder.hear(1, height, text)
-	b, err := n.finder.judge()
+	b, err := n.finder.decide()
 	if err != nil || b == nil {
 		t.Fatalf("the bootstrap of block %d is not believed: %v", height, err)
 	}
@@ -324,7 +324,7 @@ func (n *Node) forged(t *testing.T, text []byte) {
 		height := b.last.Height
 		n.finder.begin(height)
 		n.finder.hear(1, height, changed)
-		if got, err := n.finder.judge(); got != nil || err != nil {
+		if got, err := n.finder.decide(); got != nil || err != nil {
 			t.Errorf("%s: believed, %v", name, err)
 		}
 	}

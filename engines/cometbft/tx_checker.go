@@ -12,7 +12,7 @@ import (
 // judge decides which transactions may follow the log. CheckTx, PrepareProposal, ProcessProposal
 // and FinalizeBlock all ask it, so what one of them takes the others take, too. It is not safe for
 // concurrent use.
-type judge struct {
+type txChecker struct {
 	prefix *state.Prefix
 	batch  *juno.BatchVerifier
 	// seen has the transactions whose signatures were good, so that each is verified once. Whether
@@ -37,8 +37,8 @@ var errEnded = errors.New("the epoch has ended: it has to wait for the next bloc
 // signaturesMax is how many signatures are verified together: more are not cheaper.
 const signaturesMax = 512
 
-func newJudge(prefix *state.Prefix, tip juno.Pos, time juno.Millis, rounds int64) judge {
-	return judge{
+func newTxChecker(prefix *state.Prefix, tip juno.Pos, time juno.Millis, rounds int64) txChecker {
+	return txChecker{
 		prefix: prefix, batch: juno.NewBatchVerifier(signaturesMax), tip: tip, time: time,
 		rounds: rounds,
 	}
@@ -47,67 +47,67 @@ func newJudge(prefix *state.Prefix, tip juno.Pos, time juno.Millis, rounds int64
 // read parses transactions and verifies their signatures, against the keys that the log knows up to
 // now: a key works from the block after the one that brings it. It returns one transaction or one
 // error for each.
-func (j *judge) read(txs [][]byte) ([]*transaction, []error) {
+func (c *txChecker) read(txs [][]byte) ([]*transaction, []error) {
 	all, errs := make([]*transaction, len(txs)), make([]error, len(txs))
 	var signed []int
 	var envelopes []juno.Envelope
 	for i, tx := range txs {
-		t, err := j.parse(tx)
+		t, err := c.parse(tx)
 		if err == nil && t.steps > 0 && i > 0 {
 			t, err = nil, errStepsPlace
 		}
-		if all[i], errs[i] = t, err; err != nil || t.steps > 0 || j.seen.has(t.key) {
+		if all[i], errs[i] = t, err; err != nil || t.steps > 0 || c.seen.has(t.key) {
 			continue
 		}
 		if e, ok := t.proposal.Envelope(); ok { // the prefix verifies administrators
 			signed, envelopes = append(signed, i), append(envelopes, e)
 		}
 	}
-	next := j.prefix.Last() + 1
-	for k, o := range j.prefix.Keyring().OpenAllWith(j.batch, envelopes, next) {
+	next := c.prefix.Last() + 1
+	for k, o := range c.prefix.Keyring().OpenAllWith(c.batch, envelopes, next) {
 		i := signed[k]
 		if o.Err != nil {
 			all[i], errs[i] = nil, o.Err
 			continue
 		}
-		j.seen.add(all[i].key)
+		c.seen.add(all[i].key)
 	}
 	return all, errs
 }
 
 // parse is parseTransaction.
-func (j *judge) parse(tx []byte) (*transaction, error) {
+func (c *txChecker) parse(tx []byte) (*transaction, error) {
 	if len(tx) <= forwardBytesMax {
 		return parseTransaction(tx)
 	}
-	if j.large != nil && j.large.key == sha256.Sum256(tx) {
-		return j.large, nil
+	if c.large != nil && c.large.key == sha256.Sum256(tx) {
+		return c.large, nil
 	}
 	var err error
-	j.large, err = parseTransaction(tx)
-	return j.large, err
+	c.large, err = parseTransaction(tx)
+	return c.large, err
 }
 
 // take appends the entries of a transaction to the prefix, all or none, and returns them.
-func (j *judge) take(t *transaction, height int64, now juno.Millis) ([]juno.Entry, error) {
-	before := j.prefix.Last()
+func (c *txChecker) take(t *transaction, height int64, now juno.Millis) ([]juno.Entry, error) {
+	before := c.prefix.Last()
 	payloads := t.entries()
-	if j.prefix.Config().Epoch != j.epoch {
+	if c.prefix.Config().Epoch != c.epoch {
 		return nil, errEnded
 	}
 	if t.steps > 0 {
-		if err := j.checkSteps(); err != nil {
+		if err := c.checkSteps(); err != nil {
 			return nil, err
 		}
 	}
 	entries := make([]juno.Entry, 0, len(payloads))
 	for i := range payloads {
 		e := juno.Entry{
-			Index: before + juno.Index(i) + 1, Term: j.termAt(height), Time: now,
+			Index: before + juno.Index(i) + 1, Term: c.termAt(height), Time: now,
 			Type: payloads[i].Type, Payload: payloads[i].Payload,
 		}
-		if err := j.prefix.Append(&e); err != nil {
-			j.prefix.TruncateTo(before)
+		if err := c.prefix.Append(&e); err != nil {
+			c.prefix.TruncateTo(before)
 			return nil, err
 		}
 		entries = append(entries, e)
@@ -118,49 +118,49 @@ func (j *judge) take(t *transaction, height int64, now juno.Millis) ([]juno.Entr
 // begin appends the first entry of an empty log, whose payload is the hash of the block that the
 // log begins with, and returns it. Both engines begin a log with an entry of that type, so the same
 // commands have the same indexes.
-func (j *judge) begin(height int64, hash []byte, now juno.Millis) ([]juno.Entry, error) {
-	if j.prefix.Last() > 0 {
+func (c *txChecker) begin(height int64, hash []byte, now juno.Millis) ([]juno.Entry, error) {
+	if c.prefix.Last() > 0 {
 		return nil, nil
 	}
 	e := juno.Entry{
-		Index: 1, Term: j.termAt(height), Time: now, Type: juno.EntryTermStart, Payload: hash,
+		Index: 1, Term: c.termAt(height), Time: now, Type: juno.EntryTermStart, Payload: hash,
 	}
-	return []juno.Entry{e}, j.prefix.Append(&e)
+	return []juno.Entry{e}, c.prefix.Append(&e)
 }
 
 // termAt returns the term of the entries of a block: the epoch, and the height of the block. It
 // tells a restarted node which blocks its log holds, see beginning.heightOf.
-func (j *judge) termAt(height int64) juno.Term {
-	return juno.TermOf(j.prefix.Config().Epoch, uint32(j.rounds+height))
+func (c *txChecker) termAt(height int64) juno.Term {
+	return juno.TermOf(c.prefix.Config().Epoch, uint32(c.rounds+height))
 }
 
 // attempt runs a function and takes back what it has appended.
-func (j *judge) attempt(run func()) {
-	before := j.prefix.Last()
-	defer func() { j.prefix.TruncateTo(before) }()
-	j.epoch = j.prefix.Config().Epoch
-	if _, err := j.begin(0, make([]byte, juno.HashBytes), j.time); err != nil {
+func (c *txChecker) attempt(run func()) {
+	before := c.prefix.Last()
+	defer func() { c.prefix.TruncateTo(before) }()
+	c.epoch = c.prefix.Config().Epoch
+	if _, err := c.begin(0, make([]byte, juno.HashBytes), c.time); err != nil {
 		panic(fmt.Sprintf("the first entry of a log: %v", err))
 	}
 	run()
 }
 
 // try returns why a transaction cannot be the next one, or nil.
-func (j *judge) try(t *transaction) (err error) {
-	j.attempt(func() { _, err = j.take(t, 0, j.time) })
+func (c *txChecker) try(t *transaction) (err error) {
+	c.attempt(func() { _, err = c.take(t, 0, c.time) })
 	return err
 }
 
 // choose returns those transactions that can follow the log in this order, within the budgets.
-func (j *judge) choose(txs [][]byte) [][]byte {
-	all, errs := j.read(txs)
+func (c *txChecker) choose(txs [][]byte) [][]byte {
+	all, errs := c.read(txs)
 	chosen, gas := make([][]byte, 0, len(txs)), budgets{}
-	j.attempt(func() {
+	c.attempt(func() {
 		for i, t := range all {
-			if errs[i] != nil || !gas.admits(t, j.prefix.Keyring()) {
+			if errs[i] != nil || !gas.admits(t, c.prefix.Keyring()) {
 				continue
 			}
-			if _, err := j.take(t, 0, j.time); err == nil {
+			if _, err := c.take(t, 0, c.time); err == nil {
 				chosen = append(chosen, txs[i])
 			}
 		}
@@ -169,12 +169,12 @@ func (j *judge) choose(txs [][]byte) [][]byte {
 }
 
 // accept returns nil if all transactions can follow the log in this order.
-func (j *judge) accept(txs [][]byte) (err error) {
-	all, errs := j.read(txs)
-	j.attempt(func() {
+func (c *txChecker) accept(txs [][]byte) (err error) {
+	all, errs := c.read(txs)
+	c.attempt(func() {
 		for i, t := range all {
 			if err = errs[i]; err == nil {
-				_, err = j.take(t, 0, j.time)
+				_, err = c.take(t, 0, c.time)
 			}
 			if err != nil {
 				err = fmt.Errorf("transaction %d: %w", i, err)
