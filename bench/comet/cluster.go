@@ -23,13 +23,13 @@ import (
 )
 
 const (
-	// validators is the smallest cluster that survives a liar.
+	// validators is the size of the smallest cluster that tolerates a Byzantine node.
 	validators = 4
 	// firstBlockMax is how long a new cluster may take to its first block.
 	firstBlockMax = 60 * time.Second
 	// catchUpMax is how long the slowest validator may lag after the last acknowledgement.
 	catchUpMax = 30 * time.Second
-	// pollEvery is how long a validator that is not ready is left alone.
+	// pollEvery is the pause before a validator that is not ready is asked again.
 	pollEvery = 20 * time.Millisecond
 )
 
@@ -111,8 +111,8 @@ func openStore(c *config.DBContext) (dbm.DB, error) {
 	return lasting{store}, err
 }
 
-// warm sends one transaction to each validator: then all of them are connected and agree. A
-// validator that still looks for older blocks takes none, and is asked again.
+// warm commits one transaction through each validator, which shows that all are connected. A
+// validator that is still catching up refuses it, and is asked again.
 func (c *cluster) warm() error {
 	done := make(chan error, len(c.validators))
 	begin := time.Now()
@@ -134,7 +134,8 @@ func (c *cluster) warm() error {
 	return nil
 }
 
-// check waits until every kvstore has executed the acknowledged transfers and those of warm.
+// check waits until every kvstore has executed the acknowledged transfers and the transactions that
+// warm has sent.
 func (c *cluster) check(transfers int) error {
 	want := int64(transfers + len(c.validators))
 	for i, v := range c.validators {

@@ -18,7 +18,7 @@ const tuning = "4 validators in one process, called without RPC; changed from th
 const (
 	// gossipSleep is how long a validator waits before it looks again for news for a peer.
 	gossipSleep = 5 * time.Millisecond
-	// flushThrottle is how long small messages wait for company.
+	// flushThrottle is how long small messages wait to be sent together.
 	flushThrottle = time.Millisecond
 	// bytesPerSecond is more than loopback carries here, so that no rate limit counts.
 	bytesPerSecond = 500 << 20

@@ -28,13 +28,13 @@ import (
 	"juno/bench/measure"
 )
 
-// load is one closed loop; every client has one transaction on its way.
+// load is one closed loop, in which every client has one transaction in flight.
 type load struct {
 	measure string
 	clients int
 }
 
-// loads ends with as many transactions on their way as `many test:8000` has.
+// loads are the default loads, from one client to 8,000.
 var loads = []load{
 	{"cluster-idle", 1},
 	{"cluster-many", 64},

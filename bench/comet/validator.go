@@ -18,7 +18,7 @@ const (
 	commitMax = 2 * time.Minute
 )
 
-// validator is one node and those who wait for their transactions there.
+// validator is one node, with the clients that wait for their transactions there.
 type validator struct {
 	node *node.Node
 	rpc  *local.Local
@@ -50,7 +50,7 @@ func (v *validator) submit(tx types.Tx) error {
 	}
 }
 
-// watch tells those who wait about every block.
+// watch subscribes to the node's blocks, and wakes the waiting clients after each.
 func (v *validator) watch() error {
 	sub, err := v.node.EventBus().Subscribe(context.Background(), "bench",
 		types.EventQueryNewBlock, blocksWaiting)

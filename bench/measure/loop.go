@@ -41,8 +41,8 @@ func (p Plan) Loop(clients int, op Op) (Result, error) {
 	return result, nil
 }
 
-// run lets every client work until the time is over. Work that was begun in time counts, and so
-// does the time that it took.
+// run lets every client work until the time is over, and returns the units per second and the
+// latencies. An operation that began in time counts, and so does the time that it took.
 func run(pairs []*Pairs, length time.Duration, op Op) (float64, []time.Duration, error) {
 	type outcome struct {
 		units     int

@@ -1,5 +1,5 @@
-// Package measure is what Juno's benchmark and its peers agree on: the workload, the closed
-// loop that drives it, and the form of a result.
+// Package measure is what Juno's benchmark shares with the benchmarks of other systems, its peers:
+// the workload, the closed loop that drives it, and the form of a result. Read loop.go first.
 //
 // # Workload
 //
@@ -15,9 +15,8 @@
 //
 // # What it does not do
 //
-// A closed loop hides the queueing that an open system would see, so the latencies are those of
-// an unloaded client; they are comparable between systems that ran the same loop, and no promise
-// about a service.
+// A closed loop hides the queueing that an open system would see. Its latencies are comparable
+// between systems that ran the same loop, but promise nothing about a service.
 package measure
 
 import (
@@ -39,10 +38,11 @@ type Result struct {
 	P50     float64   `json:"p50_us"`           // latency of one operation, µs; 0 = not measured
 	P99     float64   `json:"p99_us"`           // latency of one operation, µs; 0 = not measured
 	CPU     float64   `json:"cpu_us,omitempty"` // of all cores, for one unit, µs; 0 = not measured
-	// Uses is what the nodes of a cluster have used for one unit, by name.
+	// Uses has the resources that the nodes of a cluster have used for one unit, by name.
 	Uses map[string]float64 `json:"uses,omitempty"`
-	Note string             `json:"note"` // what a reader needs in order to judge it
-	// Failure is what happened where there are no samples.
+	// Note has the conditions that a reader needs to interpret the result.
+	Note string `json:"note"`
+	// Failure says why there are no samples.
 	Failure string `json:"failure,omitempty"`
 }
 

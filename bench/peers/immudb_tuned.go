@@ -11,17 +11,17 @@ import (
 	"juno/bench/measure"
 )
 
-// immudbTuned is immudb as an application would drive it that wants the most transfers out of
-// it: the application locks the accounts itself, reads the index as it is, and commits
-// write-only transactions, which share syncs because none of them checks what it read.
+// immudbTuned drives immudb for the highest throughput. The application locks the accounts itself,
+// reads the current index, and commits write-only transactions. These can share syncs, because
+// immudb need not check what they read.
 type immudbTuned struct {
 	*immudbStore
 	locks [measure.Accounts]sync.Mutex
 }
 
-// tunedSync is how long immudb waits for company before it syncs: 0.5 ms gave the most transfers
-// at 16 and at 64 clients (of 0, 0.5, 1, 2, 4, 12 and 20 ms). A client alone has no company to wait
-// for, and batches are company enough.
+// tunedSync is how long immudb waits for further transactions before it syncs: 0.5 ms gave the most
+// transfers at 16 and at 64 clients (of 0, 0.5, 1, 2, 4, 12 and 20 ms). It is not used with a
+// single client, or with batches.
 const tunedSync = 500 * time.Microsecond
 
 // openImmudbTuned leaves the bulk size of the index at 1. Larger bulks are faster, but the check
@@ -39,8 +39,8 @@ func openImmudbTuned(dir string, l load) (store, error) {
 	return &immudbTuned{immudbStore: s}, nil
 }
 
-// immudbUnread is a write-only transaction that reads beside the transaction, and its own
-// writes first.
+// immudbUnread collects the writes for a write-only transaction. A read sees those writes first,
+// and otherwise reads the store outside any transaction.
 type immudbUnread struct {
 	db     *immudb.ImmuStore
 	ctx    context.Context

@@ -1,9 +1,10 @@
 // Command peers measures the store of immudb with Juno's own workload: the same accounts, the same
-// transfers, the same closed loop (see package measure).
+// transfers, the same closed loop (see package measure). A peer is one configuration of that store.
+// Read peer.go first.
 //
 //	go -C bench run ./peers -only immudb-tuned -samples 5
 //
-// It prints one JSON array of results. Before a number is believed, every peer is closed, opened
+// It prints one JSON array of results. Before a result is accepted, the peer is closed, opened
 // again and checked: the sum of all balances must be what was put in, and the number of transfer
 // records must be the number of acknowledged transfers.
 package main

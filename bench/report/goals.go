@@ -8,7 +8,7 @@ import (
 	"juno/internal/bench/stats"
 )
 
-// goal is a limit for the samples of a result, or for their ratios to those of another.
+// goal is a limit for the samples of a result, or for their ratios to the samples of another.
 type goal struct {
 	text       string
 	part       string
@@ -103,7 +103,7 @@ var goals = []goal{
 	},
 }
 
-// restartGrowth is no growth, within the difference between two runs.
+// restartGrowth is the ratio that still counts as no growth, because two runs differ that much.
 const restartGrowth = 1.25
 
 func overTigerBeetle(text, id string, limit float64) goal {

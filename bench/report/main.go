@@ -99,7 +99,7 @@ func choose(list string) (wanted []part, _ error) {
 
 // run prepares the directories, and measures.
 func (s settings) run(ctx context.Context, wanted []part) (err error) {
-	// Paths and commands are those of the repository.
+	// Paths and commands are relative to the root of the repository.
 	if err := os.Chdir("../.."); err != nil {
 		return err
 	}
@@ -138,7 +138,8 @@ func (s settings) measure(ctx context.Context, out io.Writer, wanted []part) (fa
 	if len(wanted) == 0 {
 		return page.write(s.page)
 	}
-	// The load average of a later part would be that of the one before.
+	// The machine is described only once, because the load average of a later part would show the
+	// previous part.
 	start := record{Commit: commit(), Machine: stats.ThisMachine(s.dir), Trial: s.trial}
 	books := new(sharedBooks)
 	for _, p := range wanted {

@@ -15,7 +15,7 @@ type part struct {
 	measure func(*job) error
 }
 
-// parts are those of the page. Those with goals come first.
+// parts lists the parts of the page. The ones with goals come first.
 var parts = []part{
 	{Name: "payments", Minutes: 45, measure: payments},
 	{Name: "queries", Minutes: 12, measure: queries},
@@ -85,7 +85,7 @@ func results(steps ...step) func(*job) error {
 	}
 }
 
-// payments profiles every workload, so that all pay alike for it.
+// payments profiles every workload, so that the cost of profiling is the same for all.
 func payments(j *job) error {
 	profiles := filepath.Join(j.files, "profiles")
 	if err := os.RemoveAll(profiles); err != nil {
@@ -133,7 +133,7 @@ func pages(j *job) error {
 	return results(ofBooks("Pages -out OUT -juno JUNO -baseline=BASELINE"))(j)
 }
 
-// alternate runs two sides in turns, every other time in reverse order.
+// alternate runs all sides once in each turn, and reverses their order after each turn.
 func (j *job) alternate(turns int, sides []string, run func(side string) error) error {
 	for range turns {
 		for _, side := range sides {

@@ -30,8 +30,8 @@ type job struct {
 }
 
 const (
-	// overtime is how many times its estimate a part may take, and compiling comes on top. A part
-	// that hangs must not hold up the others.
+	// A part may take overtime times its estimate, plus the time compiling. A part that hangs must
+	// not hold up the others.
 	overtime  = 4
 	compiling = 10 * time.Minute
 	// grace is how long an interrupted program may take to end.
@@ -141,8 +141,8 @@ func (r *record) addMetrics(name, printed string) error {
 	return missing
 }
 
-// add appends a result, or its samples to those of an earlier turn. Latencies are then the means of
-// the turns.
+// add appends a result, or adds its samples to the same result of an earlier turn. The latencies
+// are then the weighted means of the turns.
 func (r *record) add(next stats.Result) {
 	i := slices.IndexFunc(r.Results, func(o stats.Result) bool { return key(o) == key(next) })
 	if i < 0 {

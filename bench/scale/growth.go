@@ -8,7 +8,7 @@ import (
 
 const (
 	growthAccounts = 100_000
-	// A ledger grows by stretches of this many payments.
+	// A ledger grows in growthSteps steps of stepPayments payments.
 	stepPayments = 2_000_000
 	growthSteps  = 10
 	// crashPayments are committed right before a node is killed.
@@ -17,7 +17,8 @@ const (
 	growthMiB = 512
 )
 
-// measureGrowth takes a ledger to one stretch and a copy of it to all, and restarts both in turns.
+// measureGrowth grows a ledger by one step, and a copy of it by all steps. It then restarts the two
+// alternately.
 func (s *settings) measureGrowth() error {
 	step := shape{
 		id: "stretch", workload: posts(s.scaled(growthAccounts), randomReferences),
@@ -50,7 +51,7 @@ func (s *settings) measureGrowth() error {
 	return nil
 }
 
-// grow takes a ledger from one number of stretches to another in one process.
+// grow runs the steps [from, to) on a ledger, in one process.
 func (s *settings) grow(dir string, step shape, from, to int) error {
 	w, err := s.open(dir)
 	if err != nil {
@@ -67,7 +68,8 @@ func (s *settings) grow(dir string, step shape, from, to int) error {
 	return err
 }
 
-// restart times a start after a clean shutdown, and one after SIGKILL right behind a load.
+// restart times a start after a clean shutdown, and one after a SIGKILL that directly follows a
+// load.
 func (s *settings) restart(dir string, l workload, round int) error {
 	start := func(how string) (*worker, error) {
 		id := filepath.Base(dir) + "-" + how

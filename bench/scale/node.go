@@ -19,7 +19,7 @@ import (
 // garbagePercent is the setting of Go's collector in the juno command.
 const garbagePercent = 50
 
-// node is the inside of a worker.
+// node is the ledger that a worker process has open.
 type node struct {
 	ledger *embedded.Ledger
 }

@@ -92,7 +92,7 @@ func copyLedger(from, to string) error {
 	return err
 }
 
-// runJuno runs one round on a new ledger, which therefore has the history of TigerBeetle's.
+// runJuno runs one round on a new ledger, so that its history is as long as TigerBeetle's.
 func (s *settings) runJuno(shape shape, round int) error {
 	dir := filepath.Join(s.data, "writes")
 	defer os.RemoveAll(dir)

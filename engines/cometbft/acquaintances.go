@@ -14,9 +14,9 @@ import (
 	"juno/vfs"
 )
 
-// acquaintances are the peers of config.toml that have shown to be members, and by which keys. A
-// file keeps them: a member that was removed may say nothing of that any more, and would pass for
-// one that this node has not heard of yet.
+// acquaintances records which peers of config.toml have proven to be members, and with which keys.
+// A file keeps the record, because a removed member could leave out its old key, and would then
+// pass for a new member that this node does not know yet.
 type acquaintances struct {
 	path string
 	all  map[p2p.ID]introduction
@@ -29,8 +29,8 @@ func acquaintancesPath(home string) string {
 	return filepath.Join(home, config.DefaultConfigDir, "members")
 }
 
-// readAcquaintances reads the file: in each line the ID of a peer, its node, and a key. What it
-// does not understand is left out.
+// readAcquaintances reads the file, whose lines have a peer's ID, its node and a key. Malformed
+// lines are skipped.
 func readAcquaintances(home string) acquaintances {
 	k := acquaintances{acquaintancesPath(home), make(map[p2p.ID]introduction)}
 	text, err := vfs.ReadFile(vfs.OS{}, k.path, acquaintancesBytesMax)
@@ -51,7 +51,7 @@ func readAcquaintances(home string) acquaintances {
 	return k
 }
 
-// note reports whether a key of a peer is new.
+// note records a key of a peer in memory, and reports whether it is new.
 func (k *acquaintances) note(peer p2p.ID, node juno.NodeID, key juno.PublicKey) bool {
 	who := k.all[peer]
 	if slices.Contains(who.keys, key) {
@@ -75,8 +75,8 @@ func (k *acquaintances) add(peer p2p.ID, node juno.NodeID, key juno.PublicKey) e
 	return vfs.WriteFile(vfs.OS{}, k.path, text)
 }
 
-// complete returns who a peer is, by what it shows now and by what it has shown before. A peer
-// belongs to the directory of a node, so its node stays the same.
+// complete combines a peer's current introduction with its recorded keys. A peer ID belongs to the
+// directory of one node, so an introduction that claims another node is ignored.
 func (k *acquaintances) complete(peer p2p.ID, who introduction) introduction {
 	before, known := k.all[peer]
 	if !known {

@@ -17,56 +17,60 @@ import (
 	"juno"
 )
 
-// admission decides who may connect to the port for validators: members of the ledger, right after
-// the handshake of CometBFT and before it says anything more.
+// admission decides who may connect to the port for validators. It admits the members of the
+// ledger, right after CometBFT's handshake and before any other message.
 //
-// A node that was away may not know the present members, and needs their blocks to get to know
-// them. So while it is behind it also takes the peers that config.toml names, unless it knows that
-// their keys are in force no more.
+// A node that was away may not know the current members, and needs their blocks to learn of them.
+// So while it is behind it also admits the peers that config.toml names, unless it knows that their
+// keys are no longer in force.
 type admission struct {
 	node *Node
 	id   p2p.ID // of this node as a peer
-	// text is how it introduces itself in the handshake, by the keys in shown. CometBFT does not
-	// change that any more.
+	// text is this node's introduction in the handshake, signed by the keys in shown. CometBFT
+	// cannot change it while it runs.
 	text   string
 	shown  []juno.PublicKey
 	pinned map[p2p.ID]string // the addresses of the peers that config.toml names
 
-	mu        sync.Mutex
-	told      map[juno.NodeID]toldIntroduction
-	newcomers map[netip.Addr][]time.Time // when connections began that have shown no member yet
+	mu   sync.Mutex
+	told map[juno.NodeID]toldIntroduction
+	// newcomers has, by address, the start times of the connections that are not admitted yet.
+	newcomers map[netip.Addr][]time.Time
 	dialed    map[p2p.ID]time.Time
-	banned    map[p2p.ID]time.Time // until when
-	before    acquaintances
+	// banned has the time at which the ban of each peer ends.
+	banned map[p2p.ID]time.Time
+	before acquaintances
 }
 
-// toldIntroduction is one that came over Juno's own transport: a node that has got another key
-// while it runs cannot show it in the handshake before the next start.
+// toldIntroduction is an introduction that came over Juno's own transport. A node whose key is
+// rotated while it runs cannot show the new key in the handshake until its next start.
 type toldIntroduction struct {
 	introduction
 	peer p2p.ID
 }
 
 const (
-	// inboundMax is how many connections others may have open. Members take few of them; the rest
-	// is room for those who have not shown yet who they are.
+	// inboundMax limits the inbound connections. Members take few of them; the rest is for
+	// connections that are not admitted yet.
 	inboundMax = 1024
-	// newcomersMax is how many of these one address may begin within handshakeMax.
+	// newcomersMax is how many such connections one address may begin within handshakeMax.
 	newcomersMax = 128
 	// handshakeMax is how long CometBFT gives a handshake.
 	handshakeMax = 6 * time.Second
-	// dialEvery is how long a peer is left alone that hangs up. CometBFT would not wait.
+	// dialEvery is the least time between two outbound connections to one peer. CometBFT would
+	// redial a peer that hangs up at once.
 	dialEvery = time.Second
-	// behindAfter is how old the newest block is of a node that may not know the present members.
+	// behindAfter is the age of its newest block from which a node may not know the current
+	// members.
 	behindAfter = 6 * emptyBlocksEvery
-	// admissionEvery is how often the connections are looked at. A peer that is not admitted any
-	// more is left until the next look: it may be about to tell its new key.
+	// admissionEvery is how often the connections are checked. A peer that is no longer admitted
+	// stays until the next check, because it may be about to announce its new key.
 	admissionEvery = 2 * time.Second
-	// bannedFor is how long a member stays out that has sent a wrong part of a state. It can do so
-	// once in that time, so the state arrives. It is not for ever, because the part may have been
-	// right for a snapshot that was given up.
+	// bannedFor is how long a member is banned after it has sent a wrong chunk of a state. It can
+	// do so only once in that time, so the transfer can finish. The ban ends because the chunk may
+	// have been right for a snapshot that was abandoned.
 	bannedFor = 10 * time.Minute
-	// addressQuery begins what CometBFT asks about an address.
+	// addressQuery is the prefix of the ABCI query with which CometBFT filters addresses.
 	addressQuery = "/p2p/filter/addr/"
 	// introductionKey is where a peer's introduction is kept.
 	introductionKey = "juno"
@@ -81,7 +85,8 @@ var (
 	errCrowded  = errors.New("too many connections that have not shown who they are")
 )
 
-// newAdmission sets what CometBFT is to ask, and to say of this node.
+// newAdmission returns the admission of a node. It configures CometBFT to filter its peers, and to
+// send this node's introduction.
 func newAdmission(n *Node, c *config.Config, peer p2p.ID) (*admission, error) {
 	if c.P2P.LibP2PEnabled() {
 		return nil, fmt.Errorf("%s: over libp2p everybody could connect and read the ledger: "+
@@ -120,7 +125,7 @@ func (n *Node) Query(_ context.Context, r *abci.RequestQuery) (*abci.ResponseQue
 	return &abci.ResponseQuery{}, nil
 }
 
-// begin notes a connection that has shown nothing yet.
+// begin counts a new connection, and refuses it if its address has begun too many.
 func (a *admission) begin(from netip.Addr, now time.Time) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -136,7 +141,8 @@ func (a *admission) begin(from netip.Addr, now time.Time) error {
 	return nil
 }
 
-// accounted returns the part of an address that counts: one customer has 2^64 of IPv6.
+// accounted returns the address under which a connection is counted. For IPv6 that is its /64
+// prefix, because one customer has a whole such network.
 func accounted(a netip.Addr) netip.Addr {
 	if a = a.Unmap(); a.Is6() {
 		if p, err := a.Prefix(64); err == nil {
@@ -146,7 +152,7 @@ func accounted(a netip.Addr) netip.Addr {
 	return a
 }
 
-// filter is a p2p.PeerFilterFunc. It is asked after the handshake, before anything else is said.
+// filter is a p2p.PeerFilterFunc. CometBFT calls it after the handshake, before any other message.
 func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 	info, _ := p.NodeInfo().(p2p.DefaultNodeInfo)
 	who := readIntroduction(a.node.options.Cluster, p.ID(), info.Moniker)
@@ -169,7 +175,8 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 		a.dialed[p.ID()] = time.Now().Add(max(0, pause))
 	}
 	a.mu.Unlock()
-	time.Sleep(pause) // of the goroutine that has dialled
+	// This delays only the goroutine that has dialled.
+	time.Sleep(pause)
 	return nil
 }
 
@@ -249,7 +256,7 @@ func (a *admission) ban(peer p2p.ID) {
 	}
 }
 
-// hear takes the introduction of a member whose handshake shows keys of before.
+// hear records the introduction of a member whose handshake shows outdated keys.
 func (a *admission) hear(from juno.NodeID, peer p2p.ID, text string) {
 	who := readIntroduction(a.node.options.Cluster, peer, text)
 	if who.node != from || len(who.keys) == 0 {
@@ -260,7 +267,7 @@ func (a *admission) hear(from juno.NodeID, peer p2p.ID, text string) {
 	a.told[from] = toldIntroduction{who, peer}
 }
 
-// run looks at the connections until quit is closed.
+// run checks the connections every admissionEvery, until quit is closed.
 func (a *admission) run(quit <-chan struct{}) {
 	look := time.NewTicker(admissionEvery)
 	defer look.Stop()
@@ -275,8 +282,9 @@ func (a *admission) run(quit <-chan struct{}) {
 	}
 }
 
-// look ends the connections to peers that were not admitted at the last look either, and returns
-// those that are not now.
+// look disconnects the peers that are not admitted, and were already among the suspects of the
+// previous check. It returns the new suspects. It also announces this node's key if the handshake
+// lacks it.
 func (a *admission) look(suspects map[p2p.ID]bool) map[p2p.ID]bool {
 	n := a.node
 	if key := n.Secret(); !slices.Contains(a.shown, key.Public()) {

@@ -14,17 +14,17 @@ import (
 	"juno/embedded"
 )
 
-// application is the ledger as CometBFT sees it.
+// application is the ledger as CometBFT's ABCI application.
 //
-// The log is all that it needs. The term of an entry holds the height of its block, so after a
-// crash the log says which block was executed last. CometBFT is asked to execute that one again,
-// because its own disk may not know yet that it was; finalize finds its entries in the log, and
-// answers as before.
+// The term of an entry holds the height of its block, so after a crash the log shows which block
+// was executed last. CometBFT is made to deliver that block again, because its own files may not
+// have recorded the execution. The method finalize then finds the block's entries in the log, and
+// responds as before.
 type application struct {
 	abci.BaseApplication
 	options *embedded.EngineOptions
 	chain   *beginning
-	// failed is told what makes it impossible to go on.
+	// failed is called with an error that stops the node.
 	failed func(error)
 	log    *slog.Logger
 	// peerLog is log without repeated messages. It takes those that peers can cause.
@@ -35,7 +35,7 @@ type application struct {
 
 	// keyring is a copy of the clients' keys, which never changes.
 	keyring atomic.Pointer[juno.Keyring]
-	// committed remembers how far CometBFT is, see heights.
+	// committed records up to which block CometBFT has committed; see heights.
 	committed heights
 
 	// writing is held while the log is written.
@@ -83,7 +83,8 @@ func (a *application) height() (int64, error) {
 	if a.tip == a.chain.last || a.tip.Index == 0 {
 		return 0, nil
 	}
-	if a.tip.Index < a.options.Log.First() { // it goes on after a state
+	// The log begins after an installed state, and has no entry yet.
+	if a.tip.Index < a.options.Log.First() {
 		return a.committed.last()
 	}
 	e, err := a.options.Log.Entry(a.tip.Index)
@@ -97,8 +98,8 @@ func (a *application) InitChain(
 	return &abci.ResponseInitChain{AppHash: a.chain.state[:]}, nil
 }
 
-// CheckTx implements abci.Application. A transaction that had a chance once may have lost it: then
-// those who wait for it hear so.
+// CheckTx implements abci.Application. A transaction that was valid may have become invalid since.
+// The clients that wait for it then get the error.
 func (a *application) CheckTx(
 	_ context.Context, r *abci.RequestCheckTx,
 ) (*abci.ResponseCheckTx, error) {
@@ -146,8 +147,9 @@ func (a *application) ProcessProposal(
 	return &abci.ResponseProcessProposal{Status: status}, nil
 }
 
-// Commit implements abci.Application. What a block has changed is durable since FinalizeBlock. An
-// error would end CometBFT's part in the consensus, which the file of heights is not worth.
+// Commit implements abci.Application. The block's changes have been durable since FinalizeBlock. An
+// error in writing the file of heights is only logged, because returning it would stop CometBFT's
+// consensus.
 func (a *application) Commit(
 	context.Context, *abci.RequestCommit,
 ) (*abci.ResponseCommit, error) {

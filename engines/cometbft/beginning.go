@@ -19,15 +19,17 @@ import (
 	"juno/vfs"
 )
 
-// beginning is what the chain of blocks of a ledger begins with. That of a ledger which was on
-// CometBFT from its first entry on follows from its genesis, so whoever knows the ledger's name
-// knows the first validators. One that moved there later has a file, CometBFT's genesis.json.
+// beginning describes the start of a ledger's chain of blocks. If the ledger was on CometBFT from
+// its first entry, it follows from the genesis, so whoever knows the ledger's id knows the first
+// validators. A ledger that moved later has it in a file, CometBFT's genesis.json.
 type beginning struct {
 	document *types.GenesisDoc
-	state    juno.Hash // that the first block finds
-	last     juno.Pos  // that is in no block; zero for a ledger that did not move
-	halt     uint64    // see Origin
-	rounds   int64     // see Origin.Rounds; 0 for a ledger that did not move
+	// state is the state hash before the first block.
+	state juno.Hash
+	// last is the last entry before the first block, or zero if the ledger did not move.
+	last   juno.Pos
+	halt   uint64 // see Origin
+	rounds int64  // see Origin.Rounds; 0 for a ledger that did not move
 }
 
 // moved is the part of genesis.json that is Juno's own.
@@ -86,7 +88,7 @@ func parseBeginning(text []byte) (*beginning, error) {
 	}, nil
 }
 
-// heightOf returns the height of the block that entries of a term are of.
+// heightOf returns the height of the block whose entries have the term t.
 func (b *beginning) heightOf(t juno.Term) int64 { return int64(t.Round()) - b.rounds }
 
 // newBeginning returns the beginning for a ledger that has no entry yet.
@@ -135,18 +137,21 @@ func consensusParams() *types.ConsensusParams {
 // publicKey returns a voter's key for CometBFT.
 func publicKey(key juno.PublicKey) ed25519.PubKey { return ed25519.PubKey(key[:]) }
 
-// ChainID returns the name of a chain of blocks, by which validators know each other: after the
-// ledger, or after its Origin.
+// ChainID returns CometBFT's chain id for a hash, which is the ledger's id or the hash of its
+// Origin. Only validators with the same chain id connect.
 func ChainID(name juno.Hash) string { return fmt.Sprintf("juno-%x", name[:16]) }
 
 func genesisPath(home string) string {
 	return filepath.Join(home, config.DefaultConfigDir, config.DefaultGenesisJSONName)
 }
 
-// check wants the log of a node to lead to the first block, and to go on from there by blocks.
+// check verifies that the log of a ledger that has moved contains the origin's last entry, and that
+// the next entry comes from a block.
 func (b *beginning) check(o *embedded.EngineOptions) error {
 	if last := o.Prefix.Last(); b.last.Index == 0 || last == 0 || o.Log.First() > b.last.Index+1 {
-		return nil // or it is to get a state, or has got one
+		// The ledger did not move, or the node is waiting for a state, or has installed a later
+		// one.
+		return nil
 	}
 	if hash, held := o.Log.HashAt(b.last.Index); !held || hash != b.last.Hash {
 		return fmt.Errorf("the blocks of this ledger begin after entry %s, to which the log does "+

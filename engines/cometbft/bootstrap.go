@@ -16,24 +16,25 @@ import (
 	"juno/verify"
 )
 
-// bootstrap is what a node has to know to go on with the state after a block whose predecessors it
-// does not have: a certificate of that state by Juno's rules, and CometBFT's part.
+// bootstrap is what a node needs to continue from the state after a block, without the earlier
+// blocks: Juno's certificate of that state, and CometBFT's own data.
 //
 // Canonical bytes: version (1), ends of epochs (count, then juno.AppendEpochChange each),
-// juno.AppendCheckpointCertificate, then CometBFT's part: the headers of the block and of the next
-// one, each with its commit in CometBFT's encoding (length-prefixed), and twice turns: how many
-// (uvarint), each (8), whose turn it is (uvarint).
+// juno.AppendCheckpointCertificate, and CometBFT's part. That part has the headers of the block and
+// of the next one, each with its commit in CometBFT's encoding (length-prefixed), and then two
+// turns, each as count (uvarint), priorities (8 each) and proposer (uvarint).
 type bootstrap struct {
 	ends       []juno.EpochChange // of all epochs up to the checkpoint
 	checkpoint *juno.CheckpointCertificate
 	last, next *types.SignedHeader
-	// turns are of the next block and the one after it. Nobody signs them.
+	// turns belong to the next block and the one after it. They are not signed.
 	turns [2]turns
-	// state is CometBFT's own after the block, as check has found it.
+	// state is CometBFT's state after the block. The method check computes it.
 	state sm.State
 }
 
-// turns say when each validator of a block proposes, in their order.
+// turns has the proposer priorities of a block's validators, in their order, and the position of
+// its proposer.
 type turns struct {
 	priorities []int64
 	proposer   uint64
@@ -75,8 +76,8 @@ func (b *bootstrap) comet() (to []byte, err error) {
 	return to, nil
 }
 
-// parseBootstrap reads what bootstrap.bytes wrote. Of CometBFT's decoders it uses only those that
-// CometBFT itself lets read what peers send.
+// parseBootstrap reads what bootstrap.bytes wrote. It uses only decoders that CometBFT itself
+// applies to the input of peers.
 func parseBootstrap(from []byte) (*bootstrap, error) {
 	d, b := juno.NewDecoder(from), &bootstrap{}
 	d.Version(bootstrapVersion, "bootstrap")
@@ -146,9 +147,10 @@ func newBootstrap(height int64, blocks *store.BlockStore, states sm.Store) (*boo
 	return b, nil
 }
 
-// check proves the state: a quorum of voters has signed its hash, they are who the genesis and the
-// changes of the membership say, and the next header, which the validators have signed, has the
-// same hash. members are those that are proven already, and learn what is new.
+// check verifies the bootstrap. A quorum of voters must have signed the state hash, those voters
+// must follow from the genesis and the changes of the membership, and the next header, which the
+// validators have signed, must have the same hash. The argument members has the memberships that
+// are already proven, and is extended with the new ones.
 func (b *bootstrap) check(members *verify.Memberships, chain *types.GenesisDoc) error {
 	for i := range b.ends {
 		if known := members.Newest().Config().Epoch; uint32(i) < known {
@@ -183,7 +185,8 @@ func (b *bootstrap) check(members *verify.Memberships, chain *types.GenesisDoc) 
 	return nil
 }
 
-// checkHeaders wants the two headers to be neighbours, with the state that is proven between them.
+// checkHeaders verifies that the two headers are consecutive, and that the second has the
+// checkpoint's state hash and the chain's consensus parameters.
 func (b *bootstrap) checkHeaders(chain *types.GenesisDoc) error {
 	last, next := b.last, b.next
 	for _, h := range []*types.SignedHeader{last, next} {
@@ -205,8 +208,8 @@ func (b *bootstrap) checkHeaders(chain *types.GenesisDoc) error {
 	return nil
 }
 
-// validators returns those of the block, of the next one and of the one after that. The first two
-// have signed their blocks.
+// validators returns the validator sets of the block and of the two blocks after it. It verifies
+// that the first two sets have signed their blocks.
 func (b *bootstrap) validators(
 	members *verify.Memberships, chain *types.GenesisDoc,
 ) (sets [3]*types.ValidatorSet, err error) {
@@ -231,7 +234,7 @@ func (b *bootstrap) validators(
 	return sets, nil
 }
 
-// give notes whose turn it is.
+// give sets the proposer and the proposer priorities of a validator set.
 func (t *turns) give(set *types.ValidatorSet) error {
 	if len(t.priorities) != len(set.Validators) || t.proposer >= uint64(len(t.priorities)) {
 		return fmt.Errorf("%d validators take turns, want %d", len(t.priorities),

@@ -8,7 +8,7 @@ import (
 	"juno/cluster"
 )
 
-// signedCheckpoint is a voter's word on the state at a checkpoint.
+// signedCheckpoint is one voter's signed statement of the state at a checkpoint.
 type signedCheckpoint struct {
 	juno.Checkpoint
 	key       juno.KeyID
@@ -21,14 +21,16 @@ func (p *signedCheckpoint) agrees(o *signedCheckpoint) bool {
 
 // checkpoints are the states that voters have signed.
 type checkpoints struct {
-	mine      *signedCheckpoint // the newest one, until it is certified; without a signature
+	// mine is the newest checkpoint that this node has computed, until it is certified. It is
+	// signed only if the node votes.
+	mine      *signedCheckpoint
 	votes     map[juno.NodeID]*signedCheckpoint
 	certified *juno.CheckpointCertificate // the newest one
 }
 
-// isCheckpoint reports whether voters sign the state after a block: when its entries reach a
-// multiple of the interval, and after the first entries of a ledger that has moved. Who joins that
-// later needs a state to begin with.
+// isCheckpoint reports whether voters sign the state after a block. They do when its entries reach
+// a multiple of the checkpoint interval. They also do after the first entries of a ledger that has
+// moved, because a node that joins it later needs a state to begin with.
 func (b *block) isCheckpoint(chain *beginning) bool {
 	if len(b.entries) == 0 {
 		return false
@@ -69,8 +71,8 @@ func (n *notary) checkpoint(at juno.Pos, root juno.Hash) error {
 	return n.certify()
 }
 
-// sendCheckpoint tells the others of the state that is not certified yet. Who does not vote asks
-// for the certificate so.
+// sendCheckpoint sends this node's uncertified checkpoint to the others. For a node that does not
+// vote, that is a request for the certificate.
 func (n *notary) sendCheckpoint() {
 	if p := n.states.mine; p != nil {
 		b := append(p.Body(), p.key[:]...)
@@ -78,7 +80,8 @@ func (n *notary) sendCheckpoint() {
 	}
 }
 
-// takeCheckpoint takes what a voter says about a state.
+// takeCheckpoint handles a member's checkpoint. It responds with the certificate if that checkpoint
+// is the newest certified one.
 func (n *notary) takeCheckpoint(from juno.NodeID, d *juno.Decoder) error {
 	p := &signedCheckpoint{Checkpoint: d.Checkpoint()}
 	copy(p.key[:], d.Fixed(juno.KeyIDBytes))
@@ -106,7 +109,8 @@ func (n *notary) certify() error {
 	}
 	of := n.members.Of(mine.Epoch)
 	if of == nil {
-		return nil // it is to be proven first
+		// The checkpoint's epoch must be proven first.
+		return nil
 	}
 	config := of.Config()
 	ring, err := config.Keyring(n.options.Cluster)
@@ -137,7 +141,8 @@ func (n *notary) certify() error {
 	return n.acceptState(k)
 }
 
-// acceptState takes a certificate if it is of the state that this node has computed.
+// acceptState stores a certificate if it is valid, and matches the state that this node has
+// computed.
 func (n *notary) acceptState(k *juno.CheckpointCertificate) error {
 	mine := n.states.mine
 	if mine == nil || k.Pos() != (juno.Pos{Index: mine.Index, Hash: mine.Hash}) ||

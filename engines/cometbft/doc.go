@@ -1,54 +1,61 @@
-// Package cometbft lets the nodes of a Juno ledger agree by CometBFT instead of package cluster. It
-// is a module of its own, so that nobody else has to carry CometBFT.
+// Package cometbft lets the nodes of a Juno ledger reach consensus by CometBFT instead of package
+// cluster. It is a module of its own, so that other programs need not depend on CometBFT.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
+// Read application.go first, which is the ledger as CometBFT's application (ABCI). Then read
+// start.go, which assembles a node, and notary.go, which makes Juno's certificates.
+//
 // # Concepts
 //
-// [Engine] takes the place of the consensus below package embedded. Everything above stays as it
-// is: the log, the state machine with its contracts, SQL, snapshots, and what clients speak to a
-// node.
+// [Engine] replaces the consensus below package embedded. Everything above stays as it is: the log,
+// the state machine with its contracts, SQL, snapshots, and the client protocol.
 //
 // A *transaction* is what one signature covers: a command, a whole batch of a client, or a change
 // of keys, membership or mode. Its bytes are version (1), number of entries (uvarint), and of each
-// entry its type (1) and payload (length-prefixed).
+// entry its type (1) and payload (length-prefixed). Numbers in parentheses are lengths in bytes.
 //
-// A *block* brings the entries of its transactions into the log, in their order. Their time is that
-// of the block, and their term is the epoch of the membership and the height of the block. The
-// application hash in the header of the next block is the state hash. The result of a transaction
-// in CometBFT's sense is the Merkle root (RFC 6962) over index (8) and result hash of each entry.
+// A *block* appends the entries of its transactions to the log, in their order. They get the
+// block's time, and a term that consists of the epoch and the block's height. An *epoch* is the
+// period in which one membership is in force. The application hash in the header of the next block
+// is the state hash. The result of a transaction in CometBFT's sense is the Merkle root (RFC 6962)
+// over index (8) and result hash of each entry. *Steps* are no-op entries at the beginning of a
+// block, in which pending entries reach their deadlines.
 //
 // The validators are the voters of the membership, with their keys and equal power. The ledger's
-// genesis names the first ones, so whoever knows the name of the ledger can check every block.
+// genesis names the first ones, so whoever knows the ledger's id can check every block. A ledger
+// can also begin with Juno's own consensus and *move* to CometBFT. Its *origin* is its last entry
+// and state before the move: the first block follows that entry, and its terms are higher than all
+// earlier ones. A node's *home* is the folder with CometBFT's files.
 //
-// A ledger can begin with Juno's own consensus and move. Its *origin* is where it stood then: the
-// first block follows that entry, and the terms of its entries begin after all of before.
-//
-// After each block every voter signs the end of its log, and sends that to the others over Juno's
-// own transport. A quorum of these votes is a certificate like one of package cluster, so receipts,
-// exports, reads of a quorum and the proofs of memberships are what they are on any ledger
+// After each block every voter signs the end of its log, and sends that vote to the others over
+// Juno's own transport. The *notary* combines a quorum of these votes into a certificate like one
+// of package cluster, and the entries up to it are then *proven*. So receipts, exports, quorum
+// reads and the proofs of memberships work as on any ledger
 // (docs/adr/0020-validators-of-cometbft-sign-for-juno.md).
 //
 // A *checkpoint* is a state that a quorum of voters has signed, as in package cluster. A node
-// without blocks takes one over by CometBFT's state sync, with a *bootstrap*, which proves it. A
-// new node also fetches the entries before it, as an export.
+// without blocks installs one by CometBFT's state sync, together with a *bootstrap*, which proves
+// it. A new node also fetches the entries before it, as an export. Peers of CometBFT are members of
+// the ledger: each shows in the handshake an *introduction*, signed by a key that the membership
+// names.
 //
-// Peers of CometBFT are members of the ledger: each shows in the handshake that a key which the
-// membership names has signed for it. A command travels from the client to one node, which sends it
-// to the others. A block is held back until no more commands come. A *heartbeat* on Juno's
-// transport says how far a node is, and on which port its CometBFT listens. An observer that
-// lags fetches many blocks at once (follow.go).
+// A command travels from the client to one node, which sends it to the others. A block is held back
+// briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
+// and the port on which its CometBFT listens. A *legacy* member runs release 0.6.0 or an earlier
+// one, and sends none. An observer that lags fetches many blocks at once (follow.go).
 //
 // # Guarantees
 //
 // Two nodes that have executed the same blocks have the same log and the same state, as Juno's own
 // consensus would have given for the same commands. Clients are answered when this node and a
-// quorum of voters have stored the certificate. After a crash at any point the blocks that CometBFT
-// holds and the log lacks are executed, and none twice. A state that others send is taken over only
-// if it is the one that a quorum has signed.
+// quorum of voters have stored the certificate. After a crash at any point, the blocks that
+// CometBFT holds and the log lacks are executed, and none twice. A state that others send is
+// installed only if a quorum has signed it.
 //
 // # What it does not do
 //
-// No block is ever removed: CometBFT's files grow, also where the log drops what is certified.
+// No block is ever removed. CometBFT's files keep growing, even if the log drops its certified
+// entries.
 package cometbft

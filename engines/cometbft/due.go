@@ -15,14 +15,15 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A proposer begins its block with a transaction of noop entries, the steps, if pending entries are
-// due at the block's time. One that leaves them out delays them until the next one's turn.
+// If pending entries are due at a block's time, the proposer begins the block with a transaction of
+// no-op entries, the steps. A proposer that leaves them out only delays them until the next
+// proposer's turn.
 
 const (
 	// dueLook is how often a validator looks whether a deadline has passed.
 	dueLook = 50 * time.Millisecond
-	// wakeAgain is how long the transaction wake may go unchecked before another takes its place.
-	// The mempool can drop a transaction that it has accepted, and does not say so.
+	// wakeAgain is how long the wake transaction may go unchecked before it is replaced. The
+	// mempool can silently drop a transaction that it has accepted.
 	wakeAgain = 2 * time.Second
 	// blockLagMax is how far the time of a block may be behind the proposer's clock if the block is
 	// to hold transactions. An idle ledger has a block in half of that.
@@ -34,7 +35,8 @@ const (
 
 // deadlines is the application's state of time. It is guarded by application.mu.
 type deadlines struct {
-	round     int // steps of the next block
+	// round is the number of steps in the next block.
+	round     int
 	deferrals int
 	// wake is in the mempool while something is due, because only a transaction makes an idle
 	// CometBFT propose. It never gets into a block or to a peer. nil: there is none.
@@ -85,7 +87,8 @@ func (c *txChecker) checkSteps() error {
 
 var errStepsPlace = errors.New("noop entries are the proposer's, and come first in a block")
 
-// apply executes the entries of a block, and sizes the next round by what its steps took.
+// apply executes the entries of a block. It sets the number of steps in the next block from the
+// time that these steps took.
 func (a *application) apply(b *block) error {
 	steps := 0
 	for steps < len(b.entries) && b.entries[steps].Type == juno.EntryNoop {

@@ -24,7 +24,8 @@ type exports struct {
 
 	mu      sync.Mutex
 	uploads map[juno.NodeID]*upload // the newest of each member
-	// chunks gets those of the stream that this node reads, whose number only its sender knows.
+	// stream is the random number of the export that this node is reading, which only its sender
+	// knows. The channel chunks receives that export's chunks.
 	stream uint64
 	chunks chan exportChunk
 }

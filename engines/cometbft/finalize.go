@@ -22,15 +22,14 @@ type block struct {
 	before  *juno.EpochConfig
 }
 
-// taken is a transaction in the log: its first entry in a block, and how many it has; none if it
-// was refused.
+// taken locates a transaction in its block: at is the position of its first entry, and count the
+// number of its entries, which is 0 if it was refused.
 type taken struct {
 	transaction *transaction
 	at, count   int
 }
 
-// FinalizeBlock implements abci.Application. After an error CometBFT stops to take part, and so
-// does the node.
+// FinalizeBlock implements abci.Application. An error stops CometBFT's consensus, and the node.
 func (a *application) FinalizeBlock(
 	ctx context.Context, r *abci.RequestFinalizeBlock,
 ) (*abci.ResponseFinalizeBlock, error) {
@@ -98,7 +97,8 @@ func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
 		}
 		entries, err := a.take(t, r.Height, now)
 		if err != nil {
-			continue // by all nodes
+			// Every node skips this transaction in the same way.
+			continue
 		}
 		b.taken[i] = taken{t, len(b.entries), len(entries)}
 		b.entries = append(b.entries, entries...)
@@ -135,8 +135,8 @@ func (a *application) commit(g cluster.Group) error {
 
 var errNotTheBlock = errors.New("the log holds another block of that height")
 
-// recall finds a block in the log that was executed before a crash, or before the node was stopped.
-// A transaction that was refused then is not where it would have to be.
+// recall reads a block back from the log, because it was executed before a crash or a stop. A
+// transaction that was refused then is recognized by the absence of its entries.
 func (a *application) recall(b *block, txs [][]byte) error {
 	first := a.tip.Index
 	for ; first > a.options.Log.First(); first-- {
@@ -161,7 +161,8 @@ func (a *application) recall(b *block, txs [][]byte) error {
 	}
 	next := 0
 	if first == 1 {
-		next = 1 // see judge.begin
+		// The first entry of the log belongs to no transaction; see txChecker.begin.
+		next = 1
 	}
 	for _, tx := range txs {
 		t, err := parseTransaction(tx)
@@ -181,7 +182,7 @@ func (a *application) recall(b *block, txs [][]byte) error {
 	return nil
 }
 
-// startsWith reports whether entries begin with those of a transaction.
+// startsWith reports whether entries begin with the wanted ones, by type and payload.
 func startsWith(entries, wanted []juno.Entry) bool {
 	if len(entries) < len(wanted) {
 		return false
@@ -195,7 +196,7 @@ func startsWith(entries, wanted []juno.Entry) bool {
 	return true
 }
 
-// result returns what a transaction gave, as all validators sign it in the next header.
+// result returns the result of a transaction, which the validators sign in the next header.
 func (b *block) result(t taken) *abci.ExecTxResult {
 	if t.count == 0 {
 		return &abci.ExecTxResult{Code: codeRefused}
@@ -208,8 +209,8 @@ func (b *block) result(t taken) *abci.ExecTxResult {
 	return &abci.ExecTxResult{Data: root[:]}
 }
 
-// resultLeaf is the leaf of one entry in the tree whose root stands for what a transaction gave:
-// its index (8) and the hash of its result.
+// resultLeaf returns the leaf of one entry in the Merkle tree of a transaction's result: its index
+// (8) and the hash of its result.
 func resultLeaf(index juno.Index, r *juno.Result) juno.Hash {
 	hash := r.Hash()
 	return juno.MerkleLeaf(append(juno.AppendU64(nil, uint64(index)), hash[:]...))

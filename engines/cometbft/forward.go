@@ -13,14 +13,13 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// forwarder brings the transactions that clients give to this node to the other validators.
-//
-// CometBFT would send whatever a node gets to all peers, which makes n² copies. Here only the node
-// that a client has chosen sends it, by the rule of package transit.
+// forwarder sends the transactions of this node's clients to the other validators. CometBFT would
+// relay every transaction to all peers, which makes n² copies. Here only the node that the client
+// has chosen sends it, and repeats it at the intervals that package transit computes.
 type forwarder struct {
 	*mempool.Reactor
 	channel compressedChannel
-	// waits returns those of the transactions that are not in a block yet.
+	// waits filters out the transactions that no client waits for any more.
 	waits func([]forwarded) []forwarded
 
 	mu   sync.Mutex
@@ -37,10 +36,10 @@ type forwarded struct {
 }
 
 const (
-	// forwardTick is how often it is looked what is due.
+	// forwardTick is how often the forwarder checks which transactions are due to be sent.
 	forwardTick = 5 * time.Millisecond
-	// forwardAgain is how often a transaction is sent that gets into no block: some may not have
-	// been connected. Its transit time is added.
+	// forwardAgain is the interval at which a transaction is resent while it is in no block,
+	// because some peers may not have been connected. Its transit time is added.
 	forwardAgain = time.Second
 	// forwardBytesMax is how much is sent together, apart from a single transaction.
 	forwardBytesMax = transactionBytesMax / 4

@@ -10,18 +10,17 @@ import (
 )
 
 const (
-	// gatherTick is how long no further transaction may come before a block is proposed.
+	// gatherTick is how long the mempool must stay the same size before a block is proposed.
 	gatherTick = 3 * time.Millisecond
 	// gatherWithin is how long a block is held back at most. The others wait proposedWithin for it.
 	gatherWithin = 200 * time.Millisecond
 )
 
-// PrepareProposal implements abci.Application.
-//
-// CometBFT wants a block right after each one that has changed the state, to sign the new hash, and
-// else as soon as there is a transaction. Clients that have just had their answers are about to
-// send the next commands, and would wait for such a block with one of them or none. So it is held
-// back for a moment, until no more come.
+// PrepareProposal implements abci.Application. CometBFT asks for a block right after one that has
+// changed the state, to sign the new hash, and otherwise as soon as there is a transaction. Clients
+// that have just got their outcomes are about to send their next commands, which would have to wait
+// for that nearly empty block. So the proposal is held back briefly, until no more transactions
+// arrive.
 func (n *Node) PrepareProposal(
 	ctx context.Context, r *abci.RequestPrepareProposal,
 ) (*abci.ResponsePrepareProposal, error) {
@@ -31,13 +30,14 @@ func (n *Node) PrepareProposal(
 	return n.application.PrepareProposal(ctx, r)
 }
 
-// gather returns what is in the mempool when no more comes.
+// gather returns the transactions in the mempool once no more arrive, or after gatherWithin.
 func gather(ctx context.Context, pool mempool.Mempool, bytesMax int64) [][]byte {
 	ctx, cancel := context.WithTimeout(ctx, gatherWithin)
 	defer cancel()
 	look := time.NewTicker(gatherTick)
 	defer look.Stop()
-	all := pool.ReapMaxBytesMaxGas(bytesMax, -1) // waits until those of the last block are gone
+	// This call waits until the last block's transactions have left the mempool.
+	all := pool.ReapMaxBytesMaxGas(bytesMax, -1)
 	for before := len(all); ctx.Err() == nil; {
 		select {
 		case <-look.C:

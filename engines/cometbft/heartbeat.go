@@ -19,8 +19,9 @@ import (
 // (length-prefixed).
 type heartbeat struct {
 	executed, certified juno.Index
-	// sent is by the sender's clock, and echo is sent of the receiver's newest heartbeat. It shows
-	// the age of one that has waited in a queue while the receiver was away.
+	// sent is the time by the sender's clock. echo repeats the field sent of the newest heartbeat
+	// from the receiver. It reveals a heartbeat that has waited in a queue while the receiver was
+	// away.
 	sent, echo juno.Millis
 	port       uint32
 	peer       p2p.ID

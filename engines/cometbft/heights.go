@@ -10,12 +10,14 @@ import (
 	"juno/vfs"
 )
 
-// heights remembers in a file up to which block CometBFT has everything on its own disk. Empty
-// blocks leave no trace in the log, and without the file all of them since the newest entry would
-// be executed again at every start. The file may be old or absent: that costs only time.
+// heights records in a file up to which block CometBFT has everything on its own disk. Empty blocks
+// leave no trace in the log, so without the file all of them since the newest entry would be
+// executed again at every start. If the log has entries, an old or absent file costs only time.
 type heights struct {
-	path           string
-	reached, noted int64 // noted: or tried, so that a full disk is not asked at every block
+	path string
+	// reached is the newest committed height. noted is the newest that was written, or attempted,
+	// so that a full disk is not tried again at every block.
+	reached, noted int64
 }
 
 const (
@@ -26,7 +28,7 @@ const (
 	heightsBytes   = 1 + 8 + juno.HashBytes
 )
 
-// commit is told of every block, and notes it now and then.
+// commit is called for every block, and writes the file every heightsEvery blocks.
 func (h *heights) commit(height int64) error {
 	if h.reached = height; height < h.noted+heightsEvery {
 		return nil

@@ -19,8 +19,9 @@ import (
 	"juno/wal"
 )
 
-// A node that joins takes the entries before a checkpoint in the place of its state. Blocks would
-// not do: an idle ledger makes millions a year, and none holds the entries before a move.
+// A node that joins fetches the entries before a checkpoint, instead of only its state. It does not
+// fetch the blocks: an idle ledger makes millions a year, and no block holds the entries before a
+// move.
 
 // historyPath is a folder that exists from the creation of a home until its first block.
 // The history is verified there.
@@ -44,8 +45,8 @@ func (s *historySource) Newest(context.Context) (juno.Head, error) {
 	return juno.Head{Pos: s.head}, nil
 }
 
-// installHistory goes on after a checkpoint with all entries before it. It reports false if the
-// node wants only the state, or if nobody sends the entries.
+// installHistory installs a checkpoint by fetching and executing all entries up to it. It reports
+// false if the node wants only the state, or if no member sends the entries.
 func (n *Node) installHistory(b *bootstrap) (bool, error) {
 	at := b.checkpoint.Pos()
 	if _, err := os.Stat(historyPath(n.home)); err != nil || n.options.Log.First() > 1 ||

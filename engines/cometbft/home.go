@@ -22,27 +22,27 @@ import (
 	"juno/vfs"
 )
 
-// HomeName is the directory of CometBFT's files in that of a node.
+// HomeName is the name of the folder with CometBFT's files, in a node's directory.
 const HomeName = "comet"
 
 const (
-	// gossipSleep is how long a validator waits before it looks again for news for a peer.
-	// CometBFT's own 100 ms would be most of the time that a command takes. With more peers than
-	// gossipPeers it is longer in proportion: looking would take too much of the processor.
+	// gossipSleep is how long a validator waits before it checks again for news for a peer.
+	// CometBFT's default of 100 ms would be most of a command's latency. With more peers than
+	// gossipPeers it grows in proportion, because the polling would take too much CPU time.
 	gossipSleep = 5 * time.Millisecond
 	gossipPeers = 7
-	// flushThrottle is how long small messages wait for company.
+	// flushThrottle is how long small messages wait to be sent together.
 	flushThrottle = time.Millisecond
 	// bytesPerSecond is what a peer may send and get.
 	bytesPerSecond = 100 << 20
-	// emptyBlocksEvery is how often a ledger at rest gets a block. The time of a block is that at
-	// which the one before it was agreed on, so an entry can be so much younger than its time.
+	// emptyBlocksEvery is how often an idle ledger gets a block. A block's time is when the
+	// previous block was agreed on, so an entry's timestamp can be this much too early.
 	emptyBlocksEvery = 5 * time.Second
-	// proposedWithin is how long a block may take to come, before the next validator has its turn.
-	// It grows by itself when that is not enough.
+	// proposedWithin is how long validators wait for a proposal before the next validator has its
+	// turn. CometBFT lengthens it in each round that fails.
 	proposedWithin = time.Second
-	// proposedLater is by how much at least: the largest block takes seconds, and each round that
-	// fails sends it again.
+	// proposedLater is the least increase for each failed round. The largest block takes seconds to
+	// send, and each round sends it again.
 	proposedLater = 3 * time.Second
 	// precommitWithin is how long a failed round waits for the last votes. A voter that is down
 	// never sends them, and CometBFT's own second would double the cost of each of its turns.
@@ -104,8 +104,8 @@ func CreateHome(home, name, address string, peers []string) error {
 	return vfs.WriteFile(vfs.OS{}, statePath(home), none)
 }
 
-// fitAtomic raises settings that are too low for the largest atomic batch, as those of earlier
-// releases are. A node with a lower limit would hang up on a peer that sends one.
+// fitAtomic raises settings that are too low for the largest atomic batch, as earlier releases
+// wrote them. A node with a lower limit would disconnect a peer that sends such a batch.
 func fitAtomic(c *config.Config) {
 	c.Mempool.MaxTxBytes = max(c.Mempool.MaxTxBytes, atomicBytesMax)
 	c.Consensus.TimeoutProposeDelta = max(c.Consensus.TimeoutProposeDelta, proposedLater)
@@ -145,7 +145,8 @@ func readConfig(home string) (*config.Config, error) {
 		return nil, fmt.Errorf("%s: %w", configPath(home), err)
 	}
 	c.SetRoot(home)
-	// CometBFT would want the addresses of servers, whose part the members take: see finder.
+	// With state sync enabled, ValidateBasic demands the addresses of RPC servers. The members
+	// replace those servers here; see finder.
 	behind := c.StateSync.Enable
 	c.StateSync.Enable = false
 	if err := c.ValidateBasic(); err != nil {
@@ -155,14 +156,15 @@ func readConfig(home string) (*config.Config, error) {
 	return c, nil
 }
 
-// privateKey returns a node's key for CometBFT, where it signs votes. What it signs for Juno begins
-// with other bytes.
+// privateKey converts a node's key for CometBFT, which signs its votes with it. The messages that
+// the key signs for Juno begin with other bytes, so the two cannot be confused.
 func privateKey(key juno.PrivateKey) ed25519.PrivKey {
 	seed, public := key.Seed(), key.Public()
 	return ed25519.PrivKey(append(seed[:], public[:]...))
 }
 
-// signer returns what signs votes. It remembers the last one in a file and never contradicts it.
+// signer returns the signer of CometBFT's votes. It records its last vote in a file, and never
+// contradicts it.
 func signer(home string, key juno.PrivateKey) (*privval.FilePV, error) {
 	last, err := readVote(home)
 	if err != nil {
@@ -175,7 +177,7 @@ func signer(home string, key juno.PrivateKey) (*privval.FilePV, error) {
 	return pv, nil
 }
 
-// readVote reads what the node has voted for last. A key whose file was lost must not vote again.
+// readVote reads the node's last vote. If the file is lost, the key must not vote again.
 func readVote(home string) (*privval.FilePVLastSignState, error) {
 	b, err := os.ReadFile(statePath(home))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -192,8 +194,8 @@ func readVote(home string) (*privval.FilePVLastSignState, error) {
 	return last, nil
 }
 
-// CheckVotes reports whether a node may vote again after ResetHome: it has to know for what it has
-// voted.
+// CheckVotes returns an error unless the node's voting record can be read. Without it, the node
+// must not vote again after ResetHome.
 func CheckVotes(home string) error {
 	_, err := readVote(home)
 	return err
@@ -201,7 +203,8 @@ func CheckVotes(home string) error {
 
 // ResetHome removes the blocks of a node, which gets them from the others again.
 func ResetHome(home string) error {
-	for _, path := range []string{noted(home), receivedPath(home)} { // they speak of what goes
+	// These files describe the blocks and the state that are removed.
+	for _, path := range []string{noted(home), receivedPath(home)} {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -232,8 +235,8 @@ func HasMoved(home string) (bool, error) {
 	return err == nil, err
 }
 
-// Follow gives a node what another one, whose files of CometBFT are in from, knows of the ledger:
-// the beginning of the blocks, which one that did not move needs not, and who the peers are.
+// Follow copies two files from the home of another node, if they exist there: genesis.json, which
+// only a ledger that has moved needs, and the record of which peers are members.
 func Follow(home, from string) error {
 	for _, path := range []func(string) string{genesisPath, acquaintancesPath} {
 		text, err := vfs.ReadFile(vfs.OS{}, path(from), genesisBytesMax)
@@ -250,8 +253,8 @@ func Follow(home, from string) error {
 	return nil
 }
 
-// CatchUp says how a node that has no blocks gets to the others: by a state that it takes over,
-// where they have one, or by all blocks from the first one on.
+// CatchUp configures how a node without blocks catches up. With byState it installs a state, if the
+// others have one. Otherwise it executes all blocks from the first.
 func CatchUp(home string, byState bool) error {
 	c, err := readConfig(home)
 	if err != nil {
@@ -284,7 +287,7 @@ func Peers(home string) ([]string, error) {
 	return append([]string{own}, others...), nil
 }
 
-// NextPort returns an address with a port so much higher.
+// NextPort returns the address with its port number increased by the given amount.
 func NextPort(address string, by int) (string, error) {
 	host, text, err := net.SplitHostPort(address)
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 	"juno"
 )
 
-// introduction says which member a peer is. In the handshake of CometBFT a peer proves a key of its
-// own, which lasts as long as its directory and which no membership names. So it shows signatures
-// over that key by those that a membership may name. Nobody else can use them: he would have to
-// prove the key of the peer.
+// introduction says which member a peer is. In CometBFT's handshake a peer proves a key of its own,
+// which lasts as long as its directory and which no membership names. So the peer also shows
+// signatures of its ID by its node keys, which a membership may name. Nobody else can use these
+// signatures without the peer's own key.
 //
-// Its text is in the place of the name that CometBFT gives a node: "node5", and for each key of the
-// node the key (32) and its signature (64) in hexadecimal.
+// The text replaces CometBFT's moniker. It has the node's name, such as "node5", and for each node
+// key the key (32) and its signature (64) in hexadecimal.
 type introduction struct {
 	node juno.NodeID
 	keys []juno.PublicKey // those that have signed
@@ -51,8 +51,8 @@ func introduce(
 	return strings.Join(words, " ")
 }
 
-// readIntroduction returns who a peer has proven to be. Of a text that is no introduction, and of
-// one that belongs to another peer, no key is left.
+// readIntroduction parses an introduction, and keeps only the keys whose signatures are valid for
+// this peer. A malformed text, or another peer's, gives no keys.
 func readIntroduction(ledger juno.ClusterID, peer p2p.ID, text string) introduction {
 	words := strings.Fields(text[:min(len(text), introductionBytesMax)])
 	if len(words) == 0 {

@@ -26,7 +26,7 @@ func newNodeKeys(o *embedded.EngineOptions) *nodeKeys {
 	return k
 }
 
-// secret returns the key with that public half. It may have been drawn while the node ran.
+// secret returns the private key for a public key. It may have been generated while the node ran.
 func (k *nodeKeys) secret(public juno.PublicKey) (juno.PrivateKey, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -62,7 +62,8 @@ func (k *nodeKeys) of(id juno.NodeID, c *juno.EpochConfig) juno.PrivateKey {
 	return k.newestFirst()[0]
 }
 
-// turn is the newest change of the validators: those of before decide the blocks below a height.
+// turn is the newest change of the validators. The voters of the membership before decide the
+// blocks below the height from, and the voters of after decide the others.
 type turn struct {
 	from          int64
 	before, after *juno.EpochConfig
@@ -90,8 +91,9 @@ type voter struct {
 }
 
 // newVoter returns the signer for comet.NewNode, which asks for the key once to see if the others
-// can decide without this node. If not, it skips block sync and fetches a block per round trip. It
-// rounds a third of the power down, and so believes that of four or five voters.
+// can decide without this node. If they cannot, CometBFT skips block sync, and fetches one block
+// per round trip. It rounds a third of the power down, and so wrongly concludes that with four or
+// five voters. The first GetPubKey therefore hides the key if the cluster tolerates a fault.
 func newVoter(n *Node, file *privval.FilePV) *voter {
 	members := n.prefix.Config()
 	if n.options.Known.Epoch > members.Epoch {

@@ -9,15 +9,16 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// logger hands on what CometBFT has to say. Its news of every block are for those who debug.
+// logger passes CometBFT's log on. Its informational lines, which come with every block, are logged
+// at the level debug.
 type logger struct {
 	*slog.Logger
-	// failed is told why CometBFT does not go on. It says so nowhere else.
+	// failed is called when CometBFT logs that it has stopped, which it reports in no other way.
 	failed func(error)
 }
 
-// failures are what CometBFT says when it ends its part in the consensus, or does not begin it, and
-// what that means.
+// failures maps the log messages with which CometBFT stops its consensus, or fails to start it, to
+// their meanings.
 var failures = map[string]string{
 	"CONSENSUS FAILURE!!!": "CometBFT has stopped to vote",
 

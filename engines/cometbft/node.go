@@ -23,8 +23,8 @@ import (
 	"juno/internal/health"
 )
 
-// Node is a validator. All methods are safe for concurrent use; what they do is said at those of
-// cluster.Node.
+// Node is a node that runs CometBFT. Its methods are safe for concurrent use, and behave as package
+// cluster documents them for its Node.
 type Node struct {
 	application
 	comet  *comet.Node
@@ -39,8 +39,8 @@ type Node struct {
 	// blockTime is the time of that block, in milliseconds; 0 before there was one.
 	blockTime atomic.Int64
 	status    atomic.Pointer[cluster.Status]
-	// decided is when that block came, or the start. After silentMax without one the node is
-	// stalled; 0 if the settings allow an idle ledger to make none.
+	// decided is when that block came, or when the node started. After silentMax without a block
+	// the node is stalled. silentMax is 0 if the settings let an idle ledger make no blocks.
 	decided   atomic.Pointer[time.Time]
 	silentMax time.Duration
 	// started is when CometBFT was started, and recorded the height of the voting record then.
@@ -107,8 +107,9 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	return nil, err
 }
 
-// leave forgets a proposal that CometBFT did not take, and reports whether nothing will come of it.
-// A full mempool refuses also what it holds already: then the proposal waits with the first one.
+// leave forgets a proposal that the mempool has refused, and reports whether the refusal is final.
+// A full mempool also refuses a transaction that it already holds. The proposal then keeps waiting,
+// together with the first one.
 func (n *Node) leave(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	n.mu.Lock()
 	again := len(n.waiting[k]) > 1
@@ -122,7 +123,8 @@ func (n *Node) leave(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	return n.waiting.remove(k, p)
 }
 
-// enter notes a proposal that may get into the log. The others are answered.
+// enter registers a proposal that may get into the log, and reports true. Any other proposal gets
+// its error, or the outcomes that the log already has.
 func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -182,7 +184,7 @@ func (n *Node) publish(b *block) {
 	n.failIf(n.notary.sealed(n.tip, len(b.entries) > 0, config))
 }
 
-// publishKeys copies the clients' keys for those who do not hold mu.
+// publishKeys copies the clients' keys for goroutines that do not hold mu.
 func (n *Node) publishKeys() error {
 	ring := n.prefix.Keyring()
 	copied, err := juno.NewKeyring(ring.Cluster(), ring.Records())
@@ -281,7 +283,8 @@ func (n *Node) stopReason() error {
 	return cluster.ErrStopped
 }
 
-// Stop implements embedded.Node. What clients still wait for may be in a later block.
+// Stop implements embedded.Node. The commands that clients still wait for get juno.ErrUnknown,
+// because they may be in a later block.
 func (n *Node) Stop() error {
 	var err error
 	n.ending.Do(func() {

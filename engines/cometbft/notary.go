@@ -16,12 +16,13 @@ import (
 	"juno/verify"
 )
 
-// notary makes the certificates of Juno for a log whose order CometBFT decides. Every voter signs
-// the end of the log after each block, and sends that to the others; a quorum of such votes proves
-// to everybody what it proves in a cluster of package cluster, by the same rules.
+// notary makes Juno's certificates for a log whose order CometBFT decides. Every voter signs the
+// end of the log after each block, and sends that vote to the others. A quorum of such votes is a
+// certificate, under the same rules as in package cluster.
 //
-// Votes are for the newest position only: its certificate proves everything before. The end of an
-// epoch has to have one of its own, and is voted for until it has it.
+// Votes are for the newest position only, because its certificate proves everything before it. The
+// exception is the last entry of an epoch, which needs a certificate of its own, and is voted for
+// until it has one.
 type notary struct {
 	options *embedded.EngineOptions
 	keys    *nodeKeys
@@ -31,10 +32,10 @@ type notary struct {
 	in       chan heard
 	progress progress
 	exports  *exports
-	// introduced, if not nil, is told how a member introduces itself as a peer of CometBFT.
+	// introduced, if not nil, is called with a member's introduction as a peer of CometBFT.
 	introduced func(from juno.NodeID, peer p2p.ID, text string)
-	// asked is told who wants a bootstrap, and heard what a member has; both may be nil. They are
-	// called with mu held, and return soon.
+	// asked is called when a member requests a bootstrap, and heard when a member responds to such
+	// a request. Both may be nil. They are called with mu held, and must return soon.
 	asked func(from juno.NodeID, height int64)
 	heard func(from juno.NodeID, height int64, bootstrap []byte)
 
@@ -61,14 +62,15 @@ type heard struct {
 }
 
 const (
-	// heardMax is how many frames may wait. What is dropped comes again.
+	// heardMax is how many frames may wait. Dropped frames are sent again.
 	heardMax = 1024
-	// helpEvery is how many entries a node that was away gets one certificate for. A receipt has
-	// the headers between its entry and the next certificate, and at most 65,536 of them.
+	// helpEvery is the distance, in entries, between the certificates that a node gets after it was
+	// away. A receipt has the headers between its entry and the next certificate, and at most
+	// 65,536 of them.
 	helpEvery = 8 << 10
 	// votesKept is how many of a member's newest votes are kept: it may be some blocks ahead.
 	votesKept = 16
-	// provenWithin is how long somebody waits for a certificate where too few voters are up.
+	// provenWithin limits the wait for a certificate, which never comes if too few voters are up.
 	provenWithin = 3 * time.Second
 )
 
@@ -126,8 +128,8 @@ func newNotary(
 	return n, n.members.ExtendAll(n.ends)
 }
 
-// sealed is told of every block that is executed, and whether it has changed the log. A voter signs
-// the new end.
+// sealed is called after every executed block; changed says whether it has added entries. If so, a
+// voter signs the new end of the log.
 func (n *notary) sealed(tip juno.Pos, changed bool, config *juno.EpochConfig) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -155,7 +157,8 @@ func (n *notary) repeat() {
 	}
 }
 
-// ask says to the others up to where this node has proofs.
+// ask sends the others the newest epoch and entry that this node has proofs of, so that they send
+// what it lacks.
 func (n *notary) ask() {
 	missing := juno.AppendU32(nil, n.members.Newest().Config().Epoch)
 	n.send(frameMissing, juno.AppendU64(missing, uint64(n.proven())))
@@ -182,8 +185,8 @@ func (n *notary) begin(tip juno.Pos) error {
 	return nil
 }
 
-// sign signs a position that is final, and sends it to the others. A node that does not vote there
-// keeps it unsigned, to count the votes of the others.
+// sign signs a committed position, and sends the vote to the others. A node that is no voter at
+// that position keeps its vote unsigned, to count the votes of the others.
 func (n *notary) sign(at juno.Pos) error {
 	e, err := n.options.Log.Entry(at.Index)
 	if err != nil {
@@ -197,7 +200,8 @@ func (n *notary) sign(at juno.Pos) error {
 	if m, votes := config.Voter(n.options.ID); votes && m.Public == key.Public() {
 		v = juno.SignVote(key, n.options.Cluster, v.Vote)
 	}
-	// A newer vote takes the place of an older one, but for that at the end of an epoch.
+	// A vote replaces the older vote of the same epoch. The vote for the end of an earlier epoch
+	// stays.
 	n.own = slices.DeleteFunc(n.own, func(o juno.SignedVote) bool {
 		return o.Term.Epoch() == e.Term.Epoch()
 	})
@@ -212,7 +216,8 @@ func (n *notary) sendVote(v *juno.SignedVote) {
 	}
 }
 
-// proven returns the newest entry that is proven. What a log begins after is.
+// proven returns the newest entry that is proven. The entry after which the log begins counts as
+// proven.
 func (n *notary) proven() juno.Index {
 	if n.proof == nil {
 		return n.options.Log.First() - 1
@@ -220,7 +225,7 @@ func (n *notary) proven() juno.Index {
 	return n.proof.Pos.Index
 }
 
-// connect gives the notary its way to the others.
+// connect gives the notary its transport.
 func (n *notary) connect(t cluster.Transport) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -228,7 +233,8 @@ func (n *notary) connect(t cluster.Transport) {
 	t.SetMembers(n.others())
 }
 
-// others returns those to speak to.
+// others returns the members to stay connected to: the newest membership, and the voters that are
+// leaving it.
 func (n *notary) others() *juno.EpochConfig {
 	newest, leaving := newestOf(n.options, n.config), n.leaving()
 	if len(leaving) == 0 {
@@ -247,7 +253,7 @@ func newestOf(o *embedded.EngineOptions, logged *juno.EpochConfig) *juno.EpochCo
 	return logged
 }
 
-// close gives up the waiting replies, and closes the way to the others.
+// close ends the waiting replies, and closes the transport.
 func (n *notary) close() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -294,7 +300,7 @@ func (n *notary) deliver(from juno.NodeID, frame []byte) {
 	}
 }
 
-// run takes what the others say until ctx ends.
+// run handles the frames of other members until ctx ends.
 func (n *notary) run(ctx context.Context) {
 	for {
 		select {
@@ -314,8 +320,8 @@ func (n *notary) failIf(err error) {
 	}
 }
 
-// take takes one frame. Whatever is wrong with it is the sender's fault, and changes nothing; an
-// error is one of the own log.
+// take handles one frame. It ignores an invalid frame, which is the sender's fault. An error
+// therefore means a failure of this node's own log.
 func (n *notary) take(from juno.NodeID, frame []byte) error {
 	d := juno.NewDecoder(frame)
 	d.Version(frameVersion, "frame")
@@ -406,8 +412,8 @@ func (n *notary) help(node juno.NodeID, epoch uint32, proven juno.Index) {
 	n.sendTo(node, cluster.LaneVotes, kind, body)
 }
 
-// count looks whether the votes prove one of the positions that this node has signed. The
-// signatures count only now, all in one batch.
+// count makes a certificate if a quorum has voted for this node's own position in the newest proven
+// epoch. The signatures are verified only then.
 func (n *notary) count() error {
 	epoch := n.members.Newest().Config()
 	i := slices.IndexFunc(n.own, func(v juno.SignedVote) bool {
@@ -442,8 +448,8 @@ func (n *notary) count() error {
 	return n.acceptCertificate(c)
 }
 
-// believe takes a certificate if it proves a position of the own log that is not proven yet. One
-// whose votes are too far apart to be detached is good for nothing, and the sender's fault.
+// acceptCertificate stores a certificate if it proves a position of this node's log that is not
+// proven yet. It ignores one that is invalid, or whose votes are too far apart to be detached.
 func (n *notary) acceptCertificate(c *juno.QuorumCertificate) error {
 	log := history{n.options.Log}
 	if c.Pos.Index <= n.proven() || c.Pos.Index > n.self.executed {
@@ -477,7 +483,7 @@ func (n *notary) acceptCertificate(c *juno.QuorumCertificate) error {
 // missesEnd reports whether the log knows of an epoch whose beginning is not proven.
 func (n *notary) missesEnd() bool { return n.members.Newest().Config().Epoch < n.config.Epoch }
 
-// holds reports whether the end of an epoch is in the own log.
+// holds reports whether this node's log has the entry that ended an epoch.
 func (n *notary) holds(e *juno.EpochChange) bool {
 	hash, ok := n.options.Log.HashAt(e.Entry.Index)
 	return ok && hash == e.Entry.ChainHash(e.Prev)
@@ -515,8 +521,8 @@ func (n *notary) record(r juno.Record) error {
 	return n.options.Log.Sync()
 }
 
-// flush waits until everything up to an entry is proven, and the proof is on the disk. Where a
-// quorum does not sign it gives up after a moment.
+// flush waits until everything up to an entry is proven, and the proof is on the disk. If no quorum
+// signs, it returns nil after provenWithin.
 func (n *notary) flush(ctx context.Context, upto juno.Index) error {
 	within, cancel := context.WithTimeout(ctx, provenWithin)
 	defer cancel()
@@ -537,7 +543,7 @@ func (n *notary) flush(ctx context.Context, upto juno.Index) error {
 	}
 }
 
-// history is the own log, as certificates are checked against.
+// history adapts this node's log to the checks of certificates.
 type history struct{ consensus.Log }
 
 var _ juno.History = history{}

@@ -23,7 +23,7 @@ func (n *notary) askBootstrap(height int64) {
 	n.send(frameWanted, juno.AppendU64(nil, uint64(height)))
 }
 
-// sendBulk sends a frame to one member, behind the votes.
+// sendBulk sends a frame to one member, on the lane for entries, so that it does not delay votes.
 func (n *notary) sendBulk(to juno.NodeID, kind byte, body []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -53,7 +53,7 @@ func (n *notary) endOf(epoch uint32) (juno.Index, juno.Term, *juno.EpochConfig) 
 	return e.Index, e.Term, n.members.Of(epoch).Config()
 }
 
-// missing returns those of the ends of epochs that the log does not know.
+// missing returns records for the ends of epochs that this node has no proof of yet.
 func (n *notary) missing(ends []juno.EpochChange) []*juno.EpochRecord {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -87,7 +87,7 @@ func (n *notary) restart(b *bootstrap, config *juno.EpochConfig) error {
 	return nil
 }
 
-// adopted goes on after the log has got all entries up to a state that is proven.
+// adopted updates the notary after the log has received all entries up to a proven checkpoint.
 func (n *notary) adopted(b *bootstrap, config *juno.EpochConfig) (err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

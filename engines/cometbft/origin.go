@@ -17,8 +17,8 @@ import (
 	"juno/wal"
 )
 
-// Origin is where a ledger stood when its nodes left Juno's own consensus for CometBFT. Nodes with
-// different ones do not speak to each other.
+// Origin is the position and the state of a ledger when its nodes left Juno's own consensus for
+// CometBFT. Nodes with different origins do not connect to each other.
 type Origin struct {
 	Ledger juno.ClusterID
 	Last   juno.Pos
@@ -34,7 +34,8 @@ type Origin struct {
 
 const originTag = "juno1/comet-origin"
 
-// ID returns the name of the blocks that begin here. It stands for everything in the origin.
+// ID returns the chain id of the blocks that begin here. It is derived from all fields of the
+// origin.
 func (o *Origin) ID() string {
 	b := append([]byte(originTag), o.Ledger[:]...)
 	b = juno.AppendU64(juno.AppendPos(b, o.Last), uint64(o.Term))
@@ -46,12 +47,13 @@ func (o *Origin) ID() string {
 // roundStep is what Origin.Rounds returns multiples of.
 const roundStep = 1 << 20
 
-// Rounds returns how many rounds of terms are left to Juno's own consensus. The term of an entry
-// holds this number and the height of its block, and no term may come again in which somebody may
-// have voted before: a million elections since the last entry are more than there were.
+// Rounds returns how many rounds of terms are reserved for Juno's own consensus. The round of an
+// entry in a block is this number plus the block's height. No term in which a node may have voted
+// before the move must occur again, so it leaves a gap of over a million elections after the last
+// entry.
 //
-// The heights themselves begin at 1. CometBFT cannot start again after a crash in a first block of
-// any other height.
+// The heights themselves begin at 1, because CometBFT cannot restart after a crash in a first block
+// of any other height.
 func (o *Origin) Rounds() int64 { return (int64(o.Term.Round())/roundStep + 2) * roundStep }
 
 // Write writes genesis.json for a node whose files of CometBFT are in home.
@@ -75,11 +77,13 @@ func (o *Origin) Write(home string) error {
 // ErrNotEnded is returned for a ledger that is not ready to leave Juno's own consensus.
 var ErrNotEnded = errors.New("it has not ended")
 
-// ReadOrigin returns where the ledger stands in the directory of a node that is stopped. All of it
-// is verified, as by juno verify. The ledger has to be halted, and nothing may come after what a
-// quorum has signed: a node that leaves may have helped to acknowledge what it holds, and votes for
-// blocks that follow all of it. So what was acknowledged is in the log of some correct validator
-// out of any quorum, and cannot be left behind.
+// ReadOrigin returns the origin from the directory of a stopped node, after verifying the directory
+// as juno verify does.
+//
+// The ledger must be halted, and its log must end at a certificate. A node may have helped to
+// acknowledge any entry that it holds, and afterwards votes only for blocks that follow all of
+// them. So an acknowledged entry is in the log of some correct validator in every quorum, and
+// cannot be lost in the move.
 func ReadOrigin(
 	ctx context.Context, dir *datadir.Directory, progress func(done, total int64),
 ) (*Origin, error) {

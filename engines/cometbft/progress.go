@@ -22,8 +22,9 @@ type progress struct {
 
 	mu      sync.Mutex
 	members map[juno.NodeID]member
-	// A correct voter had executed target at the time since. current is the newest such time whose
-	// target this node has reached: a node of a busy ledger always lacks entries, but not for long.
+	// A correct voter had executed the entry target at the time since. The field current is the
+	// newest such time whose target this node has reached. A node of a busy ledger always lacks
+	// some entries, so its lag is measured in time.
 	target         juno.Index
 	since, current time.Time
 }
@@ -80,7 +81,7 @@ func (p *progress) behind() bool {
 	return time.Since(p.current) > heardWithin
 }
 
-// reachedBy returns the highest index that so many of the claims reach.
+// reachedBy returns the highest index that at least count of the claims reach.
 func reachedBy(count int, claims []juno.Index) juno.Index {
 	slices.Sort(claims)
 	return claims[len(claims)-count]

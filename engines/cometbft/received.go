@@ -12,9 +12,9 @@ import (
 	"juno/vfs"
 )
 
-// received is the bootstrap of a state that this node has taken over. The node does not have the
-// blocks that it is made of, so it keeps it in a file: to offer the state to others before there is
-// a newer one, and to go on after a crash. A file that is absent or damaged costs only that.
+// received is the bootstrap of a state that this node has installed. The node lacks the blocks to
+// build it again, so it keeps it in a file. It needs it to offer the state to others until there is
+// a newer one, and to resume after a crash.
 type received struct {
 	*bootstrap
 	text []byte
@@ -54,8 +54,8 @@ func (r *received) isOf(at juno.Pos) bool { return r != nil && r.checkpoint.Pos(
 
 var errNoCommit = errors.New("the votes for it are lost: reset the node with juno-comet reset")
 
-// resume prepares CometBFT for a start between a state that it took over and the next block: it
-// would miss the block that the state is of.
+// resume prepares CometBFT for a start after it has installed a state, and before it has stored a
+// block. Without that it would look for the block that the state belongs to.
 func (n *Node) resume(states sm.Store, blocks *store.BlockStore) error {
 	at, err := states.Load()
 	if err != nil || at.LastBlockHeight == 0 || blocks.Height() > 0 {

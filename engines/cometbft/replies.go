@@ -13,15 +13,15 @@ import (
 // this node and a quorum of voters have stored a certificate for it: then any directories that
 // overlap every quorum have it too.
 
-// reply is an outcome that waits for that.
+// reply is an outcome that waits until its certificate is stored by a quorum.
 type reply struct {
 	index juno.Index
 	// send gets nil, or juno.ErrUnknown if the wait is given up. It must return at once.
 	send func(error)
 }
 
-// repliesEntriesMax is how many entries may follow that of a waiting reply. It bounds the memory of
-// a node that gets blocks and no certificates.
+// repliesEntriesMax is how many entries may follow the entry of a waiting reply. It bounds the
+// memory of a node that gets blocks and no certificates.
 const repliesEntriesMax = 1 << 18
 
 // whenStored sends a reply as soon as an entry may be acknowledged.
@@ -29,7 +29,8 @@ func (n *notary) whenStored(index juno.Index, send func(error)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.replies = append(n.replies, reply{index, send})
-	if index <= n.self.executed || n.closed || n.removed { // or its block is not sealed yet
+	// Otherwise the entry's block is not sealed yet, and the reply is released later.
+	if index <= n.self.executed || n.closed || n.removed {
 		n.release()
 	}
 }

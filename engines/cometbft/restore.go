@@ -31,7 +31,8 @@ type incoming struct {
 // incomingName is the file of a snapshot that is not whole yet, among those of CometBFT.
 const incomingName = "incoming"
 
-// OfferSnapshot implements abci.Application. The provider has proven the state at that height.
+// OfferSnapshot implements abci.Application. CometBFT has asked provider for the state at that
+// height before.
 func (n *Node) OfferSnapshot(
 	_ context.Context, r *abci.RequestOfferSnapshot,
 ) (*abci.ResponseOfferSnapshot, error) {
@@ -49,7 +50,8 @@ func (n *Node) OfferSnapshot(
 	return &abci.ResponseOfferSnapshot{Result: abci.ResponseOfferSnapshot_ACCEPT}, nil
 }
 
-// consider begins to receive a snapshot, if it claims to be of the state that is proven.
+// consider begins to receive a snapshot, if its manifest matches the proven state and it fits on
+// the disk.
 func (n *Node) consider(s *abci.Snapshot) error {
 	n.dropIncoming()
 	b := n.finder.proven(int64(s.Height))
@@ -99,9 +101,9 @@ func (n *Node) dropIncoming() {
 
 // ApplySnapshotChunk implements abci.Application. Chunks come in their order.
 //
-// CometBFT takes a chunk from any peer, asked or not, and the first one counts. So a wrong one says
-// nothing about the snapshot: it is fetched again, and the sender is cut off. Whoever sends a state
-// that is not the one that a quorum has signed is not asked again.
+// CometBFT takes a chunk from any peer, asked or not, and the first one counts. So a wrong chunk
+// says nothing about the snapshot: it is fetched again, and its sender is banned. If the complete
+// state is not the one that a quorum has signed, all its senders are rejected.
 func (n *Node) ApplySnapshotChunk(
 	ctx context.Context, r *abci.RequestApplySnapshotChunk,
 ) (*abci.ResponseApplySnapshotChunk, error) {
@@ -152,7 +154,7 @@ func refuseSnapshot(senders ...string) *abci.ResponseApplySnapshotChunk {
 	}
 }
 
-// receive makes a snapshot of this node of what has come, if it is the state that is proven.
+// receive stores the received file as a snapshot of this node, if it has the proven state.
 func (n *Node) receive(ctx context.Context, in *incoming) (*state.Prefix, error) {
 	s, err := snapshot.Open(ctx, snapshot.Listed{
 		Index: in.manifest.Pos.Index, Path: in.path, Manifest: in.manifest,
@@ -183,8 +185,9 @@ func (n *Node) receive(ctx context.Context, in *incoming) (*state.Prefix, error)
 	return prefix.(*state.Prefix), nil
 }
 
-// install goes on with the state after a block, to which reach brings the ledger. The file of
-// heights comes first: until there are newer entries, it alone says which block that is.
+// install continues from the state after a block. The function reach brings the ledger to that
+// state. The file of heights is written first: until there are newer entries, only that file says
+// which block the state belongs to.
 func (n *Node) install(b *bootstrap, reach func() error) error {
 	at, height := b.checkpoint.Pos(), b.state.LastBlockHeight
 	n.mu.Lock()
@@ -208,7 +211,7 @@ func (n *Node) install(b *bootstrap, reach func() error) error {
 	return n.publishKeys()
 }
 
-// replaceState begins the log anew at a state that was received. A crash leads to the same.
+// replaceState restarts the log at a received state.
 func (n *Node) replaceState(b *bootstrap, prefix *state.Prefix) error {
 	if err := n.notary.restart(b, prefix.Config()); err != nil {
 		return err

@@ -20,12 +20,12 @@ import (
 )
 
 const (
-	// snapshotFormat is that of the file of package snapshot, cut into chunks.
+	// snapshotFormat identifies the format: a file of package snapshot, cut into chunks.
 	snapshotFormat = 1
 	// chunkBytes is the size of all chunks but the last one.
 	chunkBytes = 4 << 20
-	// chunksMax bounds a state to ten terabytes, and what is said about its chunks to what CometBFT
-	// lets pass.
+	// chunksMax keeps the list of chunk hashes within CometBFT's limit for a message. It allows a
+	// state of about 400 GB.
 	chunksMax = 100_000
 )
 
@@ -168,8 +168,9 @@ func (n *Node) LoadSnapshotChunk(
 	return &abci.ResponseLoadSnapshotChunk{Chunk: b[:count]}, err
 }
 
-// tell tells a member what this node has for a height. One is answered at a time; the others ask
-// again. Before CometBFT has started, the node does not know what it has, and says nothing.
+// sendBootstrap sends a member this node's bootstrap for a height, or an empty one. It serves one
+// request at a time; the other members ask again. Before CometBFT has started, the node does not
+// know what it has, and does not respond.
 func (n *Node) sendBootstrap(to juno.NodeID, height int64) {
 	if n.stores.Load() == nil || !n.telling.CompareAndSwap(false, true) {
 		return
@@ -187,8 +188,8 @@ func (n *Node) sendBootstrap(to juno.NodeID, height int64) {
 	})
 }
 
-// holds returns the snapshot of a block, 0 for the newest, that this node has with its bootstrap;
-// nil if there is none.
+// holds returns this node's snapshot of the block at a height, with its bootstrap, or nil if there
+// is none. The height 0 selects the newest snapshot.
 func (n *Node) holds(height int64) (*held, error) {
 	l := &n.library
 	l.mu.Lock()

@@ -90,7 +90,8 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 			return nil, fmt.Errorf("read the last entry, %d: %w", last, optional.ErrDamaged)
 		}
 		tip = juno.Pos{Index: last, Hash: hash}
-		if last >= o.Log.First() { // or else the next block says the time
+		// Otherwise the log begins after an installed state, and the next block supplies the time.
+		if last >= o.Log.First() {
 			e, err := o.Log.Entry(last)
 			if err != nil {
 				return nil, err
@@ -125,7 +126,8 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	return n, n.publishKeys()
 }
 
-// findTurn finds the newest change of the validators. The first block finds those before it.
+// findTurn finds the newest change of the validators. A change before the move does not count,
+// because the first block already has its result.
 func (n *Node) findTurn() error {
 	config := n.prefix.Config()
 	t := &turn{before: config, after: config}
@@ -160,7 +162,7 @@ const (
 	executeBytes   = 4 << 20
 )
 
-// execute executes the entries after an index. All of the log is final.
+// execute executes the entries after an index. Every entry in the log is committed.
 func execute(o *embedded.EngineOptions, after juno.Index) error {
 	apply := o.Machine.Apply
 	if bounded, ok := o.Machine.(optional.BoundedMachine); ok {
@@ -183,8 +185,8 @@ func execute(o *embedded.EngineOptions, after juno.Index) error {
 	return nil
 }
 
-// start starts CometBFT, which first has the application execute what it lacks, and opens the door
-// for clients.
+// start opens the transport for clients, and starts CometBFT, which first has the application
+// execute the blocks that it lacks.
 func (n *Node) start(home string) (err error) {
 	defer n.recoverWrongState(&err)
 	c, err := readConfig(home)
@@ -280,9 +282,9 @@ const (
 	blocksDB = "blockstore"
 )
 
-// chooseSync decides how a node catches up that has no blocks: from the first one on, or after a
-// state. It has to be the latter where the blocks do not hold everything, or where the node was
-// stopped while it took over a state.
+// chooseSync decides how a node without blocks catches up: from the first block, or by state sync.
+// State sync is required if the log lacks entries that no block holds, or if the node was stopped
+// while it installed a state.
 func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 	wanted := c.StateSync.Enable
 	c.StateSync.Enable = false

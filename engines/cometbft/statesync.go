@@ -14,22 +14,25 @@ import (
 	"juno"
 )
 
-// A node that is new, or has lost its files, takes over a state instead of executing all blocks. It
-// gets that as CometBFT's state sync has it: peers offer snapshots, which come in pieces. What a
-// light client would find out there, by servers that somebody has to run and trust, the members
-// tell here, over Juno's own transport: see bootstrap. A state is taken over only if a quorum of
-// voters has signed its hash.
+// A node that is new, or has lost its files, installs a state instead of executing all blocks. It
+// uses CometBFT's state sync, in which peers offer snapshots and send them in chunks. CometBFT
+// would verify them with a light client, through servers that somebody has to run and trust. Here
+// the members send the proof instead, over Juno's own transport: see bootstrap. A state is
+// installed only if a quorum of voters has signed its hash.
 
 // finder asks the other members for bootstraps.
 type finder struct {
 	node *Node
-	news chan struct{} // has one place: something was heard
+	// news signals that a response has arrived. It has capacity 1.
+	news chan struct{}
 
-	mu     sync.Mutex
-	height int64                  // that is asked for; 0 for the newest
-	asked  int                    // how often
-	heard  map[juno.NodeID]answer // of that height
-	found  *bootstrap             // the newest that was proven
+	mu sync.Mutex
+	// height is the height that is requested, or 0 for the newest.
+	height int64
+	// asked counts the requests for it.
+	asked int
+	heard map[juno.NodeID]answer // of that height
+	found *bootstrap             // the newest that was proven
 }
 
 // answer is what a member has for a height: nothing, or a bootstrap.
@@ -41,12 +44,13 @@ type answer struct {
 const (
 	// askEvery is how often the others are asked again.
 	askEvery = time.Second
-	// asksMin is how often they are asked before it is believed that they have nothing: a state can
-	// be offered only when two more blocks are there, which some have sooner.
+	// asksMin is how often the others are asked before the finder concludes that they have no
+	// state. A state can be offered only once two more blocks exist, which some members have
+	// sooner.
 	asksMin = 3
-	// newestWithin is how long a node waits at its start for others that have a state. The first
-	// minutes after a power cut should be enough for the others to start, but no operator waits so
-	// long for a ledger that never had a snapshot.
+	// newestWithin is how long a starting node waits for others that have a state. They may be
+	// starting too, after a power cut, but no operator would wait long for a ledger that never had
+	// a snapshot.
 	newestWithin = 15 * time.Second
 	// discoveryTime is how long CometBFT waits for peers that offer snapshots. It allows no less.
 	discoveryTime = 5 * time.Second
@@ -59,8 +63,8 @@ var (
 	errNoMembers = errors.New("too few members have told the same")
 )
 
-// find returns the bootstrap of a height, 0 for the newest. More than a third of the voters have to
-// tell the same of it: there is one thing in it that nobody signs, whose turn it is to propose.
+// find returns the bootstrap of a height, or the newest one for 0. More voters than may be faulty
+// must send the same data, because the proposer priorities in it are not signed.
 func (f *finder) find(ctx context.Context, height int64) (*bootstrap, error) {
 	if b := f.proven(height); b != nil {
 		return b, nil
@@ -113,7 +117,7 @@ func (f *finder) proven(height int64) *bootstrap {
 	return f.found
 }
 
-// hear takes what a member says about a height; empty for nothing.
+// hear records a member's response for a height. An empty text means that it has no bootstrap.
 func (f *finder) hear(from juno.NodeID, height int64, text []byte) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -139,8 +143,8 @@ func (f *finder) hear(from juno.NodeID, height int64, text []byte) {
 	}
 }
 
-// judge returns what enough voters say, if it is proven. There is no state when none can get enough
-// voices any more.
+// decide returns a bootstrap that enough voters have sent, and that is valid. It returns errNoState
+// once no bootstrap can get enough voters any more, and nil, nil while it is undecided.
 func (f *finder) decide() (*bootstrap, error) {
 	members, faulty := f.node.notary.known(), f.node.options.Known.Faulty()
 	f.mu.Lock()
@@ -173,7 +177,7 @@ func (f *finder) decide() (*bootstrap, error) {
 	return nil, nil
 }
 
-// provider is what CometBFT's state sync asks for the part of a state that is its own.
+// provider supplies CometBFT's own part of a state to its state sync.
 type provider struct{ *finder }
 
 var _ statesync.StateProvider = provider{}
@@ -184,8 +188,9 @@ func (p provider) at(ctx context.Context, height uint64) (*bootstrap, error) {
 	return p.find(within, int64(height))
 }
 
-// AppHash implements statesync.StateProvider. After an error CometBFT would refuse only the
-// snapshot, and its sender could go on with others that do not exist. OfferSnapshot refuses him.
+// AppHash implements statesync.StateProvider. It returns no error for a state that does not exist,
+// because CometBFT would then refuse only that snapshot, and its sender could offer further ones.
+// OfferSnapshot rejects the sender instead.
 func (p provider) AppHash(ctx context.Context, height uint64) ([]byte, error) {
 	b, err := p.at(ctx, height)
 	if errors.Is(err, errNoState) {

@@ -24,7 +24,7 @@ func (n *Node) setStatus(height int64) {
 	s := &cluster.Status{Applied: n.tip, Reachable: true}
 	s.ID, s.Config, s.Term = n.options.ID, config, n.termAt(height)
 	s.Last, s.Committed = n.tip, n.tip
-	// While the validators of before still decide, a node needs its key of before.
+	// While the previous validators still decide, a node still needs its previous key.
 	s.TermKnown = height+1 >= n.turn.Load().from
 	s.Halted, s.ModeNonce = mode.Halted, mode.Nonce
 	s.Role = consensus.Observer
@@ -120,8 +120,8 @@ func heightOfPeer(p p2p.Peer) int64 {
 	return 0
 }
 
-// apart says why a node cannot decide the next block with the voters at some heights, or "".
-// Entries do not show that, because most blocks may be empty.
+// apart returns why a node cannot decide the next block with the voters, given their heights, or
+// "". Log positions would not show that, because most blocks may be empty.
 func apart(c *juno.EpochConfig, id juno.NodeID, heights map[juno.NodeID]int64) string {
 	ahead, behind := 0, 0
 	for _, m := range c.Voters {

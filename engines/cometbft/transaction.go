@@ -12,11 +12,11 @@ import (
 
 const (
 	transactionVersion = 1
-	// transactionBytesMax leaves room for several transactions in a block. Clients sign batches of
-	// less than a megabyte.
+	// transactionBytesMax lets several transactions fit in a block. Clients sign batches of less
+	// than a megabyte.
 	transactionBytesMax = 4 << 20
-	// atomicBytesMax is the same for an atomic batch, with type and length of each entry. A block
-	// holds 53 MiB.
+	// atomicBytesMax is the limit for an atomic batch, with the type and length of each entry. A
+	// block holds 53 MiB.
 	atomicBytesMax = cost.AtomicBytesMax + 4*(1+juno.AtomicCommandsMax)
 )
 

@@ -9,24 +9,25 @@ import (
 	"juno/db/state"
 )
 
-// judge decides which transactions may follow the log. CheckTx, PrepareProposal, ProcessProposal
-// and FinalizeBlock all ask it, so what one of them takes the others take, too. It is not safe for
-// concurrent use.
+// txChecker decides which transactions may follow the log. CheckTx, PrepareProposal,
+// ProcessProposal and FinalizeBlock all use it, so they apply the same rules. Its prefix is the
+// state of the log's keys, membership and request numbers, to which it appends entries on trial. It
+// is not safe for concurrent use.
 type txChecker struct {
 	prefix *state.Prefix
 	batch  *juno.BatchVerifier
-	// seen has the transactions whose signatures were good, so that each is verified once. Whether
-	// the key is still valid is the prefix's to say.
+	// seen has the transactions whose signatures were valid, so that each is verified once. The
+	// prefix still checks whether the key is valid.
 	seen recent
-	// large is the newest transaction of megabytes until the next block: CometBFT shows it five
-	// times, and parsing hashes all its commands.
+	// large caches the newest transaction of more than forwardBytesMax until the next block.
+	// CometBFT presents it five times, and parsing hashes all its commands.
 	large *transaction
-	// tip is the end of the log, and time that of its last entry.
+	// tip is the end of the log, and time is the time of its last entry.
 	tip  juno.Pos
 	time juno.Millis
-	// epoch is that at the beginning of the block.
+	// epoch is the epoch at the beginning of the block.
 	epoch uint32
-	// rounds is what terms have beside the heights, see Origin.Rounds.
+	// rounds is added to a block's height to give the round of its term; see Origin.Rounds.
 	rounds int64
 }
 
@@ -75,7 +76,7 @@ func (c *txChecker) read(txs [][]byte) ([]*transaction, []error) {
 	return all, errs
 }
 
-// parse is parseTransaction.
+// parse is parseTransaction, with the cache c.large.
 func (c *txChecker) parse(tx []byte) (*transaction, error) {
 	if len(tx) <= forwardBytesMax {
 		return parseTransaction(tx)
@@ -134,7 +135,7 @@ func (c *txChecker) termAt(height int64) juno.Term {
 	return juno.TermOf(c.prefix.Config().Epoch, uint32(c.rounds+height))
 }
 
-// attempt runs a function and takes back what it has appended.
+// attempt runs a function, and then removes the entries that it has appended to the prefix.
 func (c *txChecker) attempt(run func()) {
 	before := c.prefix.Last()
 	defer func() { c.prefix.TruncateTo(before) }()

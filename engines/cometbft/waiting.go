@@ -36,15 +36,15 @@ func (w waiting) end(k transactionKey, err error) {
 	delete(w, k)
 }
 
-// undecided returns those of the transactions that clients of this node still wait for.
+// undecided returns the transactions that clients of this node still wait for.
 func (a *application) undecided(all []forwarded) []forwarded {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return slices.DeleteFunc(all, func(t forwarded) bool { return len(a.waiting[t.key]) == 0 })
 }
 
-// refuse tells those who wait for a transaction why it cannot get into the log any more. If another
-// one has brought the same requests, the log has the answer.
+// refuse gives an error to the proposals of a transaction that can no longer get into the log. If
+// another transaction has used the same request numbers, they are answered from the log instead.
 func (a *application) refuse(t *transaction, err error) {
 	if a.isInLog(t.proposal) {
 		for _, p := range a.waiting[t.key] {
@@ -59,8 +59,8 @@ func (a *application) refuse(t *transaction, err error) {
 	a.waiting.end(t.key, err)
 }
 
-// answer tells those who wait for the transactions of a block what became of them, and then those
-// whose requests were in another transaction.
+// answer gives their outcomes to the proposals whose transactions are in a block. It then answers
+// the proposals whose request numbers another transaction has used.
 func (a *application) answer(b *block) {
 	for _, t := range b.taken {
 		if t.count == 0 {
@@ -83,7 +83,7 @@ func (a *application) answer(b *block) {
 	a.changed(b)
 }
 
-// outcomes returns what became of the commands of a transaction.
+// outcomes returns the outcomes of a transaction's commands.
 func (b *block) outcomes(t taken) []juno.Outcome {
 	at, count := t.at, t.count
 	if b.entries[at].Type == juno.EntryBatchHead {
@@ -114,8 +114,9 @@ func (a *application) usedRequests(p *cluster.Proposal) []bool {
 	return used
 }
 
-// recollect answers a proposal of which a request was used: with the first outcomes if the log
-// holds the same commands under these numbers. It reads the computed state, and may wait for it.
+// recollect answers a proposal of which a request number is already used. It gives the original
+// outcomes if the log holds the same commands under these numbers, and otherwise an error. It reads
+// the executed state, and may wait for it.
 func (a *application) recollect(p *cluster.Proposal) {
 	outcomes, err := a.firstOutcomes(p)
 	if err != nil {

@@ -23,7 +23,8 @@ func apartFlag(set *flag.FlagSet) *int {
 type node struct {
 	dir *datadir.Directory
 	id  juno.NodeID
-	// address is where it listens for other validators, and peer how they know it there.
+	// address is where the node listens for other validators, and peer is the same with its ID, as
+	// in ID@host:port.
 	address, peer string
 	known         []string // further peers
 	// finish, if not nil, adds to the files of CometBFT.
@@ -92,7 +93,8 @@ func (n *node) checkEmpty() error {
 	return nil
 }
 
-// listenAbove sets the address to one that is so many ports above the node's in a membership.
+// listenAbove sets the address to the node's address in a membership, with the port increased by
+// apart.
 func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
 	m, _, _ := members.Member(n.id)
 	if m.Address == "" {

@@ -1,5 +1,9 @@
-// Command juno-comet runs Juno ledgers whose nodes agree by CometBFT. Everything else is done with
-// the program juno, which speaks to such a ledger as to any other.
+// Command juno-comet runs Juno nodes on the CometBFT consensus engine. Its subcommands init, join
+// and move configure the directories of nodes, start runs a node, and reset rebuilds a damaged one.
+// Each has a file of its name; convert.go has what the first three share. Everything else is done
+// with the program juno, which works with such a ledger as with any other.
+//
+// A node's home is the folder with CometBFT's files, in the node's directory.
 package main
 
 import (

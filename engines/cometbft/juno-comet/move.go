@@ -66,7 +66,7 @@ func moveNodes(ctx context.Context, c cli.Console, paths []string, apart int) er
 	return nil
 }
 
-// agree wants two nodes to leave at the same place.
+// agree returns an error unless two nodes have the same origin.
 func agree(one, other string, a, b *cometbft.Origin) error {
 	if a.ID() == b.ID() {
 		return nil

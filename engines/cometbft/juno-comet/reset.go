@@ -86,7 +86,7 @@ var errOnlyVoter = errors.New("as far as its log can be read it is the only vote
 	"else has to have the ledger: put it back from a copy, or if others vote by now, give it a " +
 	"new directory and key with juno node recover")
 
-// othersHoldIt wants somebody else to be a voter of the ledger.
+// othersHoldIt returns an error if the node is the ledger's only voter.
 func othersHoldIt(path string) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -100,7 +100,8 @@ func othersHoldIt(path string) error {
 	if err == nil {
 		defer log.Close()
 	}
-	members, err := salvage.Members(dir, log) // those that can be read count
+	// The memberships that can be read are used, even after an error.
+	members, err := salvage.Members(dir, log)
 	if members == nil {
 		return err
 	}

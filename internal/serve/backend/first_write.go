@@ -11,9 +11,9 @@ import (
 )
 
 // startsFirst reports whether the node of a reader's directory must start before a query, because a
-// write depends on the query. The result behind says that the directory lags behind its archive,
-// whose entries the start would append. A trial in a transaction may be rolled back, so it leaves
-// an up-to-date copy passive.
+// write depends on the query. The result behind says that the directory may not write as it is,
+// typically because the start must first append entries from the archive. A trial in a transaction
+// may be rolled back, so it leaves an up-to-date copy passive.
 func startsFirst(ctx context.Context, reader *embedded.Ledger) (starts, behind bool) {
 	writes, selects := nearby.Writes(ctx)
 	if !writes || !reader.ReadOnly() {
