@@ -68,7 +68,7 @@ type Archiver struct {
 
 	tracker *coverage.Tracker // nil unless it is the regular archive
 	accept  bool
-	doubt   string // the newest that was printed
+	warning string // the newest that was printed
 }
 
 // New returns an archiver for an open ledger, which the caller closes after the last round.
@@ -136,8 +136,8 @@ func (a *Archiver) Round(ctx context.Context) error {
 	updated := err == nil
 	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
 	// A copy would hide a dead archiver, and so would the empty mount point of the archive.
-	doubtful := regular && a.to.drops() && a.tracker.Last().Restarted
-	if err == nil && updated && !doubtful && (regular || a.repeats) {
+	restarted := regular && a.to.drops() && a.tracker.Last().Restarted
+	if err == nil && updated && !restarted && (regular || a.repeats) {
 		a.record(last)
 	}
 	return err

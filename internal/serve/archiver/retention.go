@@ -63,11 +63,11 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 	if !regular {
 		return err
 	}
-	doubt := a.tracker.Doubt()
-	if doubt != "" && doubt != a.doubt {
-		a.output.Warn(doubt)
+	warning := a.tracker.Doubt()
+	if warning != "" && warning != a.warning {
+		a.output.Warn(warning)
 	}
-	a.doubt = doubt
+	a.warning = warning
 	if loss := a.tracker.Loss(); loss != "" {
 		return errors.Join(err, errors.New(loss))
 	}
