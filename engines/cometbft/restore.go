@@ -28,7 +28,7 @@ type incoming struct {
 	senders []string // of its chunks
 }
 
-// incomingName is the file of a snapshot that is not whole yet, among those of CometBFT.
+// incomingName is the file, in the node's home, of a snapshot that is being received.
 const incomingName = "incoming"
 
 // OfferSnapshot implements abci.Application. CometBFT has asked provider for the state at that

@@ -43,8 +43,9 @@ func hasKey(members []juno.Member, key juno.PublicKey) bool {
 	return slices.ContainsFunc(members, func(m juno.Member) bool { return m.Public == key })
 }
 
-// votersWith returns the validators with a hash, if they are the voters in force after an entry, or
-// those of an epoch just before: CometBFT needs two blocks for a change. It is nil for others.
+// votersWith returns the validator set with a hash, if it consists of the voters in force after an
+// entry, or of the voters of an epoch just before: CometBFT needs two blocks for a change.
+// Otherwise it returns nil.
 func votersWith(members *verify.Memberships, at juno.Index, hash []byte) *types.ValidatorSet {
 	after := members.At(at + 1).Config().Epoch
 	for back := range min(turnAfter+1, after+1) {

@@ -33,8 +33,8 @@ const (
 type Opener func(ctx context.Context, path string, o backend.Options, log *slog.Logger) (
 	_ backend.Backend, close func() error, _ error)
 
-// bookSet is the books in a directory, such as tenants/north and tenants/south. The methods that
-// end it take a nil one.
+// bookSet holds the books in a directory, such as tenants/north and tenants/south. Its methods
+// freeze and close accept a nil receiver.
 type bookSet struct {
 	root    string
 	options Options
@@ -156,7 +156,8 @@ func isFile(path string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// publish gives the new callers of a name to a book, or with nil to none. It fails during a stop.
+// publish routes new callers of a name to a book, or to none if b is nil. It reports false once the
+// server is stopping.
 func (s *bookSet) publish(name string, b *book) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -172,7 +173,7 @@ func (s *bookSet) publish(name string, b *book) bool {
 	return true
 }
 
-// freeze returns the books that are served. No other is from then on.
+// freeze returns the books that are served, and makes later calls of publish fail.
 func (s *bookSet) freeze() []*book {
 	if s == nil {
 		return nil

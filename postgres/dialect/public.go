@@ -13,8 +13,8 @@ import (
 )
 
 // Any client can add tables to the catalog by deploying contracts. Most queries of tools cannot see
-// those: they ask for what is on the search path, or for one oid. This file proves that of a query,
-// so that a catalog without the tables of contracts can answer it.
+// those tables: they ask for what is on the search path, or for one oid. This file proves that a
+// query cannot, so that a catalog without the tables of contracts can answer it.
 //
 // Call an object public if it belongs to no contract. A table in FROM is confined if only its rows
 // about public objects can reach the result: it has no others, or a condition ties one of its owner

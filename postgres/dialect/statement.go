@@ -100,8 +100,8 @@ type CopyOptions struct {
 	Columns    []string // FROM STDIN: the columns that the client sends, all if empty
 	Match      bool     // HEADER MATCH: the header must have exactly the names of Columns
 	Encoding   string   // as the client named it; empty for UTF-8
-	// ForceNull are the columns in which Null is NULL even in quotes, or "*". In those of
-	// ForceNotNull it is a text even without quotes.
+	// ForceNull lists the columns in which the string Null means NULL even in quotes, or "*". In
+	// the columns of ForceNotNull it is text even without quotes.
 	ForceNull, ForceNotNull []string
 }
 

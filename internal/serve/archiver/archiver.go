@@ -1,8 +1,11 @@
-// Package archiver runs the rounds that copy a ledger's log to its archive.
+// Package archiver runs the rounds that copy a ledger's log to its archive. A round is one pass
+// that adds the new entries. Read archiver.go first.
 //
-// Package archive writes the files. A round also does everything else that an operator relies on:
-// it fences other directories after a takeover, reads the files back so that the node may drop its
-// entries, and records its success for monitoring.
+// Package archive writes the files. A round also does everything else that an operator relies on.
+// It fences other directories after a takeover, which means that it leaves a record in the archive
+// on which they refuse to write. It reads the files back so that the node may drop its entries, and
+// records its success for monitoring. Only a node's regular archive lets it drop entries; see
+// regular.go.
 //
 // The subcommand juno archive calls [Archiver.Round] itself. A gateway or a node uses [Flags],
 // which runs the same rounds in the background.
@@ -68,7 +71,8 @@ type Archiver struct {
 
 	tracker *coverage.Tracker // nil unless it is the regular archive
 	accept  bool
-	warning string // the newest that was printed
+	// warning is the tracker's last warning, which is not printed again.
+	warning string
 }
 
 // New returns an archiver for an open ledger, which the caller closes after the last round.
@@ -100,7 +104,9 @@ func (a *Archiver) readFrom(ledger *embedded.Ledger) {
 // Round adds the new entries to the archive. After an error it may be called again.
 func (a *Archiver) Round(ctx context.Context) error {
 	o := a.o
-	o.To = a.store // the winner may have changed since the last round
+	// Start from the whole store, because the current timeline may have changed since the last
+	// round.
+	o.To = a.store
 	if err := a.to.identify(ctx, o); err != nil {
 		return err
 	}
@@ -135,7 +141,9 @@ func (a *Archiver) Round(ctx context.Context) error {
 	}
 	updated := err == nil
 	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
-	// A copy would hide a dead archiver, and so would the empty mount point of the archive.
+	// The record of a round feeds the monitoring. A one-off copy to another destination must not
+	// refresh it, or it would hide a dead archiver. Neither must a round that has begun again in an
+	// empty location, which may be the archive's mount point.
 	restarted := regular && a.to.drops() && a.tracker.Last().Restarted
 	if err == nil && updated && !restarted && (regular || a.repeats) {
 		a.record(last)

@@ -22,7 +22,7 @@ type Backend interface {
 
 	// Query starts one SQL statement. It sees every write that a Signer has acknowledged.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
-	// Schema returns the tables and functions, those of contracts among them.
+	// Schema returns the tables and functions, including the tables of contracts.
 	Schema(ctx context.Context) (juno.Schema, error)
 	// Describe returns the types of a statement's parameters and columns, without running it.
 	Describe(ctx context.Context, text string, given []juno.ValueKind) (

@@ -17,8 +17,8 @@ import (
 	"juno/vfs"
 )
 
-// Observations and snapshots change nothing, but elsewhere they start the node. This file does both
-// for a backup, which must stay passive.
+// Observations and snapshots do not change the ledger, but they normally start the node. This file
+// does both without a node for a backup, which must stay passive.
 
 // IsBackup reports whether a directory is a backup or a standby that has not taken over.
 func IsBackup(path string) bool { return takeover.IsBackup(vfs.OS{}, path) }

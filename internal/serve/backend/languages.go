@@ -45,8 +45,7 @@ func hasMemo(language juno.Language, text string) bool {
 }
 
 // beginsCommand reports whether a text begins as a command of its language does. That must be
-// checked because juno.CommandLanguage gives every text a language, even the clause "memo 'room
-// (#1)'".
+// checked because every text has a language, even the clause "memo 'rent (#1)'".
 func beginsCommand(language juno.Language, text string) bool {
 	return language != juno.LanguageHopper && language != juno.LanguageHoplite ||
 		hasMemo(language, text) || strings.HasPrefix(text, juno.VerbTransfer) ||

@@ -24,7 +24,8 @@ type Local struct {
 	report  func(context.Context) (*juno.NodeReport, error)
 	peers   *peers // nil: receipts are made without other nodes
 	schemas schemas
-	writers string // they do not change while a ledger is open
+	// writers lists the directory's takeovers, which do not change while the ledger is open.
+	writers string
 }
 
 var _ Backend = (*Local)(nil)

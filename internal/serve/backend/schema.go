@@ -39,7 +39,7 @@ type askedSchema struct {
 // schemaLasts is how long a new table of a contract may be missing.
 const schemaLasts = time.Second
 
-// get returns the tables of the ledger, those of contracts among them.
+// get returns the schema of the ledger, including the tables of contracts.
 func (s *schemaCache) get(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 ) (juno.Schema, error) {
