@@ -11,8 +11,7 @@ import (
 // jargonFolders lists the folders whose source TestJargonInSource does not check, with the packages
 // below them. Take a folder out once its comments and names have been rewritten.
 var jargonFolders = strings.Fields(`
-	archive gateway postgres server
-	internal/recovery internal/serve internal/storage
+	archive internal/recovery internal/storage
 `)
 
 var (
