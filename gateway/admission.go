@@ -17,9 +17,9 @@ const (
 	serviceTime = 500 * time.Millisecond
 	// admitWithin is how long a write waits for admission before it is refused.
 	admitWithin = 500 * time.Millisecond
-	// neverRefusedWrites is how many concurrent writes wait without the timeout admitWithin,
+	// patientWrites is how many concurrent writes wait without the timeout admitWithin,
 	// whatever their size. An import with a few workers only waits for itself.
-	neverRefusedWrites = 16
+	patientWrites = 16
 
 	// The weight of a write is the size of its body, within these bounds. The upper one lets other
 	// writes run beside a large batch.
@@ -69,7 +69,7 @@ func (a *admission) enter(ctx context.Context, weight int) error {
 		return nil
 	}
 	w := &queuedWrite{weight, make(chan struct{})}
-	element, exempt := a.queue.PushBack(w), a.writes <= neverRefusedWrites
+	element, exempt := a.queue.PushBack(w), a.writes <= patientWrites
 	a.mu.Unlock()
 
 	if !exempt {

@@ -40,10 +40,10 @@ func TestAdmissionBoundaries(t *testing.T) {
 			}
 		}
 		var workers sync.WaitGroup
-		for i := range neverRefusedWrites + 1 {
+		for i := range patientWrites + 1 {
 			workers.Go(func() {
 				err := large.enter(t.Context(), weightMax)
-				if (err == nil) != (i < neverRefusedWrites) {
+				if (err == nil) != (i < patientWrites) {
 					t.Errorf("slow batch %d: %v", i+1, err)
 				}
 				if err == nil {

@@ -102,7 +102,8 @@ func TestStalledCallerBoundary(t *testing.T) {
 			defer conn.Close()
 			reading := time.AfterFunc(pause, func() { _, _ = io.Copy(io.Discard, caller) })
 			defer reading.Stop()
-			_, err := newTimedWriter(pipedResponse{Conn: conn}, stuckAfterDefault).Write([]byte("row"))
+			w := newTimedWriter(pipedResponse{Conn: conn}, stuckAfterDefault)
+			_, err := w.Write([]byte("row"))
 			if !errors.Is(err, want) {
 				t.Errorf("a pause of %s: got %v, want %v", pause, err, want)
 			}
