@@ -349,8 +349,8 @@ func (s *csvSink) row(values []juno.Value) error {
 		switch text := cellText(ofColumn(&s.columns[i], &values[i])); values[i].Kind {
 		case juno.Null:
 			s.cells[i] = juno.Value{}
-		// A blob is escaped too, because its base64 may begin with a plus sign.
 		case juno.Text, juno.Blob:
+			// A blob is escaped too, because its base64 may begin with a plus sign.
 			s.cells[i] = juno.TextValue(s.text(text))
 		default:
 			s.cells[i] = juno.Value{Kind: juno.Exact, Text: text}

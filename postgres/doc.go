@@ -11,7 +11,7 @@
 //   - A session is one connection after its startup message.
 //   - A portal is a statement bound to its arguments. A cursor is a portal that DECLARE has made.
 //   - An answer is the result of a portal's query.
-//   - A block is a transaction that the client has begun with BEGIN. Outside a block, the statements
+//   - A block is a transaction that the client has begun with BEGIN. Outside a block, statements
 //     of one simple query, or before one Sync, form an implicit transaction.
 //   - The mode is the setting juno.transactions: atomic, strict or immediate.
 //   - A request number identifies a command, which is executed at most once under it. A client

@@ -38,8 +38,8 @@ func (s *session) settleBefore(kind byte, body []byte) {
 	unnamed := len(body) > 0 && body[0] == 0
 	switch {
 	case kind == 'B', kind == 'D', kind == 'E', kind == 'P' && unnamed, kind == 'X':
-	// The commit at this Sync validates them.
 	case kind == 'S' && s.implicit.open:
+		// The commit at this Sync validates them.
 	default:
 		s.skipAfter(s.settle())
 	}

@@ -93,9 +93,9 @@ func (s *session) once(one juno.Statement) error {
 	switch statement.Verb {
 	case dialect.Select:
 		err = s.open(p)
-	// These are not described here: write finds their columns, so that a long text is parsed once
-	// less.
 	case dialect.Insert, dialect.Call:
+		// These are not described here: write finds their columns, so that a long text is parsed
+		// once less.
 	default:
 		err = s.describe(p.of)
 		p.columns = p.of.columns

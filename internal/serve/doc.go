@@ -9,7 +9,7 @@
 //
 // # Terms
 //
-//   - A book is one served ledger with its sessions and limits. A tenant is the goroutine that keeps
+//   - A book is one served ledger with its sessions and limits. A tenant is a goroutine that keeps
 //     one subdirectory of StartBooks served.
 //   - A caller is a program at one of the ports, and a token is its credential. A client is an
 //     identity in the ledger, whose key signs commands under unique request numbers.

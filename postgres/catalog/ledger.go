@@ -55,8 +55,8 @@ func (b *builder) tables(schema juno.Schema) {
 	for i := range schema.Tables {
 		t := &schema.Tables[i]
 		switch module, _, found := strings.Cut(t.Name, "."); {
-		// The table trial only serves EXPLAIN CALL, and tools read every table that is listed.
 		case t.Function, t.Name == "trial":
+			// The table trial only serves EXPLAIN CALL, and tools read every table that is listed.
 		case !found:
 			b.ledgerTable(t, namespaces)
 		case !system.IsReservedSchema(module): // its tables would pass for the ledger's own

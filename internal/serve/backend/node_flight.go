@@ -71,8 +71,8 @@ func (w *nodeWriter) await(f *flight, within time.Duration) ([]juno.Outcome, err
 				return nil, fmt.Errorf("%w: the node has had no result for %s", juno.ErrUnknown,
 					within)
 			}
-		// An earlier copy of the proposal may have been executed, so the outcome is unknown.
 		case f.copies.Load() > 1 && !errors.Is(err, juno.ErrReused):
+			// An earlier copy of the proposal may have been executed, so the outcome is unknown.
 			return nil, outcome.InDoubt(err)
 		default:
 			return nil, err

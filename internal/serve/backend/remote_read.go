@@ -24,8 +24,8 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	pinned := t != nil && k.how == client.Local
 	var head juno.Head
 	switch {
-	// The requested entry is known to exist, so the nodes will not wait for it in vain.
 	case !pinned && q.At <= k.Client.Head().Index:
+		// The requested entry is known to exist, so the nodes will not wait for it in vain.
 	case t != nil && q.At != 0:
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
