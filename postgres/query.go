@@ -94,8 +94,8 @@ func (s *session) once(one juno.Statement) error {
 	case dialect.Select:
 		err = s.open(p)
 	case dialect.Insert, dialect.Call:
-		// These are not described here: write finds their columns, so that a long text is parsed
-		// once less.
+		// These are not described here. The method write finds their columns, which saves parsing
+		// a long text again.
 	default:
 		err = s.describe(p.of)
 		p.columns = p.of.columns
