@@ -31,8 +31,8 @@ func TestOrigin(t *testing.T) {
 		peer, headers string
 		want          Origin
 	}{
-		{peer, all, Origin{"192.0.2.1", true, "/a/b", "ann"}},
-		{"[::1]:5", all, Origin{"192.0.2.1", true, "/a/b", "ann"}},
+		{peer, all, Origin{"192.0.2.1", true, "/a/b", "ann", ""}},
+		{"[::1]:5", all, Origin{"192.0.2.1", true, "/a/b", "ann", ""}},
 		{"10.0.1.1:5", all + "|" + all, Origin{Address: "10.0.1.1:5"}},
 		{peer, "Proto: http|Prefix: /", Origin{Address: peer}},
 		{peer, "For: 192.0.2.9, 192.0.2.1:80|For: ::ffff:10.0.0.2", Origin{Address: "192.0.2.1"}},
