@@ -86,7 +86,7 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 	case full:
 		s.State = "full"
 		s.Problem = "the book refuses new writes; raise size_bytes_max in " +
-			filepath.Join(b.Path, "juno.conf") + ", and close and open the book"
+			filepath.Join(b.Path, "juno.conf")
 		warnTo(c)(s.Problem)
 	}
 	return s, err

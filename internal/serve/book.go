@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -56,6 +57,10 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 	if node, ok := ledger.(*backend.Local); ok {
 		node.Internal(inside.Key{}).Registry().Store(&b.registry)
 		b.size.bytesMax = node.Internal(inside.Key{}).Settings().SizeBytesMax
+		b.size.written = b.size.bytesMax
+		b.size.settings = func() (datadir.Settings, error) {
+			return node.Directory().Settings(os.LookupEnv)
+		}
 		b.size.measure = func() int64 {
 			log, state, snapshots := node.DiskBytes()
 			return log + state + snapshots

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
@@ -38,10 +39,14 @@ var duplicateCodes = []juno.Code{
 // the ledger appends itself, for example at deadlines, do not pass through it. The zero value has
 // no limit.
 type sizeLimit struct {
-	bytesMax int64
-	measure  func() int64
+	measure func() int64
+	// settings reads the book's settings as they are now.
+	settings func() (datadir.Settings, error)
 
-	mu       sync.Mutex
+	mu sync.Mutex
+	// bytesMax is the limit in force, or 0 for none. written is the setting as it was last read.
+	bytesMax, written int64
+
 	measured time.Time
 	full     bool
 	// retriesUntil is when the retries so far would have been paid for at retryBytesPerSecond.
@@ -51,7 +56,8 @@ type sizeLimit struct {
 // checkSize refuses a write if the book is full, unless the write repeats an earlier one. The
 // sender of a retry must be able to learn that the first attempt has paid.
 func (b *book) checkSize(ctx context.Context, sent submission) error {
-	if b.size.bytesMax == 0 || !b.isFull() {
+	bytesMax, full := b.isFull()
+	if !full {
 		return nil
 	}
 	if err := sent.unpack(); err != nil {
@@ -74,7 +80,7 @@ func (b *book) checkSize(ctx context.Context, sent submission) error {
 		Limit: budget.Size,
 		Hint:  "Nothing was sent. Ask the operator to raise the limit.",
 		Message: fmt.Sprintf("%s has reached its size limit of %d MiB (size_bytes_max)", subject,
-			b.size.bytesMax>>20),
+			bytesMax>>20),
 	}
 	if repeats {
 		refusal.Hint = "This repeats an earlier write. Too many retries have come; send it later."
@@ -82,15 +88,27 @@ func (b *book) checkSize(ctx context.Context, sent submission) error {
 	return refusal
 }
 
-// isFull reports whether the files of the book exceed its limit, and logs when that changes.
-func (b *book) isFull() bool {
+// isFull reports whether the files of the book exceed its limit, and logs when that changes. It
+// also returns that limit.
+func (b *book) isFull() (bytesMax int64, full bool) {
 	s := &b.size
+	if s.measure == nil {
+		return 0, false
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if time.Since(s.measured) < measureEvery {
-		return s.full
+		return s.bytesMax, s.full
 	}
-	bytes, wasFull := s.measure(), s.full
+	// A change of the setting applies at once, because juno status reports by the file. While the
+	// file is invalid, the last limit stays.
+	if now, err := s.settings(); err == nil && now.SizeBytesMax != s.written {
+		s.bytesMax, s.written = now.SizeBytesMax, now.SizeBytesMax
+	}
+	bytes, wasFull := int64(0), s.full
+	if s.bytesMax > 0 {
+		bytes = s.measure()
+	}
 	s.measured, s.full = time.Now(), bytes > s.bytesMax
 	switch {
 	case s.full && !wasFull:
@@ -100,7 +118,7 @@ func (b *book) isFull() bool {
 		b.options.Log.Info("the ledger is within size_bytes_max again",
 			"event", "size_within", "bytes", bytes, "bytes_max", s.bytesMax)
 	}
-	return s.full
+	return s.bytesMax, s.full
 }
 
 // admitRetry reports whether the log may take these commands of a retry, and counts them if so.

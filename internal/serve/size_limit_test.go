@@ -75,10 +75,8 @@ func TestFullBookRefusesOnlyNewWrites(t *testing.T) {
 	h.await("[[1]]", func() string { return h.sql(north, payments+" WHERE amount = 77") })
 
 	limit(1 << 30)
-	h.must(os.Rename(h.path("north", "tokens"), h.path(".tokens")))
-	h.awaitLog("book_closed")
-	h.must(os.Rename(h.path(".tokens"), h.path("north", "tokens")))
 	h.await("200", func() string { return h.ask("north", "POST /north/v1/journal "+entry("two")) })
+	h.awaitLog("size_within")
 }
 
 func TestSizeBoundary(t *testing.T) {
@@ -114,7 +112,7 @@ func TestFullLedgerAnswersSignedRetries(t *testing.T) {
 	}
 	send(100, "a", 200)
 	w.size.mu.Lock()
-	w.size.bytesMax = 1
+	w.size.bytesMax, w.size.measured = 1, time.Time{}
 	w.size.mu.Unlock()
 	send(100, "a", 200)
 	send(101, "a", 200)

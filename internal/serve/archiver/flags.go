@@ -113,7 +113,7 @@ func (f *Flags) refuseCopy(
 		return nil
 	}
 	remedy := fmt.Sprintf("If it is to replace the primary, stop the primary and run: juno "+
-		"promote %s --archive %s. Otherwise leave out --archive", dir.Path,
+		"promote %s --archive %s. For a test, use juno restore --sandbox", dir.Path,
 		salvage.NameOf(f.address))
 	if copied {
 		return fmt.Errorf("%s is a copy, and --archive is for the primary. %s", dir.Path, remedy)
