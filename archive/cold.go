@@ -9,8 +9,8 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
-// explainCold adds to the error of a cold part that a reader of the whole archive needs the others
-// too: to restore them one at a time would take hours for each.
+// explainCold adds advice to the error of a cold part. A reader of the whole archive needs the
+// other cold parts too, and restoring them one at a time would take hours for each.
 func explainCold(err error) error {
 	if !archivefile.IsCold(err) {
 		return err
@@ -18,12 +18,15 @@ func explainCold(err error) error {
 	return fmt.Errorf("%w; to read the whole archive, restore all of its cold files", err)
 }
 
-// directoryLedger is a Ledger whose directory has the last result of Held, from any process.
+// directoryLedger is a Ledger that has a directory. The directory stores the last result of Held
+// from any process, and the ledger's writers and halts.
 type directoryLedger interface {
 	Directory() *datadir.Directory
 }
 
-// readBack returns the entry up to which an earlier Held has compared the archive with this ledger.
+// readBack returns the entry up to which an earlier call of Held has compared the archive with this
+// ledger, or 0. An earlier result counts only if the ledger still has its position, and if the
+// compared range began no later than the log does now.
 func (o *Options) readBack() (last juno.Index) {
 	results := []datadir.Archived{o.lastHeld}
 	if l, ok := o.Ledger.(directoryLedger); ok {
@@ -39,8 +42,10 @@ func (o *Options) readBack() (last juno.Index) {
 	return last
 }
 
-// replaceCold archives the entries after one again, because a part became cold before it was read
-// back. Where new parts could not be read back either, every round would repeat that in vain.
+// replaceCold archives the entries after the given one again, because a part became cold before
+// Held had read it back. It returns the error of the cold part instead if this process is no
+// archiver, if the log has dropped those entries, or if the newest part cannot be read either. In
+// the last case every round would repeat the upload in vain.
 func (h *holding) replaceCold(ctx context.Context, after juno.Index) (err error) {
 	listed := chain(h.listing.all)
 	if !h.archiver || after < h.Ledger.Dropped() || h.reader.check(&listed[len(listed)-1]) != nil {

@@ -1,5 +1,4 @@
-// Package archive keeps the history of a ledger at another place, a directory or a bucket, and
-// reads it from there.
+// Package archive copies the history of a ledger to a directory or a bucket, and reads it back.
 //
 //	last, err := archive.Update(ctx, &archive.Options{Ledger: ledger, ID: id, To: store})
 //	err = archive.Read(ctx, store, id, receiver)
@@ -7,18 +6,30 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
+// Read update.go first, which writes an archive. Then read.go reads one, and held.go checks which
+// entries a node may drop from its log.
+//
 // # Concepts
 //
-// An archive is made of parts. A part is a carrier (package snapshot) whose entries continue those
-// of the part before; the first one begins with entry 1, or with a snapshot whose state is proven.
-// Its name says what it has:
+// An archive is made of files called parts. A part is an export (package snapshot) whose entries
+// continue the part before it. The first part begins with entry 1, or with a snapshot, which is
+// also called a state. The name of a part gives its first and last entry:
 //
 //	LEDGER/000000000001-000000250000.juno
 //	LEDGER/000000250001-000000250117.juno
 //
-// LEDGER is the hash that names the ledger, so one place can have several. The name of a part that
-// begins with a state ends in .state.juno. A part is never changed or removed: the place may forbid
-// both. An object LEDGER/writer-FIRST-ID says that a copy of the ledger took over with that entry.
+// LEDGER is the hash that identifies the ledger, so one location can hold several ledgers. The name
+// of a part that begins with a snapshot ends in .state.juno. A part is never changed or removed,
+// because the storage may forbid both.
+//
+// Parts can overlap, for example if several nodes of a cluster archive to one location. A chain is
+// a sequence of parts from entry 1 on, in which each part begins where the previous one ends. A gap
+// is a range of entries that the archive lacks although it has later ones. An operator can accept a
+// gap, which gives its entries up. A part is cold if it is in a storage class from which it must be
+// restored before it can be read.
+//
+// A round is one call of [Update]. Besides parts, it stores small objects called markers. For
+// example, LEDGER/writer-FIRST-ID records that a copy of the ledger took over at entry FIRST.
 //
 // After a failover, the new primary's parts are in the folder timelines/LEDGER/WRITER, and a signed
 // promotion record says which parts of the old primary still count. All functions see only that
@@ -26,15 +37,15 @@
 //
 // # Guarantees
 //
-// [Update] archives entries up to the newest that a certificate proves. It can be stopped at any
-// point, and several may run at once: what they write twice is the same. [Read] shows a receiver
-// one carrier that is made of all parts. What that proves, the receiver finds out: neither the
-// place nor the names are believed. Parts after missing entries are [ErrGap], unless an
-// operator has given those entries up, and a part with a state follows them. Every file that is
-// named like a part is read: see [ErrDamaged] and [ErrConflict].
+// [Update] archives entries up to the newest one that a certificate proves. It can be stopped at
+// any point, and several may run at once, because entries that they write twice are the same.
+// [Read] passes all parts to a receiver as if they were one export. The receiver must verify that
+// export, because neither the storage nor the names are trusted. Parts after missing entries cause
+// [ErrGap], unless the gap was accepted and a part with a snapshot follows it. Parts that overlap
+// the chain are read too: see [ErrDamaged] and [ErrConflict].
 //
 // # What it does not do
 //
-// A place that hides the newest parts shows an older history that is true as far as it goes.
-// Whoever knows a later entry notices. Parts are not encrypted, and hold no keys.
+// Storage that hides the newest parts shows an older history, which is true as far as it goes. Only
+// a reader that knows a later entry notices. Parts are not encrypted, and hold no private keys.
 package archive

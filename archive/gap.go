@@ -11,15 +11,19 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// A gap among the entries that the ledger has dropped cannot be filled from it. The new entries
-// need a copy all the more, so the archiver goes on after the gap.
+// This file handles gaps among the entries that the ledger has dropped from its log. The ledger
+// cannot fill such a gap. Its new entries still need a copy, so the archiver continues after the
+// gap.
 
-// InternalTrack makes Update and Held show every complete listing to a tracker. The caller then
-// asks the tracker, and not them, about missing old entries. It is for Juno's own programs.
+// InternalTrack makes Update and Held pass every complete listing to a tracker. The caller then
+// learns of missing old entries from the tracker, and not from their errors. It is for Juno's own
+// programs.
 func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
 
-// survey shows the tracker a complete listing, and reports whether the archive has once reached the
-// beginning of the log. If it has not, another node may still archive the entries in between.
+// survey passes a complete listing to the tracker, if there is one. It reports whether the archiver
+// may continue after a gap: the archive has at some time reached dropped, the last entry before the
+// log, or an operator has given that entry up. Otherwise another node may still archive the entries
+// in between.
 func (o *Options) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (reached bool, err error) {
@@ -49,9 +53,9 @@ func (o *Options) endsEarly(last juno.Index) error {
 		o.Ledger.Dropped(), remedy)
 }
 
-// afterAcceptedGap returns the parts without the history that ends at a gap, if an operator has
-// given up the missing entries. A chain of the rest begins with a snapshot, if there is one. end is
-// the last entry before the gap. ok is false if there is no such gap.
+// afterAcceptedGap removes the parts that lead to a gap, if an operator has accepted that gap.
+// Parts with a snapshot stay, so that a chain of the rest can begin with one. end is the last entry
+// of the chain of all parts. If no accepted gap follows it, ok is false and rest is all.
 func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno.Index, ok bool) {
 	end = endOf(chain(all))
 	if end == 0 || !coverage.Accepted(l, end+1) {
@@ -61,8 +65,9 @@ func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno
 	return slices.DeleteFunc(slices.Clone(all), beforeGap), end, true
 }
 
-// skipAcceptedGap returns the parts from which a reader gets the newest entries. Elsewhere history
-// goes before a snapshot, but the history before an accepted gap leads nowhere.
+// skipAcceptedGap returns the parts from which a reader gets the newest entries. A chain normally
+// prefers entries to a snapshot, but the entries before an accepted gap do not lead to the end of
+// the archive.
 func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	rest, end, ok := afterAcceptedGap(all, l)
 	// A snapshot is of no use to a receiver whose own history ends before the gap, or in it.
@@ -74,6 +79,7 @@ func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	return rest
 }
 
+// track tells the tracker, if there is one, that the archive has the entries (after, last].
 func (o *Options) track(after, last juno.Index) error {
 	if o.tracker == nil {
 		return nil
@@ -81,8 +87,10 @@ func (o *Options) track(after, last juno.Index) error {
 	return o.tracker.Add(coverage.Range{First: after + 1, Last: last})
 }
 
-// bridge returns the parts that reach beyond the dropped entries, or end with them. Parts without a
-// name lead to them in place of all earlier ones.
+// bridge returns the parts from which a chain can be made despite a gap among the dropped entries.
+// It keeps the parts that reach the entry dropped or a later one, unless they begin with entry 1.
+// Placeholders, which are parts without a name, lead from entry 1 to the beginning of the log, and
+// to each kept part that begins earlier.
 func bridge(all []Part, dropped juno.Index) []Part {
 	var parts []Part
 	for _, p := range all {
@@ -97,8 +105,8 @@ func bridge(all []Part, dropped juno.Index) []Part {
 	return append(parts, Part{From: 1, To: dropped + 1})
 }
 
-// survey is that of the options. Held does not go on after a damaged part with dropped entries,
-// which the tracker takes for intact.
+// survey is Options.survey for Held. It also forbids continuing after a damaged part with dropped
+// entries, which the tracker takes for intact.
 func (h *holding) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (bool, error) {
@@ -106,8 +114,9 @@ func (h *holding) survey(
 	return reached && !h.damagedPast, err
 }
 
-// afterGap ends a round that has gone on after a gap. An archive that has lost its first part, or
-// whose gap was accepted, gets a part with a snapshot, so that it can be restored.
+// afterGap ends a round that has continued after a gap. An archive that has lost its first part, or
+// whose gap was accepted, gets a part with a snapshot, so that it can be restored. Otherwise the
+// gap is an error, unless the tracker reports it.
 func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
 	if o.listing.needsSnapshot {
 		o.listing.from = 0
@@ -120,7 +129,7 @@ func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
 	return nil
 }
 
-// writeAll archives the entries after one, up to another.
+// writeAll archives the entries (after, certified], in as many parts as they need.
 func (o *Options) writeAll(ctx context.Context, after, certified juno.Index) (err error) {
 	for after < certified && err == nil {
 		after, err = o.writeNext(ctx, after, certified)

@@ -12,17 +12,19 @@ import (
 	"juno/snapshot"
 )
 
-// heldFor is how long a part counts as held that was read back. Places lose things, too.
+// heldFor is the period for which a part that was read back counts as intact. It is then read
+// again, because storage can lose or damage a file.
 const heldFor = listedFor
 
-// Held finds out what an archive has of the entries that the ledger still holds: those after one,
-// up to another. They are read back, and compared; parts that have older entries only must be
-// there. If the ledger drops what Held returns, nothing is lost. Whoever calls it again and again
-// does so with the same options: then each part is read once in heldFor.
+// Held returns the range (after, to] of the ledger's log that the archive has too. The ledger can
+// drop those entries without loss. Held reads them back and compares them with the ledger. Parts
+// that have only older entries must be listed, and are not read. to is zero if the range is empty.
+// A caller that repeats the call should pass the same Options, so that each part is read only once
+// a day.
 //
-// A part in a cold storage class counts if its entries were read back earlier. Otherwise Held
-// fails with the name of the part to restore. After an Update with the same options, it first tries
-// to archive those entries again and to read that copy.
+// A part in a cold storage class counts if its entries were read back earlier. Otherwise Held fails
+// with the name of the part to restore. After an Update with the same options, it first tries to
+// archive those entries again and to read that copy.
 func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err error) {
 	h := &holding{Options: o, reader: o.reader(ctx), confirmed: o.readBack()}
 	if h.end, err = o.Ledger.Certified(ctx); err != nil {
@@ -36,6 +38,8 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 		h.reader.survey, h.reader.dropped = h.survey, after
 	}
 	last, err := h.last()
+	// The archive begins with a snapshot inside the log, so no chain covers the log's first
+	// entries.
 	if err == nil && o.listing.gap == 1 && h.cold == nil && last == after && last < o.updated {
 		last, err = h.fillBeforeSnapshot(ctx)
 	}
@@ -59,16 +63,21 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 type holding struct {
 	*Options
 	reader *reader
-	end    juno.Index // what comes after it the ledger cannot prove yet
+	// end is the ledger's newest certified entry. Later entries are not compared.
+	end juno.Index
 
-	confirmed   juno.Index // see readBack
-	damagedPast bool       // a part that begins before the log has failed its check
-	cold        error      // of a cold part with entries after that
+	// confirmed is the entry up to which an earlier call has compared the archive; see readBack.
+	confirmed juno.Index
+	// damagedPast says that a part which begins before the log has failed its check.
+	damagedPast bool
+	// cold is the error of a cold part that has entries after confirmed, or nil.
+	cold error
 }
 
-// last returns the entry up to which the parts pass check.
+// last returns the last entry of the longest chain whose parts pass check, but at most h.end.
 func (h *holding) last() (juno.Index, error) {
 	l := &h.listing
+	// The listing must include the first entry that has not been read back yet.
 	l.from = min(l.from, max(l.held, h.Ledger.Dropped())+1)
 	parts, _, err := h.reader.sound(true, func(all []Part, i int, alone bool) error {
 		err := h.check(all, i, alone)
@@ -84,7 +93,8 @@ func (h *holding) last() (juno.Index, error) {
 	return l.held, nil
 }
 
-// check wants a part to have the entries of the ledger.
+// check returns an error unless all[i] has the same entries as the ledger's log, as far as both
+// have them. It is a partCheck.
 func (h *holding) check(all []Part, i int, _ bool) error {
 	p, dropped := &all[i], h.Ledger.Dropped()
 	at, held := h.held[p.Name]
@@ -105,7 +115,8 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 	if err != nil {
 		return err
 	}
-	// If the chain leads from one position of the ledger to another, all between are the same.
+	// The part's entries are hashed from a position of the ledger. If they lead to another position
+	// of the ledger, all entries in between are the same.
 	got := before
 	c := relay.Trace(func(at juno.Pos, e *juno.Entry) {
 		if e != nil && at.Index == got.Index+1 && at.Index <= last {
@@ -128,6 +139,8 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 			snapshot.ErrCorrupt, p.Name, got, c.Proven.Index, want)
 	}
 	h.read[p.Name] = c.Proven
+	// A part that extends beyond the certified entries was compared only in part, so it is read
+	// again.
 	if last == p.To-1 {
 		h.held[p.Name] = time.Now()
 	}

@@ -68,8 +68,8 @@ func overlapping(all []Part) (found []Part) {
 	return found
 }
 
-// differs reports whether the certificate of a part is for another entry than the ledger has at
-// that index. Hashes are chained, so that covers all entries of the part.
+// differs reports whether the certificate of a part names another hash than the ledger has at the
+// part's last entry. Hashes are chained, so that covers all entries of the part.
 func (o *Options) differs(ctx context.Context, p *Part) (bool, error) {
 	last := p.To - 1
 	if last < o.Ledger.Dropped() {

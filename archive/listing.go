@@ -18,22 +18,34 @@ const listedFor = 24 * time.Hour
 // noticed at once. They fit one request.
 const listedParts = 500
 
-// listing says where the next listing of an archive begins. The zero value lists everything.
+// listing is the result of the last listing of an archive, and says where the next one begins. The
+// zero value lists everything.
 type listing struct {
-	all     []Part   // of the last listing
-	markers []string // likewise
-	// timeline is that of the last listing, and gets the new parts. It is nil before the first.
-	timeline  *archivefile.Timeline
-	listed    time.Time  // when everything was last listed
-	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
-	held      juno.Index // up to which Held has read back since everything was listed
-	gap       juno.Index // the first entry that the last listing has bridged, or 0
-	newest    int        // tests lower listedParts
-	// needsSnapshot says that a restore reaches the end of that listing only from a new snapshot.
+	// all has the parts of the last listing, which may include placeholders without a name.
+	all []Part
+	// markers has the names of the other objects in the last listing.
+	markers []string
+	// timeline is the timeline that the last listing showed. New parts go to its folder. It is nil
+	// before the first listing.
+	timeline *archivefile.Timeline
+	// listed is when the whole archive was last listed.
+	listed time.Time
+	// The next listing begins with the part that has the entry from, and is expected to reach the
+	// entry end. If from is 0, it lists everything.
+	from, end juno.Index
+	// held is the entry up to which Held has read back since the whole archive was listed.
+	held juno.Index
+	// gap is the first missing entry that the last listing has bridged, or 0; see bridge.
+	gap juno.Index
+	// newest replaces listedParts in tests, unless it is 0.
+	newest int
+	// needsSnapshot says that a restore can reach the end of the archive only from a new part with
+	// a snapshot. It is used only if gap is set.
 	needsSnapshot bool
 }
 
-// listingNear returns the listing of an archive that was complete up to an entry at some time.
+// listingNear returns a listing that continues near the entry end, for an archive that was complete
+// up to that entry at the given time.
 func listingNear(end juno.Index, at time.Time) listing {
 	return listing{from: end - min(end, listedParts), end: end, listed: at}
 }
@@ -49,8 +61,12 @@ func isCurrent(t time.Time, period time.Duration) bool {
 	return t.Truncate(period).Equal(time.Now().Truncate(period))
 }
 
-// sound is choose among the listed parts. A first part without a name stands for those that were
-// not listed. Unless the others lead to the end of the archive, everything is listed after all.
+// sound lists the archive, and returns the results of choose for its parts: the best chain, and all
+// parts that were not found damaged.
+//
+// Usually only the end of the archive is listed. The chain then begins with a placeholder, a part
+// without a name that stands for the unlisted ones. If such a chain does not reach the end of the
+// archive, the whole archive is listed after all.
 func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error) {
 	l := r.listing
 	if l.from == 0 || !isCurrent(l.listed, listedFor) {
@@ -82,6 +98,7 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 		return nil, nil, err
 	}
 	l.gap, l.needsSnapshot = 0, !found.Has(1)
+	// Only a complete listing can show a gap among the entries that the ledger has dropped.
 	if !abridged && r.survey != nil {
 		var reached bool
 		reached, err = r.survey(r.ctx, found, r.dropped)
@@ -98,9 +115,11 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 		return nil, all, err
 	}
 	end := endOf(parts)
+	// An unlisted part may lead further. l.from is 0 here, so this lists everything.
 	if abridged && end < max(found.Last(), l.end) {
 		return r.sound(short, check)
 	}
+	// The next listing begins with the newest parts, and after a bridged gap.
 	l.end, l.from = end, parts[max(0, len(parts)-cmp.Or(l.newest, listedParts))].From
 	l.from = max(l.from, found.Parts[0].From)
 	if l.gap > 0 {

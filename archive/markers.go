@@ -13,9 +13,10 @@ import (
 	"juno/vfs"
 )
 
-// recordWriters records the takeovers among the entries after one, up to another. That comes before
-// the entries, so that the previous writer never takes them for its own. It also records the newest
-// one, because the resume of a running directory may name an entry that is archived already.
+// recordWriters stores a marker for each takeover among the entries (after, to]. The markers are
+// uploaded before the entries, so that the previous writer never takes those entries for its own.
+// The newest writer is recorded even if it begins earlier, because the resume of a running
+// directory may name an entry that is archived already.
 func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error {
 	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok {
@@ -41,8 +42,8 @@ type memberLedger interface {
 	Epochs(from uint32) ([]juno.EpochChange, error)
 }
 
-// enterTimeline precedes the uploads of the entries after one, up to another. It refuses a single
-// node that a promotion has replaced, and records the changes of membership.
+// enterTimeline runs before the entries (after, to] are uploaded. It refuses a single node that a
+// promotion has replaced, and stores markers for the changes of membership.
 func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error {
 	t := o.listing.timeline
 	ledger, ok := o.Ledger.(memberLedger)
@@ -50,7 +51,8 @@ func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error
 		return nil
 	}
 	dir := ledger.Directory()
-	// Juno's own archiver has chosen the timeline by a comparison, which knows more.
+	// A pinned store comes from Juno's own archiver, which has chosen the timeline by comparing the
+	// log with the archive.
 	continues := t.Record == nil || archivefile.IsPinned(o.To, o.ID) ||
 		len(ledger.Membership().Voters) > 1 ||
 		lineage.Read(vfs.OS{}, dir.Path).MayInclude(t.Writer())
@@ -74,7 +76,8 @@ type haltable interface {
 	Halted(ctx context.Context) (halted bool, number uint64, err error)
 }
 
-// recordHalt records a halt, which is among no entries, and later its end.
+// recordHalt records in the archive that the ledger is halted, or that a recorded halt has ended. A
+// halt is no entry of the log, so no part shows it.
 func (o *Options) recordHalt(ctx context.Context) (err error) {
 	var s halt.State
 	if ledger, ok := o.Ledger.(haltable); ok {

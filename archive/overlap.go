@@ -30,9 +30,9 @@ func listNames(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// overlaps reads every listed part that begins within a chain and is not in it. It returns the
-// names of the damaged ones, and ErrConflict if an intact one has another history than the chain.
-// sound has the parts that were not found damaged before.
+// overlaps reads the listed parts that overlap a chain and are not in it. It returns the names of
+// the damaged parts, or ErrConflict if an intact one has another history than the chain. sound has
+// the parts that no earlier check has found damaged.
 func (r *reader) overlaps(chain, sound []Part) (damaged []string, err error) {
 	end, used, intact := juno.Index(0), map[string]bool{}, map[string]bool{}
 	for _, p := range chain {
@@ -70,7 +70,8 @@ func (r *reader) overlaps(chain, sound []Part) (damaged []string, err error) {
 	return damaged, nil
 }
 
-// conflict names the conflicting parts, and those of the chain that have the same indexes.
+// conflict returns an ErrConflict that names the conflicting parts, and the parts of the chain that
+// they overlap.
 func conflict(chain, conflicting []Part) error {
 	var ours, theirs []string
 	for _, p := range conflicting {
@@ -88,8 +89,9 @@ func conflict(chain, conflicting []Part) error {
 		"--known", ErrConflict, listNames(ours), listNames(theirs))}
 }
 
-// hashesAround returns the hashes that a chain has where other parts begin and end. Entries before
-// the chain's state have the zero hash.
+// hashesAround returns the chain's hashes at the entry before each of the other parts, and at the
+// last entry that each has in common with the chain. Entries before the chain's snapshot have the
+// zero hash.
 func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
 	hashes := map[juno.Index]juno.Hash{}
 	t, end := r.hashing(hashes), juno.Index(0)
@@ -109,12 +111,15 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 	return hashes, nil
 }
 
-// agrees reads a part, and reports whether its history up to an entry is the one with these hashes.
+// agrees reads a part, and reports whether it has the same history as the chain up to the entry
+// last. hashes is the result of hashesAround.
 func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Hash) (bool, error) {
 	var none juno.Hash
 	got, want := map[juno.Index]juno.Hash{last: none}, hashes[last]
 	t := r.hashing(got)
 	t.At.Hash = hashes[p.From-1]
+	// The hashes of the part's entries mean something only if the hash before them is known.
+	// Otherwise only its certificate can be compared.
 	anchored := t.At.Hash != none || p.From <= r.after.Index || p.State
 	if err := r.contents(p, t); err != nil {
 		return false, err

@@ -11,15 +11,16 @@ import (
 	"juno/objects"
 )
 
-// Part is one file of an archive, with entries [From, To). The first part may have a state instead
-// of the entries that led to it.
+// Part is one file of an archive, with the entries [From, To). If State is set, From is 1, and the
+// file has a snapshot in place of its first entries.
 type Part struct {
 	Name     string
 	From, To juno.Index
 	State    bool
 }
 
-// newPart returns a part in the timeline of the last listing, or in the first if there was none.
+// newPart returns a part in the timeline of the last listing, or in the ledger's first timeline if
+// nothing was listed yet.
 func (o *Options) newPart(from, to juno.Index, state bool) Part {
 	if t := o.listing.timeline; t != nil {
 		return Part(t.NewPart(from, to, state))
@@ -27,7 +28,7 @@ func (o *Options) newPart(from, to juno.Index, state bool) Part {
 	return Part(archivefile.New(o.ID, from, to, state))
 }
 
-// Ledgers returns the ledgers that a place has parts of.
+// Ledgers returns the ledgers of which a store has parts.
 func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
 	return archivefile.Ledgers(ctx, at)
 }
@@ -35,14 +36,16 @@ func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
 // ErrNone is an archive without a first part.
 var ErrNone = errors.New("no archive of that ledger here")
 
-// way is a part that others may continue, up to an end.
+// way is the best part that begins with some entry. end is the entry after the last one that this
+// part and its continuations reach.
 type way struct {
 	part Part
 	end  juno.Index
 }
 
-// chain returns the parts that continue each other from entry 1 on and lead furthest. Where several
-// processes have archived at once there are others. History goes before a state that stands for it.
+// chain returns the parts that continue each other from entry 1 on and reach furthest. There is a
+// choice if several processes have archived at once. A part with all its entries is preferred to a
+// part with a snapshot, even if that reaches further.
 func chain(all []Part) (chain []Part) {
 	best := ways(all)
 	for next, ok := best[1]; ok; next, ok = best[next.part.To] {
@@ -51,10 +54,11 @@ func chain(all []Part) (chain []Part) {
 	return chain
 }
 
-// ways returns for each entry that parts begin with the one that leads furthest.
+// ways returns the best way from each entry with which a part begins.
 func ways(all []Part) map[juno.Index]way {
 	all = slices.Clone(all)
-	// From the last part to the first, since how far one leads depends on those that continue it.
+	// The parts are visited from last to first, because the reach of a part depends on the parts
+	// that continue it.
 	slices.SortFunc(all, func(a, b Part) int {
 		if a.From != b.From {
 			return int(int64(b.From) - int64(a.From))
@@ -72,8 +76,9 @@ func ways(all []Part) map[juno.Index]way {
 	return best
 }
 
-// spareOf reports for each part of a chain whether others can be read instead: one that begins
-// where it does, or parts that begin elsewhere and lead as far as the chain.
+// spareOf reports for each part of a chain whether there is a substitute for it. That is another
+// part with the same first entry, or an overlapping part on another way from entry 1 to the end of
+// the chain.
 func spareOf(all, chain []Part) []bool {
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b Part) int { return int(int64(a.From) - int64(b.From)) })

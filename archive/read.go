@@ -14,14 +14,14 @@ import (
 	"juno/snapshot"
 )
 
-// ErrGap is an archive that has parts after missing entries. Errors that wrap it also wrap
+// ErrGap means that an archive has parts after missing entries. Errors that wrap it also wrap
 // snapshot.ErrCorrupt.
 var ErrGap = errors.New("the archive has a gap")
 
-// Read shows a receiver everything that an archive has of a ledger, as if it were one carrier.
-// Parts that overlap must be intact and agree. With ErrGap, ErrDamaged and ErrConflict the receiver
-// was shown nothing. If an operator has given up the entries of a gap, the history begins with the
-// snapshot after it. Progress may be nil; it receives counts of elements and entries.
+// Read passes everything that an archive has of a ledger to a receiver, as if it were one export.
+// Parts that overlap must be intact and agree. After ErrGap, ErrDamaged or ErrConflict, the
+// receiver has got nothing. If an operator has given up the entries of a gap, the history begins
+// with the snapshot after it. progress may be nil; it receives counts of elements and entries.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -29,8 +29,8 @@ func Read(
 	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), false, progress))
 }
 
-// ReadPartial is Read of the entries before the first gap. A damaged part is left out if others
-// have its entries.
+// ReadPartial is like Read, but ends at the first gap instead of failing. A damaged part is left
+// out if other parts have its entries.
 func ReadPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -38,6 +38,8 @@ func ReadPartial(
 	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
 }
 
+// show implements Read and ReadPartial. It chooses a chain, checks the parts outside it, and then
+// passes the chain's parts to the receiver.
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial
@@ -47,7 +49,9 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 			return nil
 		}
 		if alone {
-			return nil // if it is damaged, nothing can be done about it: the receiver gets to know
+			// The part has no substitute, so checking it in advance would not help. The receiver
+			// gets the error if it is damaged.
+			return nil
 		}
 		return r.check(&all[i])
 	})
@@ -69,7 +73,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if len(parts) == 0 {
 		return fmt.Errorf("%s: ledger %s: %w", r.from, ledger, ErrNone)
 	}
-	// The newest part knows the ends of all epochs, which come first.
+	// An export begins with the genesis and the ends of epochs. The newest part has all of them.
 	_, _, err = relay.Prologue(func(to relay.Receiver) error {
 		return r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
 	}, to)
@@ -110,7 +114,8 @@ func (r *reader) complete(chain, all []Part, damaged []string) error {
 	return junk
 }
 
-// gap returns ErrGap if some part has entries after the end of a chain. all is sorted by name.
+// gap returns ErrGap if a part has entries after the end of a chain. all is sorted by first
+// entries.
 func (r *reader) gap(chain, all []Part) error {
 	end := juno.Index(1)
 	if len(chain) > 0 {
@@ -152,15 +157,16 @@ type reader struct {
 	ctx    context.Context
 	from   objects.Store
 	ledger juno.ClusterID
-	// read has the parts that were read to their ends, with the entry that a certificate in each
-	// proves last.
+	// read has the names of the parts that were read to their ends, each with the last position
+	// that its certificates name.
 	read    map[string]juno.Pos
 	listing *listing
 	after   juno.Pos // the last entry that the receiver has already
-	// survey, unless nil, is Options.survey, for a ledger that has dropped the entries up to one.
+	// survey is Options.survey, or nil if gaps are not bridged. dropped is its argument: the last
+	// entry that the ledger has dropped from its log.
 	survey  func(context.Context, *archivefile.Listing, juno.Index) (reached bool, _ error)
 	dropped juno.Index
-	// skipsAcceptedGap begins with the snapshot after a gap whose entries were given up.
+	// skipsAcceptedGap makes the history begin with the snapshot after an accepted gap.
 	skipsAcceptedGap bool
 }
 
@@ -173,13 +179,14 @@ func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *
 	}
 }
 
-// partCheck judges one part of a chain.
+// partCheck checks chain[i], and returns a snapshot.ErrCorrupt if that part is damaged. alone says
+// that the part has no substitute.
 type partCheck func(chain []Part, i int, alone bool) error
 
-// choose returns the parts that lead furthest and that check finds nothing wrong with. A file that
-// somebody has put there, and that is no part, must not hide the others. Where a part is damaged
-// and alone, because none can be read instead, an archive that may be short ends; otherwise that is
-// an error. intact has every part that was not found damaged.
+// choose returns the best chain whose parts all pass check, and every part that was not found
+// damaged. It drops a damaged part and tries again, because a junk file that is named like a part
+// must not hide the real ones. If a damaged part has no substitute, the chain ends before it if
+// short is set. Otherwise choose returns the error.
 func choose(all []Part, short bool, check partCheck) (parts, intact []Part, _ error) {
 next:
 	for {
@@ -203,7 +210,7 @@ next:
 	}
 }
 
-// check reads a part that was not read yet.
+// check decodes a part to find damage, unless the part was read before. It verifies no signature.
 func (r *reader) check(p *Part) error {
 	if _, done := r.read[p.Name]; done {
 		return nil
@@ -220,7 +227,7 @@ func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) erro
 	return archivefile.Part(*p).Read(r.ctx, r.from, to, progress)
 }
 
-// contents shows a receiver the snapshot and the entries of a part.
+// contents passes the snapshot, the entries and the records of a part to a tracer.
 func (r *reader) contents(p *Part, to *relay.Tracer) error {
 	return r.part(p, &joined{Tracer: to, ledger: r.ledger, part: p}, nil)
 }
@@ -246,7 +253,9 @@ func sameLedger(g *juno.Genesis, want juno.ClusterID) error {
 	return nil
 }
 
-// joined hands on what stands after the prologue of one part. Its name is held against it.
+// joined is the receiver of one part among several. It drops the genesis, the ends of epochs before
+// the entries, and End, which a history has only once. It also checks that the contents match the
+// part's name.
 type joined struct {
 	*relay.Tracer
 	ledger juno.ClusterID

@@ -27,8 +27,8 @@ type Ledger interface {
 	Dropped() juno.Index
 	// Position returns an entry with its hash.
 	Position(index juno.Index) (juno.Pos, error)
-	// ExportPart writes the entries after one, up to another, as a carrier. After 0 it begins with
-	// a state where entries were dropped.
+	// ExportPart writes the entries (after, to] as an export. If after is 0 and the ledger has
+	// dropped entries, the export begins with a snapshot.
 	ExportPart(ctx context.Context, w io.Writer, after, to juno.Index) error
 }
 
@@ -39,10 +39,12 @@ type Options struct {
 	To     objects.Store
 	// PartEntries is how many entries a part has at most; 0: PartEntriesDefault.
 	PartEntries juno.Index
-	// Progress may be nil. It has the entries that are done, and all.
+	// Progress may be nil. It receives how many entries this round has archived, and how many it
+	// has to archive in all.
 	Progress juno.Progress
 
-	// read is that of the reader. Parts never change, so the next call need not read them again.
+	// read is reader.read, kept between calls. Parts never change, so the next call need not read
+	// them again.
 	read map[string]juno.Pos
 	held map[string]time.Time // when parts were found to have the entries of the ledger
 
@@ -59,12 +61,13 @@ type Options struct {
 	bytesCut, bytesMax int64
 }
 
-// ErrAhead is an archive that has more than the ledger: another node archives there, too, or the
-// ledger is an old copy.
+// ErrAhead means that an archive has more entries than the ledger. Either another node archives
+// there too, or the ledger is an old copy.
 var ErrAhead = errors.New("archive is ahead")
 
-// Update archives what the ledger has and the archive has not, and returns the last entry that is
-// archived. Whoever calls it again and again does so with the same options.
+// Update archives the ledger's certified entries that the archive lacks, and returns the last entry
+// that is archived. A caller that repeats the call should pass the same Options, which remember
+// what was listed and read.
 func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	o.fitting, o.archiver, o.updated = 0, true, 0
 	at, err := o.archived(ctx)
@@ -98,7 +101,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 		}
 	}
 	o.updated = last
-	// This comes after the uploads, because the new entries need their copy all the same.
+	// The check comes after the uploads, because the new entries need their copy even if it fails.
 	if err := o.checkLateParts(ctx, o.listing.all); err != nil {
 		return last, err
 	}
@@ -115,15 +118,16 @@ func (o *Options) reader(ctx context.Context) *reader {
 	return &reader{ctx: ctx, from: o.To, ledger: o.ID, read: o.read, listing: &o.listing}
 }
 
-// archived returns the last entry of the archive, as its newest part names it; zero if there is
-// none. Damaged parts at the end are left out, and their entries archived again. A cold part
-// gives no hash.
+// archived returns the last position of the archive, or zero if it is empty. Only the newest part
+// is read. Damaged parts at the end are left out, so their entries are archived again. If the
+// newest part is cold, the position has no hash.
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
 	r.survey, r.dropped = o.survey, o.Ledger.Dropped()
 	parts, _, err := r.sound(true, func(all []Part, i int, _ bool) error {
 		if i < len(all)-1 {
-			return nil // taken at its word
+			// Earlier parts count by their names.
+			return nil
 		}
 		if err := r.check(&all[i]); !archivefile.IsCold(err) {
 			return err
@@ -140,7 +144,8 @@ func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	return juno.Pos{Index: newest.To - 1}, nil
 }
 
-// continues wants the ledger to go on where the archive ends.
+// continues returns an error unless the ledger's history continues from at, the last position of
+// the archive.
 func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 	switch {
 	case at.Index == 0:
@@ -154,7 +159,9 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 	case at.Index < o.Ledger.Dropped(): // rule: archive-dropped
 		return o.endsEarly(at.Index)
 	case at.Hash == juno.Hash{}:
-		return nil // to refuse would leave every new entry without a copy
+		// The newest part is cold and cannot be compared. Refusing would leave every new entry
+		// without a copy.
+		return nil
 	}
 	here, err := o.Ledger.Position(at.Index)
 	if err != nil {

@@ -29,7 +29,9 @@ var errLong = errors.New("the part is too long")
 // writeNext writes the part after an entry, and returns its last entry. A certificate proves that
 // entry, so the archive is complete after every part.
 func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (juno.Index, error) {
-	begin, least := after, juno.Index(1) // entries come after begin, at least so many
+	// The part has entries after begin, and needs at least the number least of them. A part that
+	// begins with a snapshot needs none.
+	begin, least := after, juno.Index(1)
 	if after < o.Ledger.Dropped() {
 		var err error
 		if begin, err = o.stateIndex(ctx, certified); err != nil {
@@ -41,6 +43,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 	if err != nil {
 		return 0, err
 	}
+	// A part with too many bytes is tried again with half as many entries, until it ends at the
+	// first possible certificate.
 	for entries := min(cmp.Or(o.fitting, o.PartEntries, PartEntriesDefault), certified-begin); ; {
 		to, err := o.end(ctx, begin, max(entries, least), certified)
 		if err != nil {
@@ -57,7 +61,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 	}
 }
 
-// settle handles the error of writing a part that cannot be made shorter.
+// settle finishes the part (after, to], given the result err of writing it, and returns its last
+// entry. A part that is too long and cannot be cut is written again with the higher limit.
 func (o *Options) settle(
 	ctx context.Context, after, to, certified juno.Index, err error,
 ) (juno.Index, error) {
@@ -69,7 +74,8 @@ func (o *Options) settle(
 		if !unreadable || to == certified {
 			return to, err
 		}
-		// A damaged or cold file has the name. A longer part has another one.
+		// A damaged or cold file already has this name, and files are never replaced. A part that
+		// ends at the next certificate has another name.
 		if to, err = o.end(ctx, to, 1, certified); err != nil {
 			return 0, err
 		}
@@ -77,7 +83,8 @@ func (o *Options) settle(
 	}
 }
 
-// end returns the first entry with a certificate that is at least so many entries after begin.
+// end returns the first entry that has a certificate and lies at least the given number of entries
+// after begin. It returns at most certified.
 func (o *Options) end(
 	ctx context.Context, begin, entries, certified juno.Index,
 ) (juno.Index, error) {
@@ -86,7 +93,8 @@ func (o *Options) end(
 	}
 	c, err := o.Ledger.Proof(ctx, begin+entries)
 	if dropped := o.Ledger.Dropped(); err != nil && begin+entries <= dropped {
-		c, err = o.Ledger.Proof(ctx, dropped+1) // it has asked the archive that is being begun
+		// The ledger has looked for the dropped entry in its archive, which is only being begun.
+		c, err = o.Ledger.Proof(ctx, dropped+1)
 	}
 	if err != nil || c == nil {
 		return certified, err
@@ -94,8 +102,8 @@ func (o *Options) end(
 	return min(c.Pos.Index, certified), nil
 }
 
-// stateIndex returns the index of the state that a first part begins with. Only the beginning of
-// the part is produced.
+// stateIndex returns the index of the snapshot with which the ledger begins a first part. It stops
+// the export as soon as that is known.
 func (o *Options) stateIndex(ctx context.Context, certified juno.Index) (juno.Index, error) {
 	var errExport error
 	_, index, err := relay.Peek(func(to relay.Receiver) (errRead error) {
@@ -127,8 +135,9 @@ func (o *Options) export(
 	return errExport, errRead
 }
 
-// write writes one part, which is committed only if it decodes. One that exists already is another
-// process's, with the same entries, unless it is damaged.
+// write writes the part (after, to], and commits it only if it decodes. If the name exists already,
+// another process has written the part, and write checks that file instead. long allows up to
+// partBytesMax bytes.
 func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) error {
 	p := o.newPart(after+1, to+1, after < o.Ledger.Dropped())
 	create, most := o.To.CreateNew, cmp.Or(o.bytesCut, partBytesCut)

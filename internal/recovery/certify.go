@@ -2,8 +2,8 @@ package recovery
 
 import "juno"
 
-// Alone reports whether a ledger has one voter for ever, because nobody can change its membership.
-// Every entry in the log of that voter is committed.
+// Alone reports whether a ledger will always have a single voter, because it has no administrators
+// who could change its membership. Every entry in the log of that voter is committed.
 func Alone(g *juno.Genesis) bool {
 	return len(g.Config.Voters) == 1 && g.Config.AdminThreshold == 0
 }

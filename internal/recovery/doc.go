@@ -1,7 +1,12 @@
-// Package recovery decides how a ledger that has lost its quorum continues: [Choose] takes the
-// highest certified position that any source proves, and [Draft] makes the genesis of a successor
-// from it, for administrators to approve.
+// Package recovery decides how a ledger that has lost its quorum continues.
 //
-// The package is pure. It reads no source itself (internal/recovery/sources does), and package
-// verify alone decides what a certificate or a genesis proves.
+// A recovery begins a new ledger, the successor, with new voters. The successor continues the
+// history of its predecessor after the head, which is the highest position that a surviving copy of
+// the history has certified. Such a copy is called a source.
+//
+// Read head.go first: [Prove] finds the head of one source, and [Choose] takes the highest. [Draft]
+// then makes the genesis of the successor, for administrators to approve.
+//
+// The package is pure. Package salvage reads the sources, package successor carries out the
+// recovery, and package verify decides what a certificate or a genesis proves.
 package recovery

@@ -15,9 +15,9 @@ const SupersededName = "superseded"
 // finds them.
 const RetiredSuffix = ".retired"
 
-// Draft returns the genesis of a successor that continues g after a head, with these voters, sorted
-// by id, and no observers. The administrators stay. It counts once enough of them have approved its
-// last recovery.
+// Draft returns the genesis of a successor that continues g after the head h. The successor has the
+// given voters, which must be sorted by id, no observers, and the same administrators. The genesis
+// is valid once enough administrators have approved its last recovery.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
 	case h.Members.AdminThreshold == 0 && !h.Mode.Rewound:
@@ -51,7 +51,8 @@ func IsSandbox(g *juno.Genesis) bool {
 	return slices.ContainsFunc(g.Recoveries, func(r juno.Recovery) bool { return r.Change.Sandbox })
 }
 
-// Extend returns the genesis of the ledger that begins with a change after a head of g.
+// Extend returns the genesis of the ledger that continues g after the head h, with a change of
+// membership as its first entry. It fills in the change's predecessor, head and mode.
 func Extend(
 	g *juno.Genesis, h *Head, change *juno.ConfigChange, now juno.Millis,
 ) (*juno.Genesis, error) {
@@ -70,8 +71,8 @@ func Extend(
 	return &successor, successor.Check()
 }
 
-// checkNewKeys refuses a key that a node or an administrator has had: whoever finds an old disk
-// must not find a key of the successor on it.
+// checkNewKeys refuses a voter whose key a node or an administrator has had in any epoch. Somebody
+// who finds an old disk must not find a key of the successor on it.
 func checkNewKeys(g *juno.Genesis, h *Head, voters []juno.Member) error {
 	configs := []*juno.EpochConfig{&g.Config}
 	for i := range h.Epochs {

@@ -30,8 +30,8 @@ type Head struct {
 	// Members is the membership at Pos, and Epochs lead to it from epoch 0.
 	Members *juno.EpochConfig
 	Epochs  []juno.EpochChange
-	// Survivors is how many voters meet every quorum: with so many correct and current sources, the
-	// head has every acknowledged entry.
+	// Survivors is the number of voters that is certain to include a member of every quorum. With
+	// that many correct and current sources, the head has every acknowledged entry.
 	Survivors int
 	// Certificate is nil if Pos is where its epoch begins.
 	Certificate *juno.QuorumCertificate
@@ -42,7 +42,7 @@ type Head struct {
 // Mode has the flags of a recovery, see juno.ConfigChange.
 type Mode struct{ Halted, HoldDeadlines, Rewound bool }
 
-// ErrFork: sources prove different histories.
+// ErrFork means that two sources prove different histories.
 var ErrFork = errors.New("the sources prove different histories")
 
 // Prove returns the head of a source of the ledger with that genesis.
@@ -65,7 +65,8 @@ func Prove(g *juno.Genesis, s *Source) (*Head, error) {
 	}
 	for _, c := range s.Certificates {
 		if c.Term.Epoch() < h.Members.Epoch {
-			continue // the end of its epoch says more
+			// The certified end of that epoch, which is among s.Epochs, proves at least as much.
+			continue
 		}
 		if err := m.Certified(c); err != nil {
 			return nil, fmt.Errorf("%s: %w", s.Name, err)
@@ -101,8 +102,8 @@ func (h *Head) Above(other *Head) bool {
 	return outranks(h.Certificate, other.Certificate)
 }
 
-// Contradicts returns ErrFork if the certificates alone show that h, which is not below other,
-// lacks what other has committed.
+// Contradicts returns ErrFork if the certificates alone show that h lacks an entry that other has
+// committed. The caller ensures that other is not above h.
 func (h *Head) Contradicts(other *Head) error {
 	for i := range min(len(h.Epochs), len(other.Epochs)) {
 		if a, b := h.Epochs[i].Certificate.Pos, other.Epochs[i].Certificate.Pos; a != b {

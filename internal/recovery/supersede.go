@@ -13,9 +13,9 @@ func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
 	return nil
 }
 
-// Supersedes returns the recovery with which g has taken the place of another ledger; nil if it
-// has not. That is a successor, or a branch that later went back to a point in their common
-// history.
+// Supersedes returns the recovery by which the ledger g has replaced the ledger old, or nil if it
+// has not. Either g is a successor of old, or g was made later than old by rewinding one of old's
+// predecessors to a point in time.
 func Supersedes(g, old *juno.Genesis) *juno.Recovery {
 	if r := Ends(g, old.ID()); r != nil || len(old.Recoveries) == 0 {
 		return r

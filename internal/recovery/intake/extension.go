@@ -22,9 +22,10 @@ import (
 )
 
 const (
-	// stagedSuffix names the log of an extension, beside the ledger's.
+	// stagedSuffix is added to the path of a directory's log, to name the log of staged entries.
 	stagedSuffix = ".staged"
-	// stagedSegmentBytes is how much of it is on the disk twice while it is appended.
+	// stagedSegmentBytes is the size of a staged segment. AppendTo drops the segments that it has
+	// copied, so small ones keep the disk from holding everything twice.
 	stagedSegmentBytes = 4 << 20
 )
 
@@ -32,19 +33,22 @@ const (
 // of its own until the verdict is known, so a source is read once, and a bad one appends nothing.
 type Extension struct {
 	Writer
-	// Conclude sets these.
+	// Conclude sets Verdict, the result of the audit, and Tip, the position of the last staged
+	// entry.
 	Verdict *verify.Verdict
 	Tip     juno.Pos
 
-	own *wal.Log // nil if the directory has lost it
-	// Source is the newest position up to start that the source has certified.
+	// own is the directory's log, or nil if the directory has lost it.
+	own *wal.Log
+	// Source is the newest position up to Start for which the source has a certificate or a
+	// snapshot.
 	Source juno.Pos
 }
 
 var _ relay.Receiver = (*Extension)(nil)
 
-// NewExtension returns the receiver of the entries after a position of a log. The caller continues
-// its audit, and calls Discard.
+// NewExtension returns a receiver for the entries that follow the position after in the log own.
+// The caller must continue its audit from that position, and call Discard in the end.
 func NewExtension(
 	fsys vfs.FS, dir *datadir.Directory, own *wal.Log, after juno.Pos, o files.Options,
 ) (*Extension, error) {
@@ -150,7 +154,8 @@ func (x *Extension) lacksEndOfEpoch(r juno.Record) bool {
 	return errors.Is(err, wal.ErrNoRecord)
 }
 
-// Conclude returns why the staged entries must not be appended, given how the reading has ended.
+// Conclude ends the audit, given the error of reading the source. It returns nil if the staged
+// entries may be appended.
 func (x *Extension) Conclude(read error) (err error) {
 	if x.Verdict, err = x.Audit.Verdict(read); err != nil {
 		return err
@@ -163,9 +168,10 @@ func (x *Extension) Conclude(read error) (err error) {
 	return err
 }
 
-// AppendTo moves the staged entries to the directory's log, in the place of the uncertified ones
-// that it may end with. Each batch ends with a certificate, so a kill leaves a shorter history that
-// is whole. alone says that the directory is that of the only voter, with its key.
+// AppendTo moves the staged entries to the directory's log. They replace any uncertified entries
+// that the log has after Start. Batches end at a certificate unless they grow too large, so a crash
+// leaves a shorter, valid history. alone says that the directory belongs to the only voter and has
+// its key.
 func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 	if x.Tip == x.Start {
 		return nil
@@ -199,7 +205,9 @@ func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 	return x.noteEpochs()
 }
 
-// stagedBatch returns the staged entries from one on, up to a certificate, with their records.
+// stagedBatch returns the next batch of staged entries, beginning with from, and their records. A
+// batch ends at the first certificate after importBatchBytes, or at half of the log's limit for a
+// batch. It never ends inside an atomic batch of commands.
 func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err error) {
 	b, size := &wal.Batch{}, 0
 	var atomicEnd juno.Index

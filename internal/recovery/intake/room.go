@@ -7,34 +7,37 @@ import (
 	"juno/vfs"
 )
 
-// ErrNoRoom is returned where what somebody else sent would have filled the disk.
+// ErrNoRoom is returned if unverified data from another party would have filled the disk.
 var ErrNoRoom = errors.New("too much for this disk")
 
 const (
-	// roomShare is which part of the free space stays free: one in so many bytes.
+	// One byte in roomShare of the initial free space must stay free.
 	roomShare = 4
-	// RoomLook is how much may come until the disk is asked again.
+	// RoomLook is how many bytes may be written between two checks of the free space.
 	RoomLook = 16 << 20
-	// roomItemBytes is what an element or entry takes beside its own bytes.
+	// roomItemBytes estimates the overhead on disk of one element or entry.
 	roomItemBytes = 32
 )
 
-// Room bounds what is written to disk before it is known to be right: a state that another node
-// sends, and an export. Whoever made it up could send it without end.
+// Room limits the disk space for data that is written before it is verified: a state that another
+// node sends, or an export. A forger could otherwise send data without end.
 type Room struct {
-	fsys  vfs.FS
-	dir   string
-	keep  int64 // stays free
-	taken int64 // since the disk was asked
+	fsys vfs.FS
+	dir  string
+	// keep is the number of bytes that must stay free.
+	keep int64
+	// taken is the number of bytes counted since the free space was last checked.
+	taken int64
 }
 
-// NewRoom returns the bound for the disk of a folder.
+// NewRoom returns a limit for the disk that holds dir.
 func NewRoom(fsys vfs.FS, dir string) (*Room, error) {
 	free, err := fsys.FreeBytes(dir)
 	return &Room{fsys: fsys, dir: dir, keep: free / roomShare}, err
 }
 
-// Take counts what is about to be written: items, with so many bytes together.
+// Take counts some items that are about to be written, with their total size in bytes. It fails if
+// the free space has fallen below the limit.
 func (r *Room) Take(items, bytes int) error {
 	r.taken += int64(items)*roomItemBytes + int64(bytes)
 	if r.taken < RoomLook {

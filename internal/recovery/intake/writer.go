@@ -1,8 +1,11 @@
 // Package intake writes a history from an untrusted source into a log, and audits it on the way.
 //
-// A [Writer] makes the log of an import. An [Extension] continues that of a directory, for an
-// update or a repair. Neither keeps a state. An extension appends nothing unless all of it is
-// proven, and a [Room] keeps a source without end from filling the disk.
+// Read writer.go first. A [Writer] makes the new log of an import. An [Extension] continues the log
+// of an existing directory, for an update or a repair. It first stages the new entries in a
+// separate log, and appends nothing unless the audit proves all of them. Neither type keeps a
+// state. A [Room] keeps an endless source from filling the disk.
+//
+// A proof is a log record with the commit certificate of an entry.
 package intake
 
 import (
@@ -30,26 +33,31 @@ var ErrNotProven = errors.New("not proven")
 // importBatchBytes is how much is synced at a time.
 const importBatchBytes = 4 << 20
 
-// Writer is the part of a relay.Receiver that takes entries and records. Its log counts only once
-// the audit's verdict is known.
+// Writer is the part of a relay.Receiver that takes entries and records. It passes them to the
+// audit and writes them to a log. That log must not be used until the audit's verdict accepts it.
 type Writer struct {
 	Audit    *files.ExportAudit
 	Progress func(uint64) // may be nil
 	Dir      *datadir.Directory
-	// Log is created with Options after Start, when its first entry or record comes.
+	// Log is nil until the first entry or record arrives, or the history ends. It is then created
+	// with Options, and begins after the position Start.
 	Log     *wal.Log
 	Options wal.Options
 	Start   juno.Pos
 
-	room        *Room
-	proof       *juno.QuorumCertificate // the newest
-	batch       wal.Batch
-	size        int
-	taken       uint64
-	checkpoints map[juno.Index]*juno.CheckpointCertificate // not verified
+	room *Room
+	// proof is the newest commit certificate so far, or nil.
+	proof *juno.QuorumCertificate
+	// batch is not written yet, and size is the bytes of its entries.
+	batch wal.Batch
+	size  int
+	// taken counts the elements and entries so far, for Progress.
+	taken uint64
+	// checkpoints has the first certificate that came for each entry. They are not verified yet.
+	checkpoints map[juno.Index]*juno.CheckpointCertificate
 }
 
-// Begin prepares the log of a directory.
+// Begin prepares the writer for a log in dir that begins after the given position.
 func (w *Writer) Begin(fsys vfs.FS, dir *datadir.Directory, after juno.Pos) (err error) {
 	w.Dir, w.Start = dir, after
 	w.Options = walport.Options(fsys, dir.LogPath(), dir.Genesis, juno.Pos{})
@@ -80,7 +88,8 @@ func (w *Writer) Entries(all []juno.Entry) error {
 	return w.flush()
 }
 
-// Take reports the progress, and requires room on the disk for some elements or entries.
+// Take counts n elements or entries with a total size of bytes. It reports the progress, and fails
+// if the disk is getting too full.
 func (w *Writer) Take(n, bytes int) error {
 	w.taken += uint64(n)
 	if w.Progress != nil {
@@ -187,7 +196,8 @@ func (w *Writer) signedCheckpoints(first juno.Index) (all []juno.Record, err err
 	}
 	for _, index := range slices.Sorted(maps.Keys(w.checkpoints)) {
 		k := w.checkpoints[index]
-		// That of the snapshot lets a node offer its state to nodes without one.
+		// A checkpoint at first itself is kept. In an import that is the snapshot's checkpoint,
+		// which lets a node offer its state to nodes without one.
 		if salvage.Continues(w.Log, k.Pos()) != nil || index < first {
 			continue
 		}
@@ -208,8 +218,9 @@ func (w *Writer) noteEpochs() error {
 	return w.Dir.NoteEpochs(salvage.ExtendEpochs(w.Audit.Epochs(), logged))
 }
 
-// promisesAt returns the records of the only voter whose log ends with a certificate, which may be
-// nil. After the last entry of an epoch, such as a recovery, it has promised nothing yet.
+// promisesAt returns the consensus records that the only voter needs to start from a log that ends
+// with the given certificate, which may be nil. After the last entry of an epoch, such as a
+// recovery, the voter has promised nothing yet, and needs none.
 func promisesAt(proof *juno.QuorumCertificate) []juno.Record {
 	if proof == nil || proof.Head.Type == juno.EntryConfig {
 		return nil

@@ -17,7 +17,7 @@ import (
 	"juno/vfs"
 )
 
-// The suffixes of the log that is to count, and of the one that it replaces.
+// The suffixes of the new log and of the replaced log, which are added to the log's path.
 const (
 	NextSuffix = ".next"
 	OldSuffix  = ".old"

@@ -1,8 +1,9 @@
-// Package repair mends and completes the log of a directory from copies of its history, which it
-// does not trust. It needs no state and no node.
+// Package repair repairs and completes the log of a directory from sources, which are untrusted
+// copies of its history such as an archive or a backup. It needs no state and no running node.
 //
-// [Repairer.Fill] supplies damaged entries, which the hash chain proves. [Repairer.Complete] gives
-// the only voter certified later ones. Repair by peers belongs to the consensus core.
+// [Repairer.Fill], in repair.go, replaces damaged entries, which the log's own hash chain proves.
+// [Repairer.Complete], in tail.go, appends certified later entries to the log of a ledger's only
+// voter. Repair from peers belongs to the consensus core.
 package repair
 
 import (
@@ -25,15 +26,20 @@ const sourcesRetry = 5 * time.Minute
 type Repairer struct {
 	Dir   *datadir.Directory
 	Guard *takeover.Guard
-	Named []string // by an operator
-	Peers bool     // other nodes are asked too, so the core decides when to give up
-	// Log returns the open log, and Commit makes durable what that was offered.
+	// Named has the addresses of the sources that an operator has named.
+	Named []string
+	// Peers says that other nodes are asked too. The consensus core then decides when to give up,
+	// so Fill does not call Commit.
+	Peers bool
+	// Log returns the open log. Commit makes the repairs durable that were offered to that log.
 	Log    func() *wal.Log
 	Commit func() error
 	Warn   func(string)
-	// Repaired is told of a defect that the log itself does not report, and of the result.
+	// Repaired reports a repaired defect that the log itself does not report. result is empty, or
+	// continues the sentence.
 	Repaired func(defect, result string)
-	Damaged  chan struct{} // with room for one value, which says that there is new damage
+	// Damaged signals new damage to Watch. It must have a buffer of one value.
+	Damaged chan struct{}
 
 	asking sync.Mutex
 }
@@ -83,7 +89,8 @@ func (r *Repairer) Sources(ctx context.Context) []*salvage.Source {
 	return all
 }
 
-// open is Sources that also returns the failure of a named archive.
+// open opens the archive of the settings, if there is one, and then the named sources. unread is
+// the error of a named archive that cannot be read.
 func (r *Repairer) open(ctx context.Context) (all []*salvage.Source, unread error) {
 	for i, address := range append([]string{r.Guard.Archive}, r.Named...) {
 		s, err := salvage.Open(ctx, address, r.Guard.Ledger, r.Warn)

@@ -21,8 +21,9 @@ import (
 	"juno/wal"
 )
 
-// Complete appends the committed entries that the sources have after the end of the log, which is
-// not open.
+// Complete appends the committed entries that the sources have after the end of the log. The log
+// must not be open. o.Held is the position that the directory remembers having had (package held),
+// and the result must reach it.
 func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if err := logswap.Finish(r.Guard.FS, r.Dir.LogPath()); err != nil {
 		return err
@@ -31,6 +32,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	had := o.Held
 	log, err := wal.OpenUnmended(o)
 	o.Held = juno.Pos{}
+	// The log lacks the remembered position, so it is opened without that requirement.
 	if errors.Is(err, wal.ErrDiverged) {
 		log, err = wal.OpenUnmended(o)
 	}
@@ -47,6 +49,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 		return err
 	}
 	x, err := r.chooseTail(ctx, log, had, sources)
+	// The first source is the archive of the settings. Its outage must not block the named sources.
 	if errors.Is(err, salvage.ErrUnread) && len(r.Named) > 0 && len(sources) > len(r.Named) {
 		r.Warn(fmt.Sprintf("only the named sources are used: %v", err))
 		sources = sources[1:]
@@ -68,7 +71,9 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if err := x.AppendTo(log, true); err != nil {
 		return err
 	}
-	if had.Index > 0 && had.Hash == (juno.Hash{}) { // see refuseEarlyEnd
+	// A remembered position without a hash names an entry that a source has told of and could not
+	// supply (package held). The log has that entry now, so a real position replaces it.
+	if had.Index > 0 && had.Hash == (juno.Hash{}) {
 		if err := held.Write(r.Guard.FS, r.Dir.Path, o.Cluster, log.Tip()); err != nil {
 			return err
 		}
@@ -80,7 +85,8 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if last := log.LastIndex(); last > x.Start.Index && !catchesUp {
 		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}
-	// Nothing proves where such a log ended, so only an operator may settle for the sources.
+	// Nothing proves where a log with a lost tail ended. Only an operator, by naming sources, may
+	// decide that their end is the log's end.
 	if len(r.Named) > 0 && log.TailLost() && had.Index > 0 {
 		return r.settleTail(ctx, log, sources)
 	}
@@ -128,7 +134,9 @@ func (r *Repairer) inheritHalt(ctx context.Context, marks *salvage.Marks) error 
 	return halt.Note(r.Guard.FS, r.Dir.Path, s.Number, nil)
 }
 
-// chooseTail is stageTail that tells by the position had which of several histories is right.
+// chooseTail is stageTail with a fallback. If the sources fail together, for another reason than a
+// gap, and the directory remembers a position had after its log, that position identifies the right
+// history. The first source that leads to it on its own is then used.
 func (r *Repairer) chooseTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
 ) (*intake.Extension, error) {
@@ -146,9 +154,10 @@ func (r *Repairer) chooseTail(
 	return nil, err
 }
 
-// stageTail verifies the chain and the certificates of what sources have after a log, which may be
-// nil. They must lead to had, a position that may be zero, in the log, or without its hash. If a
-// source tells of later entries that none has, that is a *salvage.Gap.
+// stageTail stages the entries that the sources have after a log, which may be nil, and verifies
+// their chain and certificates. They must lead to the remembered position had. That position may be
+// zero, lie within the log, or lack its hash. If a source tells of later entries that no source
+// has, the error is a *salvage.Gap.
 func (r *Repairer) stageTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
 ) (*intake.Extension, error) {
@@ -178,7 +187,8 @@ func (r *Repairer) stageTail(
 	return x, nil
 }
 
-// checkTail wants the staged entries to lead to a position, and to have one voter.
+// checkTail returns an error unless the staged entries reach the remembered position had, and leave
+// the ledger with one voter.
 func checkTail(x *intake.Extension, had juno.Pos) error {
 	if last := x.Tip.Index; last < had.Index {
 		return &salvage.Gap{First: last + 1, Last: had.Index}
@@ -199,7 +209,8 @@ func checkTail(x *intake.Extension, had juno.Pos) error {
 	return err
 }
 
-// settleTail ends wal.Log.TailLost, if the sources have every entry and the proof of the last.
+// settleTail accepts the present end of a log that has lost its tail (wal.Log.TailLost). It does so
+// only if the sources repair all damage, and the last entry has a certificate.
 func (r *Repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
 	if err := log.Mend(); err != nil {
 		return err

@@ -10,8 +10,9 @@ import (
 	"juno/internal/recovery/successor"
 )
 
-// checkKeys warns of the keys that a restored ledger was meant to get, and that cannot sign in it.
-// A single node that has lost its own key passes on the others, so that only that file is lacking.
+// checkKeys warns of each key that a restored ledger was meant to get, and that cannot sign in it.
+// If the source is a single node that has lost its node key, checkKeys also copies its other keys
+// and its settings, so that only the node key is missing.
 func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
 	from := r.keys
 	if r.copy != nil && r.result.CanWrite {

@@ -9,8 +9,8 @@ import (
 	"juno"
 )
 
-// Point is the last entry of a restore: an index, or the last entry up to a time. The zero Point is
-// the end of the source.
+// Point selects the last entry of a restore: by its Index, or if that is 0, as the last entry up to
+// Time. The zero Point means the end of the source.
 type Point struct {
 	Index juno.Index
 	Time  juno.Millis

@@ -33,13 +33,17 @@ type prefix struct {
 	genesis *juno.Genesis
 	members *verify.Memberships
 	later   []*juno.EpochChange // the ends of epochs after the point
-	// last is the newest entry that was handed on, and prev the chain hash before it.
-	last     juno.Pos
-	prev     juno.Hash
-	time     juno.Millis
-	batchEnd juno.Index // of the newest batch that was handed on
+	// last is the newest entry that was passed on, prev the chain hash before it, and time its
+	// time.
+	last juno.Pos
+	prev juno.Hash
+	time juno.Millis
+	// batchEnd is the last entry of the newest batch of commands that was passed on.
+	batchEnd juno.Index
 	proven   juno.Index // the newest entry whose proof was handed on
-	// headers begin with that of last. hashes are those of the entries after it.
+	// headers has the header of last, and then the headers of the entries after the point. hashes
+	// has the chain hashes of the entries after the point, so it is empty until the point is
+	// passed.
 	headers []juno.EntryHeader
 	hashes  []juno.Hash
 }
@@ -173,7 +177,8 @@ func (p *prefix) Record(r juno.Record) error {
 		}
 		return p.Receiver.Record(r)
 	}
-	// This also confirms the time of the entry at which the prefix has ended.
+	// This is the first certificate after the point. Comparing its hash also confirms the time of
+	// the entry that has ended the prefix.
 	next, err := walport.CertificateOf(r)
 	hash, _ := p.HashAt(r.Index)
 	if err != nil || next.Pos != (juno.Pos{Index: r.Index, Hash: hash}) {
@@ -190,7 +195,9 @@ func (p *prefix) Record(r juno.Record) error {
 	return cmp.Or(p.Record(proof.Record()), errPrefixComplete)
 }
 
-// proveLast returns a certificate of the last entry, given the next one of the source.
+// proveLast returns a certificate of the prefix's last entry, given the source's next certificate.
+// Either the only voter signs a new one, or the votes of next are reused with the headers in
+// between.
 func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificate, error) {
 	between := int(next.Pos.Index - p.last.Index)
 	outOfReach := between+len(next.Headers) > headersMax || !juno.TermMatch(p.headers[0], next.Term)
@@ -229,7 +236,7 @@ func (p *prefix) reached() bool {
 	return len(p.hashes) > 0 || p.last.Index > 0 && !p.point.includes(p.last.Index+1, p.time+1)
 }
 
-// End implements snapshot.Receiver. It is finish that ends the history.
+// End implements snapshot.Receiver. It does nothing, because finish ends the history.
 func (*prefix) End() error { return nil }
 
 // finish ends the history, given how the reading of the source has ended.

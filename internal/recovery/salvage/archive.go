@@ -37,7 +37,8 @@ func unread(err error) error {
 	return unreadError{err}
 }
 
-// identifyArchive also accepts the folder of one ledger in an archive.
+// identifyArchive opens an archive, and chooses its ledger as Identify describes. path may also be
+// the folder of one ledger inside an archive.
 func (s *Source) identifyArchive(
 	ctx context.Context, path string, pinned, own juno.ClusterID,
 ) (err error) {
@@ -102,7 +103,8 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 	return parent, ledger, err == nil
 }
 
-// list returns the parts from the one with an entry on. A complete listing is kept.
+// list lists the parts from the one that has the entry from on. A complete listing is kept for
+// later reads.
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err != nil {
@@ -143,8 +145,9 @@ func (s *Source) asPredecessorOf(g *juno.Genesis) {
 }
 
 // ChooseAbandoned makes an archive show the history that ends with the abandoned entries of a
-// writer, and reports whether it did. Of several such histories it prefers the one that ends with
-// an entry, which may be 0. It fails for the writer of a timeline without abandoned entries.
+// writer, and reports whether it did. If the writer has several such histories, the one that ends
+// with the entry end is preferred; end may be 0. It fails for the writer of a timeline without
+// abandoned entries.
 func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.Index) (bool, error) {
 	winner, err := archivefile.Winner(ctx, s.Store, s.Ledger, nil)
 	if err != nil {
@@ -170,9 +173,11 @@ func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.In
 	return true, nil
 }
 
+// openArchive prepares a tolerant read of an archive's entries after the given one. A damaged file
+// causes a warning, and the read continues with the next file.
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	l, err := r.list(ctx, after)
-	// History goes before a state that stands for it.
+	// A first part with all its entries is read before any part with a snapshot.
 	parts := l.Parts
 	whole := slices.IndexFunc(parts, func(p archivefile.Part) bool { return !p.State })
 	if whole > 0 && parts[whole].From == 1 {
@@ -203,8 +208,9 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	return err
 }
 
-// inOrder yields the parts of an archive. Once the history has begun without it, a part with a
-// snapshot waits for those that it stands for: its own entries would seem to follow a gap.
+// inOrder yields the parts of an archive in the order for reading. If the history has begun without
+// a snapshot, a part with a snapshot is put off until the parts that it overlaps have been read.
+// Its own entries would otherwise seem to follow a gap.
 func inOrder(parts []archivefile.Part, want wanted) iter.Seq[archivefile.Part] {
 	return func(yield func(archivefile.Part) bool) {
 		var waiting []archivefile.Part

@@ -14,12 +14,12 @@ import (
 	"juno/wal"
 )
 
-// Base is a snapshot from which a log could be executed. Its Err also says if the log does not
-// continue it.
+// Base is a snapshot from which a log could be executed. Its Err is also set if the log does not
+// continue the snapshot.
 type Base struct {
 	snapshot.Listed
-	// Proven says that its state is more than one node's claim, and Portable that its manifest
-	// proves that without the log, as that of an export must.
+	// Proven says that the manifest or a checkpoint in the log proves the state. Portable says that
+	// the manifest alone proves it, as an export requires.
 	Proven, Portable bool
 }
 

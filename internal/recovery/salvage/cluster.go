@@ -39,7 +39,8 @@ func OpenCluster(
 	return &Source{Kind: Running, Ledger: ledger, warn: warn, cluster: c, Head: head.Pos}, err
 }
 
-// download reads from one node after another, until consume accepts the entries.
+// download calls consume with a reader of the cluster's entries. If consume rejects them, it tries
+// again without the node that sent the first data, until no node is left.
 func (s *Source) download(ctx context.Context, consume func(relay.Reader) error) (err error) {
 	var nodes []juno.NodeID
 	members := s.cluster.Members()
@@ -60,7 +61,9 @@ func (s *Source) download(ctx context.Context, consume func(relay.Reader) error)
 			}
 			return nil
 		case errors.Is(err, errOnlyState) && len(d.senders) == 0:
-			acceptState = true // only now, so that no node can hide a history that others have
+			// A snapshot is accepted only after no node has sent the first entries, so that one
+			// node cannot hide a history that the others have.
+			acceptState = true
 		case ctx.Err() != nil || len(d.senders) == 0:
 			return cmp.Or(ctx.Err(), refused, err)
 		default:

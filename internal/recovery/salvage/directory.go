@@ -75,17 +75,24 @@ func (s span) holds(at juno.Pos) bool {
 	return held && hash == at.Hash
 }
 
-// directory is the reading of a Directory.
+// directory is the reading of a source of the kind Directory. Its span is the entries that it
+// shows.
 type directory struct {
 	*reading
 	span
-	bases  []Base                  // from which the span can be executed
-	noBase error                   // why none of them could be opened
-	tail   *juno.QuorumCertificate // see decideEnd
+	// bases are the snapshots from which the span can be executed.
+	bases []Base
+	// noBase says why none of the bases could be opened, or is nil.
+	noBase error
+	// tail is a certificate that was just signed for the only voter's last entries, or nil; see
+	// decideEnd.
+	tail *juno.QuorumCertificate
 }
 
+// openDirectory opens the log of a directory, for a caller that has the history up to after.
 func (r *reading) openDirectory(after juno.Pos) error {
-	// This is read before the log, which a running node has written up to there.
+	// The remembered position is read before the log. A running node could otherwise advance it
+	// beyond the end of the log that was opened.
 	remembered := held.Read(vfs.OS{}, r.Dir.Path, r.Ledger)
 	verified := remembered
 	if after.Index == 0 || after.Index > verified.Index {
@@ -113,7 +120,8 @@ func (r *reading) openDirectory(after juno.Pos) error {
 	return nil
 }
 
-// narrow limits the reading to some entries, and finds the snapshots that they can begin with.
+// narrow limits the reading to the entries (after, last], and finds the snapshots from which they
+// can be executed.
 func (d *directory) narrow(after, last juno.Index) (err error) {
 	d.after, d.last, d.start = after, last, after
 	if after == 0 {
@@ -132,6 +140,8 @@ func (d *directory) narrow(after, last juno.Index) (err error) {
 // isEmpty reports whether the directory is intact and has never had an entry.
 func (d *directory) isEmpty() bool { return max(d.last, d.had) == 0 && len(d.Damage()) == 0 }
 
+// show is reading.read for a directory. It shows a snapshot only if the span does not begin with
+// entry 1, and the receiver still wants that entry.
 func (d *directory) show(ctx context.Context, want wanted, to relay.Receiver) error {
 	for _, damage := range d.Damage() {
 		d.warnf("%s", damage)
@@ -192,8 +202,9 @@ func (d *directory) showBase(ctx context.Context, to relay.Receiver) error {
 	return d.showProofs(base.Manifest.Pos.Index, base.Manifest.Pos.Index+1, to)
 }
 
-// lastUnproven returns the last entry of a log whose bytes or whose certificate damage has taken.
-// It may have been acknowledged, so a history that ends before it is not whole.
+// lastUnproven returns the last entry of a log whose bytes or whose certificate were lost to
+// damage, or 0. If the log has lost its tail, that is the entry after its end. The entry may have
+// been acknowledged, so a history that ends before it is incomplete.
 func lastUnproven(log *wal.Log) (last juno.Index) {
 	if log.TailLost() {
 		return log.LastIndex() + 1
@@ -207,9 +218,9 @@ func lastUnproven(log *wal.Log) (last juno.Index) {
 }
 
 const (
-	// stepEntries is how many entries of a log are passed over at a time if none is wanted.
+	// stepEntries is how many entries of a log are read or skipped in one step, at most.
 	stepEntries = 1024
-	// showBytes is how much of them is shown at a time.
+	// showBytes limits the bytes of payload that one step shows.
 	showBytes = 1 << 20
 )
 

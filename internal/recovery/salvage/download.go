@@ -20,29 +20,39 @@ const overshootMax = 2 * (65_536 + juno.AtomicCommandsMax)
 
 var errOnlyState = errors.New("it has a state in the place of the first entries")
 
-// download shows a receiver the entries of a cluster as one carrier. Where the stream of a node
-// breaks, that of the next one continues it.
+// download shows a receiver the entries of a cluster as one export. If the stream from one node
+// breaks, the next node continues it. The download is itself the receiver of each stream, and drops
+// the entries and records that it has passed on already.
 type download struct {
 	relay.Receiver
-	cluster     Cluster
-	nodes       []juno.NodeID
-	upto        juno.Index
+	cluster Cluster
+	nodes   []juno.NodeID
+	upto    juno.Index
+	// acceptState allows a node to send a snapshot in place of the first entries.
 	acceptState bool
 
-	node    juno.NodeID           // that is read
-	senders []juno.NodeID         // whose data the receiver has got
+	// node is the node that is being read.
+	node juno.NodeID
+	// senders are the nodes whose data the receiver has got, in the order of their first data.
+	senders []juno.NodeID
 	failed  map[juno.NodeID]error // why the last stream of a node broke
-	refused error                 // by the receiver
+	// refused is the error that the receiver has returned, or nil.
+	refused error
 
-	// The beginning of a carrier waits until it is known whether a state follows.
+	// The genesis and the ends of epochs are held back until it is known whether a snapshot
+	// follows.
 	genesis *juno.Genesis
 	epochs  []*juno.EpochChange
+	// inState says that a snapshot has begun and not ended. No other node can continue it.
 	inState bool
-	// last is the newest entry that the receiver has, and records the same for each kind of record.
+	// last is the newest entry that the receiver has. records has the index of its newest record of
+	// each kind.
 	last    juno.Index
 	records map[juno.RecordKind]juno.Index
 }
 
+// read asks the nodes in rotation until one has sent the rest. It gives up when all of them have
+// failed in a row without a new entry.
 func (d *download) read(ctx context.Context, to relay.Receiver) error {
 	after := min(to.After().Index, d.upto)
 	d.Receiver, d.last = to, after
@@ -105,7 +115,8 @@ func (d *download) stream(ctx context.Context, after juno.Index) error {
 	return fmt.Errorf("%s: %v", d.node, err)
 }
 
-// pass makes a call of the receiver, after the genesis.
+// pass calls the receiver, and remembers its error and the sending node. Before the first call it
+// shows the genesis.
 func (d *download) pass(call func() error) error {
 	if len(d.senders) == 0 {
 		d.refused = d.Receiver.Genesis(d.genesis)

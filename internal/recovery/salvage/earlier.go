@@ -11,11 +11,12 @@ import (
 	"juno/snapshot"
 )
 
-// earlierWithin is how long a place of History.Earlier has for its first answer.
+// earlierWithin is how long a location in History.Earlier has for its first answer.
 const earlierWithin = 10 * time.Second
 
-// openEarlier opens the sources of only the entries before a snapshot: h.Earlier, and the
-// predecessors in all archives that begin with a snapshot themselves.
+// openEarlier appends to all the readings that may have the entries before the snapshot with which
+// all[0] begins. These are the locations in h.Earlier, and the predecessor's files in each archive
+// that begins with a snapshot itself. A failure is only a warning.
 func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Pos) []*reading {
 	first, named := all[0], len(all)
 	add := func(s *Source) error {
@@ -64,8 +65,8 @@ func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Po
 
 const notTaken = "the earlier history was not taken from the archive or another source: %v"
 
-// endAt makes a reading show only entries up to one, and only those that belong to a ledger, which
-// may be a successor of its own. So it has no say in where a splice ends.
+// endAt makes a reading show only the entries up to last that belong to the history of g. g may be
+// a successor of the reading's own ledger. Such a reading does not influence where a splice ends.
 func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
 	if end := recovery.Ends(g, r.Ledger); end != nil {
 		last = min(last, end.Change.Head.Index)
@@ -78,7 +79,8 @@ func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
 	}
 }
 
-// ending is the receiver of endAt.
+// ending is the receiver of endAt. It drops everything after the entry last, and replaces the
+// genesis.
 type ending struct {
 	relay.Receiver
 	last    juno.Index

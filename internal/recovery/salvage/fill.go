@@ -42,10 +42,13 @@ type filler struct {
 	relay.Discard
 	log     *wal.Log
 	sources []*Source
-	source  *Source // that is read
-	damage  []wal.Damage
-	records []juno.Record // in gaps, and not verified yet
-	failed  error         // of the log
+	// source is the source that is being read, and damage what the log lacked before that read.
+	source *Source
+	damage []wal.Damage
+	// records are candidates for the records that the log has lost. They are not verified yet.
+	records []juno.Record
+	// failed is an error of the log itself, which ends Fill.
+	failed error
 }
 
 // wants asks for damaged entries and lost proofs. The ends of epochs come with any later entry.
@@ -124,6 +127,8 @@ func (f *filler) offerRecords(dir *datadir.Directory) error {
 	return err
 }
 
+// proves reports whether a record has a valid certificate for the entry that the log has at its
+// index. The end of an epoch also extends members, so records must come in ascending order.
 func (f *filler) proves(members *verify.Memberships, r juno.Record) bool {
 	c, err := walport.CertificateOf(r)
 	if err == nil && r.Kind == juno.RecordEpoch {

@@ -16,13 +16,14 @@ import (
 	"juno/wal"
 )
 
-// Extent is how far a history is certified, as a recovery needs to know.
+// Extent describes how far a source's history reaches, and how far it is certified.
 type Extent struct {
 	*recovery.Head
-	// Start is the entry after which it begins, and Held its last one, certified or not.
+	// Start is the entry after which the history begins, and Held its last entry, certified or not.
 	Start, Held juno.Index
-	// Damaged is the last entry that it had and cannot give, or prove, because of damage; 0 if
-	// there is none after the head. TailLost says that it may have had still later ones.
+	// Damaged is the last entry that the source once had, and cannot supply or prove because of
+	// damage. It is 0 if there is no such entry after the head. TailLost says that the source may
+	// have had still later entries.
 	Damaged  juno.Index
 	TailLost bool
 }
@@ -78,6 +79,8 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 	return x, nil
 }
 
+// audit verifies the chain and the certificates of the history that read shows, without executing
+// it, and returns its extent.
 func (h *History) audit(read relay.Reader) (Extent, error) {
 	audit := files.NewExportAudit(files.Options{Pinned: h.Ledger, HashOnly: true})
 	claim, seen := &recovery.Source{Name: h.Name}, &relay.Tracer{Receiver: relay.Of(audit)}
@@ -116,8 +119,9 @@ func (h *History) openFilled(ctx context.Context) (*directory, error) {
 	return r.dir, nil
 }
 
-// proveDirectory uses, if entries are in no source, the newest span between them that has a
-// certificate, and begins with entry 1 or a snapshot.
+// proveDirectory is Prove for a directory. Damaged entries that no source supplies divide the log
+// into spans. It uses the newest span that has a certificate, and that begins with entry 1 or has a
+// snapshot.
 func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, error) {
 	d, err := h.openFilled(ctx)
 	if err != nil {
@@ -152,6 +156,8 @@ func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, 
 	return x, err
 }
 
+// prove returns the extent of one span of the log, and narrows the directory to it. A span that
+// does not begin with entry 1 needs a snapshot, which must be proven unless trustState is set.
 func (d *directory) prove(
 	ctx context.Context, log span, trustState bool, warn func(string),
 ) (x Extent, err error) {
@@ -175,7 +181,8 @@ func (d *directory) prove(
 	return x, err
 }
 
-// headOf returns the highest certified position of a span, with the last entries of an only voter.
+// headOf returns the highest certified position of a span. If the directory has the key of the only
+// voter, it also certifies the entries after the last stored certificate.
 func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err error) {
 	claim := &recovery.Source{Name: d.Name}
 	if claim.Epochs, err = Epochs(d.Dir, d.Log); err != nil {

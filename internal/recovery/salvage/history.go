@@ -20,15 +20,18 @@ type History struct {
 	*Source
 	// Others supply missing, damaged and newer entries. They may be of predecessors.
 	Others []*Source
-	// Earlier are places that are asked only for the entries before the source's snapshot.
+	// Earlier has locations that are asked only for the entries before the source's snapshot.
 	Earlier []string
 	// Tolerant uses the intact parts of a damaged export or archive, even without Others. Partial
 	// also accepts a history that ends at a gap.
 	Tolerant, Partial bool
 
-	// Prove sets these.
-	goal    *juno.Pos  // the history ends there, with or without a commit certificate
-	after   juno.Index // a directory is used from there on
+	// Prove sets the following fields. goal is the position at which the history ends, with or
+	// without a commit certificate. It is nil before Prove.
+	goal *juno.Pos
+	// after is the entry after which the usable span of a directory begins.
+	after juno.Index
+	// damaged says that a strict read of the export or archive has failed.
 	damaged bool
 }
 
@@ -40,8 +43,9 @@ type attempt struct {
 }
 
 // Use calls consume with a reader of the history, which consume must verify. If that fails, and
-// there is another way to read the history, consume is called again. So whatever is wrong with the
-// entries before the source's snapshot costs only those entries.
+// there is another way to read the history, consume is called again. For example, a fault among the
+// entries before the source's snapshot costs only those entries: the next attempt begins with the
+// snapshot.
 func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) error {
 	if h.Kind == Running {
 		return h.download(ctx, consume)
@@ -81,17 +85,22 @@ func (h *History) ReadOwn(ctx context.Context, to relay.Receiver) error {
 
 func (h *History) isStrict() bool { return h.Kind != Directory && len(h.Others) == 0 && !h.damaged }
 
+// isDamage reports whether an error is about damaged or missing data, which a tolerant read may get
+// past. Two conflicting histories are no such damage.
 func isDamage(err error) bool {
 	return errors.Is(err, snapshot.ErrCorrupt) && !errors.Is(err, archive.ErrConflict)
 }
 
+// isFailure reports whether a read has failed for a reason that does not lie in the files, such as
+// an outage of the storage.
 func isFailure(err error) bool {
 	return err != nil && !isDamage(err) && !archivefile.IsCold(err) &&
 		!errors.Is(err, archive.ErrNone) && !errors.Is(err, juno.ErrNewer)
 }
 
-// findConflict fails if the source is an archive with files of two histories, of which a splice
-// would follow one. That is known before the first entry is shown.
+// findConflict fails if the source is an archive with files of two histories. A splice would
+// silently follow one of them. A strict read finds the conflict before it shows the first entry, so
+// only its beginning is needed.
 func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) error {
 	if h.Kind != Archive || a.strict || h.goal != nil {
 		return nil
@@ -108,6 +117,8 @@ func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) 
 	return nil
 }
 
+// read makes one attempt to show the history to a receiver. It sets a.extended if it has found a
+// source that begins before the main one.
 func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err error) {
 	if err := h.findConflict(ctx, a, to.After()); err != nil {
 		return err

@@ -10,9 +10,9 @@ import (
 	"juno/snapshot"
 )
 
-// Longest shows a receiver the entries after its own that the intact parts of some sources give. A
-// source with another history is a snapshot.ErrCorrupt that names it. At a gap the history ends
-// early: the receiver has then been shown End, and the gap is returned.
+// Longest shows a receiver the entries after to.After(), as far as the intact parts of the sources
+// reach. A source with another history causes a snapshot.ErrCorrupt that names it. At a gap the
+// history ends early: the receiver has then been shown End, and the gap is returned.
 func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, error) {
 	all, s := openAll(ctx, sources, to.After()), newSplicer(to)
 	defer closeAll(all...)
@@ -39,7 +39,9 @@ type end struct {
 	pos    juno.Pos
 }
 
-// findEnds makes the splice one up to its goal, or else the newest entry that a source tells of.
+// findEnds sets the entry that the splice must reach: its goal, or else the newest entry that any
+// source claims. Without a goal it also notes the last position of each source, so that compare can
+// detect a source with another history.
 func (s *splicer) findEnds(ctx context.Context, sources []*reading) error {
 	if s.goal != nil {
 		s.claims, s.until = s.goal.Index, s.goal.Index
@@ -68,7 +70,8 @@ func (s *splicer) findEnds(ctx context.Context, sources []*reading) error {
 	return nil
 }
 
-// compare returns an error if a source ends at one of some proven entries, with another hash.
+// compare returns an error if the last position of a source lies among the proven entries, and has
+// another hash.
 func (s *splicer) compare(proven []juno.Chained) error {
 	for _, e := range s.ends {
 		if at := e.pos.Index; proven[0].Index <= at && at <= proven[len(proven)-1].Index &&
@@ -80,7 +83,8 @@ func (s *splicer) compare(proven []juno.Chained) error {
 	return nil
 }
 
-// compareRest returns an error if a source goes on after the history, and not from it.
+// compareRest returns an error if a source claims entries after the end of the spliced history, and
+// was barred because its entries do not continue that history.
 func (s *splicer) compareRest() error {
 	for _, e := range s.ends {
 		if s.barred[e.source] && e.pos.Index > s.shown.Index {

@@ -36,8 +36,9 @@ func Epochs(dir *datadir.Directory, log *wal.Log) ([]juno.EpochChange, error) {
 	return ExtendEpochs(noted, logged), err
 }
 
-// ExtendEpochs adds to the ends of epochs from epoch 0 on those of more that follow or contradict
-// them.
+// ExtendEpochs merges more into all, which lists the ends of epochs from epoch 0 on. It appends an
+// end that follows the last one. An end that contradicts one in all replaces that one, and removes
+// all later ones.
 func ExtendEpochs(all, more []juno.EpochChange) []juno.EpochChange {
 	for _, e := range more {
 		n := int(e.Certificate.Term.Epoch())

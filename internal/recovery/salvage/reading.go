@@ -14,17 +14,18 @@ import (
 // reading is a source that is open for a tolerant read.
 type reading struct {
 	*Source
-	// start is the entry of the snapshot that it begins with, or 0. For an archive it is the last
-	// entry of that snapshot's file.
+	// start is the index of the snapshot with which the source begins, or 0. For an archive it is
+	// the last entry of the file that has the snapshot.
 	start juno.Index
 	// proven is the last entry with a certificate, as far as that is known without reading.
 	proven juno.Index
 	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
-	cut    bool       // see endAt
-	dir    *directory // nil for other kinds
-	// read shows the intact ones of the wanted entries, and perhaps others, with the proofs and the
+	// cut says that endAt has limited the reading.
+	cut bool
+	dir *directory // nil for other kinds
+	// read shows the wanted entries that are intact, and perhaps others, with the proofs and the
 	// ends of epochs. Nothing is verified. Unlike in an export, entries may be missing or come
-	// twice, Genesis and Epoch may come again, a state may stop short, and End does not come.
+	// twice, Genesis and Epoch may come again, a snapshot may stop short, and End does not come.
 	read func(context.Context, wanted, relay.Receiver) error
 }
 
@@ -66,6 +67,7 @@ func closeAll(all ...*reading) {
 	}
 }
 
+// salvageExport is reading.read for an export. It shows the file up to the first damage.
 func (s *Source) salvageExport(ctx context.Context, _ wanted, to relay.Receiver) error {
 	f := &fileReceiver{relay.Tracer{Receiver: to}, s.Ledger}
 	err := s.Read(ctx, f)
@@ -76,12 +78,15 @@ func (s *Source) salvageExport(ctx context.Context, _ wanted, to relay.Receiver)
 	return err
 }
 
-// fileReceiver hands on one file of a ledger.
+// fileReceiver passes on one file of a ledger, without its End. It refuses a file of another
+// ledger.
 type fileReceiver struct {
 	relay.Tracer
 	ledger juno.ClusterID
 }
 
+// isDamage reports whether an error is the fault of the file, and not of the receiver or the
+// storage.
 func (f *fileReceiver) isDamage(err error) bool {
 	return f.Failed == nil && (errors.Is(err, snapshot.ErrCorrupt) ||
 		errors.Is(err, verify.ErrPin) || errors.Is(err, ErrKind))

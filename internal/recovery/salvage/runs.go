@@ -20,7 +20,7 @@ func (s *Source) RunsAfter(
 	return err
 }
 
-// appendBytes is how much is appended at a time, at least.
+// appendBytes is the size from which a run ends at the next certificate.
 const appendBytes = 1 << 20
 
 // runCutter cuts the output of a splicer into runs of about appendBytes.

@@ -1,11 +1,23 @@
 // Package salvage opens the copies of a ledger's history, for every subcommand but juno verify.
 //
 // A [Source] is a node's directory or a backup, an export, an archive or a cluster. Any of them may
-// be damaged or lie. This package alone decides its kind ([KindOf]), its memberships ([Members]),
+// be damaged or forged. This package determines its kind ([KindOf]), its memberships ([Members]),
 // its base snapshot ([Bases]), its predecessors and its end ([Committed], [History.Prove]).
 //
 // A [History] shows one or several sources as one export, to a receiver that verifies it. [Fill]
 // gives a damaged log the entries that it lacks, which the log's chain hashes prove.
+//
+// Read source.go first, then history.go and splice.go.
+//
+// # Terms
+//
+// To show a history is to call the methods of a relay.Receiver with its genesis, its snapshot if it
+// has one, and its entries and records. A snapshot is also called a state. A proof is a record with
+// the commit certificate of an entry. The end of an epoch is a certified change of membership.
+//
+// A strict read shows one export or archive as it is, and fails at any damage. A tolerant read
+// shows whatever is intact. A splice joins tolerant reads of one or more sources into one history.
+// A gap is a range of entries that no source supplies, although later ones exist.
 package salvage
 
 import (
@@ -48,9 +60,10 @@ type Source struct {
 	warn    func(string)
 	warned  map[string]bool
 	genesis *juno.Genesis // nil until it is known
-	start   juno.Index    // the snapshot of an Export
-	// listing has all files of an Archive, and timeline is that of every listing. Both are nil
-	// until they are known.
+	// start is the index of the snapshot with which an Export begins, or 0.
+	start juno.Index
+	// listing has all files of an Archive. timeline is the timeline that the first listing showed,
+	// to which later listings are pinned. Both are nil until they are known.
 	listing  *archivefile.Listing
 	timeline *archivefile.Timeline
 	// endsAtGap asks for the entries before a gap, even if an operator has accepted that gap.
@@ -58,8 +71,8 @@ type Source struct {
 	cluster   Cluster
 }
 
-// Open opens a source of a ledger, and changes nothing there. One of another ledger gives
-// verify.ErrPin. warn is told once of each damaged part that is met.
+// Open opens a source of the given ledger, and changes nothing in it. A source of another ledger
+// gives verify.ErrPin. warn is called once for each damaged part that a read meets.
 func Open(
 	ctx context.Context, path string, ledger juno.ClusterID, warn func(string),
 ) (*Source, error) {
@@ -82,8 +95,9 @@ func otherLedger(got, want juno.ClusterID) error {
 	return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, got, want)
 }
 
-// Identify is Open for a source of any ledger. In an archive that is pinned, or else the only one
-// there, or else own. Both may be zero.
+// Identify is Open for a source of any ledger. An archive can hold several ledgers. Identify takes
+// pinned if that is set. Otherwise it takes the only ledger, ignoring sandboxes beside it, or else
+// own. Both ids may be zero.
 func Identify(
 	ctx context.Context, path string, pinned, own juno.ClusterID, warn func(string),
 ) (s *Source, err error) {
@@ -141,8 +155,11 @@ func (s *Source) recoveries(ctx context.Context) []juno.Recovery {
 	return nil
 }
 
-// Marks are the records of a directory or an archive that are no entries. An export has none.
+// Marks are the facts that a directory or an archive records outside its entries. An export has
+// none.
 type Marks struct {
+	// Writers are the recorded takeovers. Disputed are the ones for which an archive records a
+	// fork.
 	Writers, Disputed lineage.Writers
 	// End is the last entry in the log of a directory.
 	End juno.Index
@@ -151,7 +168,8 @@ type Marks struct {
 	archives []halt.Archive
 }
 
-// Halt returns the state in which a copy of the sources begins, whose members are these.
+// Halt returns the halt or resume with which a copy of the sources begins. members is the copy's
+// membership, whose administrators must have signed an order.
 func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State {
 	s := m.halt
 	for _, a := range m.archives {
@@ -160,7 +178,8 @@ func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State 
 	return s
 }
 
-// Consult adds the halts in the archive of some settings. That may be lost, and stops nothing.
+// Consult adds the halts that the archive at an address records. That archive may be lost, so
+// callers treat the error as a warning.
 func (m *Marks) Consult(ctx context.Context, address string, ledger juno.ClusterID) error {
 	a, err := halt.OpenArchive(ctx, address, ledger)
 	m.archives = append(m.archives, a)

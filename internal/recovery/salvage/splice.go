@@ -42,8 +42,11 @@ func newSplicer(to relay.Receiver) *splicer {
 	return s
 }
 
-// run shows one history as an export would, taking each entry from the first source that has it.
+// run shows one history as an export would, taking each entry from the first source that has it. If
+// the history stops short, run returns the gap.
 func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
+	// Each pass ends with the first source that changes anything. The next pass begins again with
+	// the first source, which may be able to continue from there.
 	for progress := true; progress && (s.claims == 0 || s.shown.Index < s.claims); {
 		progress, s.resumes = false, 0
 		for _, source := range sources {
@@ -96,28 +99,45 @@ func (s *splicer) reachGoal() error {
 // errEnough ends the reading of a source where it does not continue the history.
 var errEnough = errors.New("the source does not continue the history")
 
-// splicer hands on entries once a proof names their chain hash. Those before it may come from
-// several sources.
+// splicer is a receiver that joins several sources into one history. It holds entries back until a
+// proof names their chain hash, and then passes them on. The entries before one proof may come from
+// several sources. It compares hashes only; the final receiver verifies the signatures.
 type splicer struct {
-	relay.Discard // End is that of one source
-	to            relay.Receiver
-	claims        juno.Index // the last entry; 0: as far as the sources go
-	goal          *juno.Pos  // its position, if the caller has proven that
-	source        *reading   // that is read
-	until         juno.Index // unless 0, nothing after its proof is needed
-	ends          []*end     // of the sources, if they must all be of one history
+	// Discard ignores End, which only ends one source.
+	relay.Discard
+	to relay.Receiver
+	// claims is the entry that the history should reach. If it is 0, the history goes as far as the
+	// sources do.
+	claims juno.Index
+	// goal is the position of that entry if the caller has proven it, and otherwise nil.
+	goal *juno.Pos
+	// source is the source that is being read.
+	source *reading
+	// until, unless 0, stops the read of a source once a proof of this entry or a later one has
+	// come.
+	until juno.Index
+	// ends has the last position of each source, if all sources must have the same history.
+	ends []*end
 
 	genesis *juno.Genesis
-	begun   bool // the genesis was handed on
+	// begun says that the receiver has the genesis.
+	begun bool
+	// inState says that the elements of a snapshot are being passed on.
 	inState bool
-	proven  bool // a proof was handed on
-	shown   juno.Pos
+	// proven says that the receiver has a proof of shown.
+	proven bool
+	// shown is the last position that the receiver has.
+	shown juno.Pos
+	// pending has the entries after shown, which wait for a proof.
 	pending []juno.Chained
-	senders []*reading // of pending
+	// senders are the sources that have supplied pending.
+	senders []*reading
 	// barred are the sources whose entries after shown have not led to a proof.
-	barred  map[*reading]bool
-	epochs  map[juno.Index]juno.Record // the ends of epochs
-	resumes juno.Index                 // the lowest entry that came after a gap; 0 if none did
+	barred map[*reading]bool
+	// epochs has the ends of epochs that the sources have shown, by their indexes.
+	epochs map[juno.Index]juno.Record
+	// resumes is the lowest entry that came after a gap in this pass, or 0.
+	resumes juno.Index
 }
 
 func (s *splicer) next() juno.Index { return s.shown.Index + 1 + juno.Index(len(s.pending)) }
@@ -138,8 +158,9 @@ func (s *splicer) Genesis(g *juno.Genesis) error {
 // Epoch implements snapshot.Receiver.
 func (s *splicer) Epoch(e *juno.EpochChange) error { return s.Record(RecordOf(e)) }
 
-// Manifest implements snapshot.Receiver. A state is used only if no entries lead to it. Later
-// epochs come along, because the node that has signed it may have joined in one of them.
+// Manifest implements snapshot.Receiver. A snapshot is used only if the history has not begun, and
+// the pending entries do not reach it. The ends of later epochs are passed on too, because the node
+// that has signed the snapshot may have joined in one of them.
 func (s *splicer) Manifest(m *snapshot.Manifest) error {
 	if s.begun || s.next() > m.Pos.Index {
 		return nil
@@ -251,8 +272,9 @@ func (s *splicer) Record(r juno.Record) error {
 	return nil
 }
 
-// bar gives up the pending entries, which a proof contradicts. Those of another source are the
-// first suspects: a directory may end with entries that were never committed.
+// bar discards the pending entries, which a proof contradicts, and stops using their senders until
+// the history has advanced. Senders other than the source of the proof are suspected first, because
+// a directory may end with entries that were never committed.
 func (s *splicer) bar() {
 	others := slices.DeleteFunc(s.senders, func(other *reading) bool { return other == s.source })
 	if len(others) == 0 {

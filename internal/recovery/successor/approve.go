@@ -43,8 +43,9 @@ func NewPlan(
 	return &Plan{Genesis: successor, Head: head, Nodes: nodes}, err
 }
 
-// ReadPlan returns the plan that another administrator began in a file, if it is the one that
-// NewPlan makes of these nodes, and if own, which may be nil, has nothing that it would lose.
+// ReadPlan reads the plan that another administrator has begun in a file. It refuses a plan that
+// differs from the one that NewPlan makes for these nodes. own is this administrator's source, or
+// nil. The plan is also refused if own has a higher head, or contradicts the plan's head.
 func ReadPlan(
 	g *juno.Genesis, file string, own *Source, nodes []*juno.KeyRequest, now juno.Millis,
 ) (*Plan, error) {
@@ -110,7 +111,8 @@ func (p *Plan) Approve(keys []juno.PrivateKey) (names []string, err error) {
 			return nil, err
 		}
 	}
-	// As if those who have signed were enough: a bad signature shows now, not at the last one.
+	// The threshold is lowered to the number of approvals so far. A bad signature then shows now,
+	// and not only when the last administrator signs.
 	sofar := *p.Head.Members
 	sofar.AdminThreshold = len(r.Approvals)
 	if err := r.CheckApprovals(&sofar); err != nil {
@@ -125,7 +127,8 @@ func (p *Plan) Approve(keys []juno.PrivateKey) (names []string, err error) {
 	return names, nil
 }
 
-// Write writes the plan for the other parties to read, unless they could not.
+// Write writes the plan to a file for the other parties. It refuses a genesis that is too large for
+// them to read.
 func (p *Plan) Write(file string) error {
 	b := juno.AppendGenesis(nil, p.Genesis)
 	if len(b) > enrol.GenesisBytesMax {

@@ -15,18 +15,20 @@ import (
 	"juno/verify"
 )
 
-// continuation turns the history of a predecessor into that of its successor: it ends it at the
-// head, and appends the recovery.
+// continuation is a receiver that turns a predecessor's history into its successor's. It replaces
+// the genesis, cuts the history at the head, and appends the recovery's entry.
 type continuation struct {
 	*relay.Tracer
-	genesis     *juno.Genesis
-	node        juno.NodeID                     // that gets the history
-	key         func() (juno.PrivateKey, error) // of that node
+	genesis *juno.Genesis
+	// node is the successor's node that gets the history.
+	node juno.NodeID
+	// key returns the private key of that node.
+	key         func() (juno.PrivateKey, error)
 	recovery    *juno.Recovery
 	old         *datadir.Directory // may have the key of the predecessor's only voter; may be nil
 	members     *verify.Memberships
 	checkpoints executor.Checkpoints
-	// ends are the ends of epochs that the log is still to get a record of.
+	// ends are the ends of epochs whose records the new log has not got yet.
 	ends []juno.EpochChange
 }
 
@@ -61,7 +63,8 @@ func (c *continuation) Genesis(*juno.Genesis) error {
 // Epoch implements snapshot.Receiver. The successor's genesis has all that count.
 func (*continuation) Epoch(*juno.EpochChange) error { return nil }
 
-// Manifest implements snapshot.Receiver. The snapshot becomes this node's, as a fetched state does.
+// Manifest implements snapshot.Receiver. The new node signs the snapshot as its own, as it does
+// with a state that it has fetched from a peer.
 func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	k, err := salvage.CertifyState(c.old, c.members, m)
 	if err != nil {

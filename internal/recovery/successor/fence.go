@@ -16,10 +16,10 @@ import (
 // fenceTry is how long the nodes of a predecessor have for one exchange.
 const fenceTry = 2 * time.Second
 
-// Fence gives the permanent halt of its predecessor, which the genesis of a successor holds, to the
-// predecessor's nodes, and returns what each reports afterwards. It ends when all are halted, or
-// with ctx. It connects as an administrator of the predecessor whose key is in dir, the first of
-// by if that names any.
+// Fence halts the predecessor's nodes permanently, by sending them the signed halt in the genesis
+// of the successor's directory dir. It repeats that until all nodes are halted or ctx ends, and
+// returns their last reports. It connects with the key of one of the predecessor's administrators
+// in dir, which is the first of by if that names any.
 func Fence(
 	ctx context.Context, dir *datadir.Directory, by []string, as client.Options,
 ) (_ []client.NodeStatus, err error) {

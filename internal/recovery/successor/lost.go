@@ -10,16 +10,17 @@ import (
 // Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
 // there are none.
 type Loss struct {
-	// HasHead says that the source goes through the head of the recovery. Otherwise only its terms
-	// tell which entries were kept, and nodes that were all rolled back use a term twice.
+	// HasHead says that the source's history includes the head of the recovery. Otherwise only the
+	// terms of its entries tell which were kept, and that is uncertain: nodes that were all rolled
+	// back use a term twice.
 	HasHead  bool
 	From, To juno.Index
 	Time     juno.Millis // of the last one
 }
 
-// Lost returns what a source of the predecessor has certified, and a recovery has not kept: the
-// entries after its head, and those of a later term, which has abandoned a head that was only
-// prepared.
+// Lost returns the entries that a source of the predecessor has certified, and that a recovery has
+// not kept. These are the entries after the recovery's head, and the entries of a later term, which
+// has abandoned a head that was only prepared.
 func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err error) {
 	err = s.history.ReadOwn(ctx, relay.Trace(func(at juno.Pos, e *juno.Entry) {
 		if e == nil {
@@ -40,9 +41,10 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 	return loss, err
 }
 
-// changes reports whether somebody would miss an entry. Nodes that return and are fenced add only
-// others. A noop is written only to settle pending entries; what a term-start has settled, the
-// successor's own first entries settle again.
+// changes reports whether the loss of an entry matters. It does not for a term start or a permanent
+// halt, which are all that nodes add when they return and are fenced. A noop matters, because it is
+// written only to settle pending entries. Whatever a term start has settled, the successor's own
+// first entries settle again.
 func changes(e *juno.Entry) bool {
 	if e.Type == juno.EntryMode {
 		m, err := juno.ParseModeChange(e.Payload)

@@ -9,8 +9,9 @@ import (
 	"juno/internal/storage/halt"
 )
 
-// ModeOf returns the mode in which the sources say that a successor after the best one should
-// begin. It knows of a resume that only the entries have once their source is inspected.
+// ModeOf returns the mode in which a successor after the best source should begin, according to all
+// sources. A resume that is recorded only among a source's entries counts once Inspect has been
+// called on that source.
 func ModeOf(best *Source, all []*Source) recovery.Mode {
 	mode := recovery.Mode{Halted: HaltOf(all).Halted}
 	for _, s := range all {

@@ -79,10 +79,11 @@ func checkUnused(dir *datadir.Directory) error {
 	return nil
 }
 
-// install moves the snapshots, the log and the state of one directory into another.
+// install moves the snapshots, the log and the state of one directory into another. The swap of the
+// log is the atomic step. The snapshots come before it, because the new log may depend on one.
 func install(from, to *datadir.Directory) error {
 	fsys := vfs.OS{}
-	// What a start with the empty log, or an interrupted call, has left.
+	// A start with the empty log, or an interrupted call, may have left a state and snapshots.
 	err := errors.Join(os.RemoveAll(to.StatePath()), os.RemoveAll(to.SnapshotsPath()))
 	if _, missing := fsys.Stat(from.SnapshotsPath()); err == nil && missing == nil {
 		err = os.Rename(from.SnapshotsPath(), to.SnapshotsPath())
@@ -99,5 +100,6 @@ func install(from, to *datadir.Directory) error {
 	if err = errors.Join(err, logswap.Finish(fsys, to.LogPath())); err != nil {
 		return err
 	}
-	return os.Rename(from.StatePath(), to.StatePath()) // last, because it must not know more
+	// The state comes last, because it must never be ahead of the log.
+	return os.Rename(from.StatePath(), to.StatePath())
 }

@@ -87,7 +87,9 @@ func approveHere(
 	return r.CheckApprovals(members)
 }
 
-// installKeys makes a new directory that of the successor's node.
+// installKeys makes a new directory the directory of the successor's node. It copies the keys, the
+// settings and the node's id from the old one, replaces the node key, and removes the mark of a
+// copy.
 func installKeys(dir, from *datadir.Directory, nodeKey *keyfile.File) error {
 	fsys := vfs.OS{}
 	_, err := dir.CopyKeys(from)

@@ -22,9 +22,10 @@ import (
 // archive.
 type Source struct {
 	salvage.Extent
-	// Engine is that of a directory's settings. Exports and archives do not record one.
+	// Engine is the setting engine of a directory. Exports and archives do not record one.
 	Engine string
-	// Archive is that of a directory's settings, or empty.
+	// Archive is the archive that has a directory's early entries, or empty; see
+	// lineage.HistoryArchive.
 	Archive string
 	notes   copymark.Notes // of a directory
 	halt    halt.State
@@ -32,9 +33,10 @@ type Source struct {
 	warn    func(string)
 }
 
-// OpenSource verifies the chain and the certificates of a source of the ledger with that genesis.
-// One of another ledger gives verify.ErrPin. The others, which may include it, supply its damaged
-// entries and those before its snapshot. warn is told of damage, and of parts that cannot be used.
+// OpenSource opens the source at path, and verifies its chain and certificates against the genesis
+// g. A source of another ledger gives verify.ErrPin. The sources in others, which may include path,
+// supply its damaged entries and the entries before its snapshot. warn is told of damage, and of
+// parts that cannot be used.
 func OpenSource(
 	ctx context.Context, g *juno.Genesis, path string, warn func(string), others ...string,
 ) (*Source, error) {

@@ -20,8 +20,8 @@ import (
 	"juno/internal/sys/tempdir"
 )
 
-// With calls use with a reader of a history. spare, unless it is empty, is a folder for a copy that
-// TMPDIR cannot take.
+// With calls use with a read-only ledger that has the history. spare, unless it is empty, is a
+// folder for the temporary copy if TMPDIR is unusable or too small.
 func With(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions, spare string,
 	use func(*embedded.Ledger) error,

@@ -44,8 +44,8 @@ func NewLateError(err error, parts ...Part) error { return &LateError{err, parts
 // Unwrap serves errors.Is.
 func (e *LateError) Unwrap() error { return e.error }
 
-// Abandoned returns the files that the winning timeline hides, the newest timeline's first. Within
-// a folder, the run that reaches furthest comes first.
+// Abandoned returns the files that t, the winning timeline, hides. Timelines of higher rank come
+// first. Within a folder, the run that reaches furthest comes first.
 func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {
 	if len(claims(t.ledger, t.shared)) == 0 {
 		return nil, nil
@@ -68,7 +68,8 @@ func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Aba
 	return found, nil
 }
 
-// hiddenOf returns the files in the folder of another timeline that t does not show.
+// hiddenOf returns the files in the folder of another timeline that t does not show. It lists only
+// the end of that folder.
 func (t *Timeline) hiddenOf(
 	ctx context.Context, at objects.Store, other *Timeline,
 ) ([]Part, error) {
@@ -99,12 +100,14 @@ func (t *Timeline) hiddenOf(
 	return slices.DeleteFunc(parts, func(p Part) bool { return slices.Contains(shown, p) }), err
 }
 
-// runsOf joins some files of a timeline's folder to runs that continue each other by name.
+// runsOf groups some files of a timeline's folder into runs of files that continue each other by
+// their names. It reads the last file of each run, to learn the hash at its end.
 func (t *Timeline) runsOf(
 	ctx context.Context, at objects.Store, parts []Part,
 ) (runs []Abandoned, _ error) {
 	slices.SortStableFunc(parts, compareEnds)
-	firstOf := map[juno.Index]juno.Index{} // by the entry after a run
+	// firstOf maps the entry after a run to the run's first entry.
+	firstOf := map[juno.Index]juno.Index{}
 	continued := map[juno.Index]bool{}
 	for _, p := range parts {
 		first, continues := firstOf[p.From]

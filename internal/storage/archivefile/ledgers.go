@@ -17,6 +17,8 @@ import (
 
 // Ledgers returns the ledgers that an archive has parts of. It takes one request for each folder.
 func Ledgers(ctx context.Context, at objects.Store) (all []juno.ClusterID, err error) {
+	// Each scan stops as soon as it knows whether a folder is a ledger's. The next scan begins
+	// after that folder: '/'+1 sorts after every name in it.
 	for after, more := "", true; more && err == nil; {
 		more = false
 		err = scan(ctx, at, "", after, func(name string) bool {
@@ -83,8 +85,9 @@ func findNewest(
 // searchWithin bounds the search for a successor, whose work grows with the number of ledgers.
 const searchWithin = 10 * time.Second
 
-// Successor returns the newest ledger in an archive that supersedes another; zero if there is none,
-// or the archive cannot be read. genesis is called only if there are candidates, and may fail.
+// Successor returns the newest ledger in an archive that supersedes the given one. It returns zero
+// if there is none, or the archive cannot be read. genesis supplies the given ledger's genesis, or
+// nil. It is called only if the archive has other ledgers.
 func Successor(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, genesis func() *juno.Genesis,
 ) (found juno.ClusterID) {

@@ -25,7 +25,7 @@ type Listing struct {
 	Timeline *Timeline
 }
 
-// Last returns the last entry that the names tell of; 0 if there is no part.
+// Last returns the last entry according to the names of the parts, or 0 if there is no part.
 func (l *Listing) Last() (last juno.Index) {
 	for _, p := range l.Parts {
 		last = max(last, p.To-1)
@@ -33,10 +33,11 @@ func (l *Listing) Last() (last juno.Index) {
 	return last
 }
 
-// Has reports whether a part begins with an entry or an earlier one.
+// Has reports whether the listing goes back to the given entry: its first part begins with that
+// entry or an earlier one. It does not look for gaps.
 func (l *Listing) Has(index juno.Index) bool { return len(l.Parts) > 0 && l.Parts[0].From <= index }
 
-// OnlyMarkers is an entry from which on there are no parts.
+// OnlyMarkers is an index beyond all parts. A listing from that entry on has only the markers.
 const OnlyMarkers = 999_999_999_999
 
 // List lists the parts that begin with an entry or a later one. S3 takes a request for every 1,000.
@@ -97,8 +98,9 @@ func (l *Listing) narrow(from juno.Index, wanted func(*Listing, Part) bool) *Lis
 	return rest
 }
 
-// ListBack is List from ever earlier entries, until the listing is enough or complete. Unless hint
-// is 0, a part begins with that entry, which is tried second.
+// ListBack lists from the entry from on, and then extends the listing backwards in growing steps,
+// until enough returns true or the listing is complete. hint, unless 0, is the first entry of some
+// part, and is where the second request begins.
 func ListBack(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from, hint juno.Index,
 	enough func(*Listing) bool,
@@ -120,14 +122,15 @@ func ListBack(
 	return l, err
 }
 
-// ListAround lists the parts from the one with an entry on.
+// ListAround lists the parts from the one that has the given entry on.
 func ListAround(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, index juno.Index,
 ) (*Listing, error) {
 	return ListBack(ctx, at, ledger, index, 0, func(l *Listing) bool { return l.Has(index) })
 }
 
-// The stores of package objects have these methods, and those of programs may.
+// These optional methods list a store from some name on. The stores of package objects have them,
+// and an application's own store may.
 type (
 	scanner interface {
 		Scan(ctx context.Context, folder, after string, visit func(string) bool) error

@@ -64,7 +64,8 @@ func parseMembershipMarker(name string, ledger juno.ClusterID) (m membershipMark
 }
 
 // NoteEpochs stores the markers for the changes of membership that a timeline has, or is about to
-// archive. It also marks those of its ancestors, which an earlier release may have archived.
+// archive. It also marks the changes in the first timeline, if that is an ancestor, because an
+// earlier release may have archived them without a marker.
 func (t *Timeline) NoteEpochs(
 	ctx context.Context, at objects.Store, g *juno.Genesis, all []juno.EpochChange,
 ) error {
@@ -116,8 +117,9 @@ func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships
 	return c.proven(ctx, r.Genesis, slices.DeleteFunc(parts, counts), r.rank())
 }
 
-// endOfFirst lists the last files of the first timeline. oldest is the first folder of any
-// timeline, and may tell where they are.
+// endOfFirst lists the last files of the ledger's first timeline. oldest is the first element of
+// some timeline's folders. If it names a branch point in the first timeline, the listing begins
+// there.
 func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, error) {
 	first := Pin(c.at, c.timeline(nil))
 	if oldest.Writer.First > 0 || oldest.Last.Index == unlimited {
@@ -127,8 +129,9 @@ func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, erro
 	return l.Parts, err
 }
 
-// proven returns the newest memberships by the markers below a rank, and by the newest of some
-// files of the first timeline. Earlier releases write there, and they store no marker.
+// proven returns the newest memberships that two kinds of evidence prove: the markers of the
+// timelines whose rank is lower than below, and the newest of the given files of the first
+// timeline. Earlier releases write to the first timeline, and store no marker.
 func (c *chooser) proven(
 	ctx context.Context, g *juno.Genesis, parts []Part, below rank,
 ) (*verify.Memberships, error) {
@@ -166,8 +169,8 @@ func (c *chooser) proven(
 	return proven, nil
 }
 
-// membersInNewest returns the memberships in the newest readable one of some files, or else those
-// of the genesis.
+// membersInNewest returns the memberships that the newest readable one of some files proves. If
+// none of the last few can be read, it returns the memberships of the genesis.
 func (c *chooser) membersInNewest(
 	ctx context.Context, g *juno.Genesis, parts []Part,
 ) (*verify.Memberships, error) {

@@ -1,16 +1,27 @@
 // Package archivefile names, lists and opens the files of an archive (package archive).
 //
-// A name is LEDGER/FIRST-LAST.juno, with the ledger's hash and the indexes of the first and the
-// last entry in at least twelve digits. That of a file that begins with a snapshot ends in
-// .state.juno. A name is only a claim about the contents.
+// A part is a file with entries. Its name is LEDGER/FIRST-LAST.juno, with the ledger's hash and the
+// indexes of the first and the last entry in at least twelve digits. The name of a part that begins
+// with a snapshot ends in .state.juno. A name is only a claim about the contents. A marker is any
+// other small object, such as the record of a writer or a halt. A file is cold if it must be
+// restored from its storage class before it can be read.
+//
+// Read name.go first, then list.go, timeline.go and view.go.
 //
 // # Timelines
 //
 // After a failover an archive can hold several histories of one ledger. Each promotion begins a
-// [Timeline] with a signed [Record], and its files are in the folder timelines/LEDGER/WRITER. Every
-// listing shows one timeline and its ancestors as if they were the whole archive, so no reader
-// needs to know of the others. That is the winning timeline, unless the store comes from [Pin] or
-// [Through]. See docs/adr/0133-timelines.md.
+// [Timeline] with a signed [Record], and its files are in the folder timelines/LEDGER/WRITER, where
+// WRITER identifies the promoted directory (package lineage). The first timeline has no record, and
+// its files are in the folder LEDGER. The earlier timelines that a timeline continues are its
+// ancestors, and the last entry that they supply is its branch point. Their later files are
+// abandoned.
+//
+// The rank of a timeline is the number of its record, and then the id of its writer. The valid
+// record of the highest rank is the winner. Every listing shows one timeline and its ancestors as
+// if they were the whole archive, so no reader needs to know of the others. That is the winner,
+// unless the store comes from a function of view.go such as [Pin] or [Through]. See
+// docs/adr/0133-timelines.md.
 package archivefile
 
 import (
@@ -24,8 +35,8 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// Part is one file, with the entries [From, To). With State it has a snapshot in place of the first
-// of them.
+// Part is one file, with the entries [From, To). If State is set, From is 1, and the file has a
+// snapshot in place of its first entries.
 type Part struct {
 	Name     string
 	From, To juno.Index
@@ -53,7 +64,7 @@ func newPart(folder string, from, to juno.Index, state bool) Part {
 	return Part{Name: name, From: from, To: to, State: state}
 }
 
-// Parse reads the name of a part of any timeline; false: it is another file.
+// Parse reads the name of a part of any timeline. ok is false for any other name.
 func Parse(name string) (ledger juno.ClusterID, p Part, ok bool) {
 	rest, branched := strings.CutPrefix(name, timelinesFolder+"/")
 	directory, file, _ := strings.Cut(rest, "/")

@@ -39,7 +39,7 @@ const (
 //	epochs     length-prefixed, juno.AppendEpochChanges
 //	signature  64 bytes, of recordTag and all bytes before
 type Record struct {
-	// Number is one more than that of the record that was winning.
+	// Number is one more than the number of the record that was winning, or 1 for the first record.
 	Number uint64
 	// Writers are the takeovers of the timeline's history. The last one has begun the timeline.
 	Writers lineage.Writers
@@ -97,7 +97,7 @@ func ancestorText(w lineage.Writer) string {
 	return w.String()
 }
 
-// Sign completes a record. It fails unless the key is that of the only voter.
+// Sign completes a record. It fails unless the key belongs to the ledger's only voter.
 func (r *Record) Sign(key juno.PrivateKey) error {
 	r.Signature = key.Sign(r.appendBody([]byte(recordTag)))
 	// Objects never change, so a record that no reader accepts must not be stored.

@@ -14,7 +14,8 @@ import (
 	"juno/snapshot"
 )
 
-// The rules of this file are those of docs/adr/0133-timelines.md.
+// This file chooses the winning timeline. docs/adr/0133-timelines.md gives the rules and their
+// reasons.
 
 const (
 	// gapEntry is the entry that the gap marker is named for.
@@ -171,6 +172,8 @@ func (c *chooser) timeline(r *Record) *Timeline {
 	return &Timeline{Record: r, ledger: c.ledger, shared: c.shared, unusable: map[rank]error{}}
 }
 
+// winner returns the timeline of the highest record that is valid and not overruled, or else the
+// first timeline. remembered, unless nil, counts even if the archive has lost or damaged it.
 func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, error) {
 	t, ranks := c.timeline(nil), claims(c.ledger, c.shared)
 	if len(ranks) == 0 && t.Has(gapMarker(c.ledger)) {
@@ -225,8 +228,8 @@ type faultError struct{ error }
 // Unwrap serves errors.Is.
 func (faultError) Unwrap() error { return snapshot.ErrCorrupt }
 
-// read returns a verified record, or why the object is none. Both are nil if the archive had no
-// such object. The last error is a failure of the store.
+// read returns the verified record of a rank, or in invalid the reason why its object is no valid
+// record. Both are nil if the archive had no such object. failure is an error of the store.
 func (c *chooser) read(ctx context.Context, claim rank) (_ *Record, invalid, failure error) {
 	name := claim.name(c.ledger, recordPrefix)
 	if !slices.Contains(c.shared, name) {
@@ -259,8 +262,8 @@ func (c *chooser) readSmall(ctx context.Context, name string) (_ []byte, invalid
 	return b, nil, err
 }
 
-// all returns every timeline that has a verified record, and the first. The winner comes first, and
-// the others by descending rank.
+// all returns t, which is the winner, then the other timelines with a verified record by descending
+// rank, and last the ledger's first timeline. A writer with several records appears once.
 func (t *Timeline) all(ctx context.Context, at objects.Store) ([]*Timeline, error) {
 	c := &chooser{at: unwrap(at), ledger: t.ledger, shared: t.shared}
 	all, invalid := []*Timeline{t}, 0
@@ -306,8 +309,8 @@ func (t *Timeline) Begin(r *Record) *Timeline {
 	return &Timeline{Record: r, ledger: t.ledger, shared: t.shared}
 }
 
-// Upto returns the ancestors of a timeline that continues this one after one of its parts, whose
-// last entry is given.
+// Upto returns the ancestors for a new timeline that branches from t after the part p. last is the
+// position at the end of p.
 func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
 	for _, f := range t.folders() {
 		if p.isIn(folderOf(t.ledger, f.Writer)) {
@@ -321,7 +324,8 @@ func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
 	return ancestors
 }
 
-// folders returns the ancestors, and then the timeline itself.
+// folders returns the ancestors, and then the timeline itself, each with the last entry of its
+// folder that counts.
 func (t *Timeline) folders() []Ancestor {
 	own := Ancestor{t.Writer(), t.end}
 	if t.end.Index == 0 {

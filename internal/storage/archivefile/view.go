@@ -22,7 +22,8 @@ type view struct {
 	objects.Store
 	ledger juno.ClusterID
 
-	// At most one of these is set. Without any, listings show the winner.
+	// At most one of these fields is set, by Listed, Pin, Remembering or Through. Without any,
+	// listings show the winner.
 	listed     *Listing
 	pinned     *Timeline
 	remembered *Record
@@ -61,7 +62,8 @@ func Listed(at objects.Store, l *Listing) objects.Store {
 	return view{Store: unwrap(at), ledger: l.Timeline.ledger, listed: l}
 }
 
-// Remembering returns a store whose listings show the winner, as if the archive still had a record.
+// Remembering returns a store whose listings show the winner, counting the record r even if the
+// archive has lost it. r may be nil.
 func Remembering(at objects.Store, ledger juno.ClusterID, r *Record) objects.Store {
 	return view{Store: unwrap(at), ledger: ledger, remembered: r}
 }
@@ -81,6 +83,7 @@ func ContinuedBy(at objects.Store, g *juno.Genesis, predecessor juno.ClusterID) 
 	return at
 }
 
+// choose returns the timeline that a view shows, unless the view is pinned or has its listing.
 func (v view) choose(ctx context.Context, c *chooser) (*Timeline, error) {
 	winner, err := c.winner(ctx, v.remembered)
 	if err != nil || v.through.Index == 0 || len(claims(c.ledger, c.shared)) == 0 {
@@ -128,7 +131,8 @@ func (p Part) trace(ctx context.Context, at objects.Store, from juno.Pos) (*rela
 	return t, err
 }
 
-// leadsFrom reports whether the certificate of a part is for a history that has a position.
+// leadsFrom reports whether a part belongs to a history with the given position: hashing its
+// entries from that position on must lead to the hash in its certificate.
 func (p Part) leadsFrom(ctx context.Context, at objects.Store, position juno.Pos) (bool, error) {
 	t, err := p.trace(ctx, at, position)
 	return t != nil && err == nil && t.At == t.Proven && t.State.Index <= position.Index, err
@@ -137,7 +141,8 @@ func (p Part) leadsFrom(ctx context.Context, at objects.Store, position juno.Pos
 // unlimited is the last entry of a folder all of whose files count.
 const unlimited = math.MaxUint64
 
-// listMarkers returns the names in a folder that sort after those of the real parts.
+// listMarkers returns the names in a folder that sort after all real parts. They include the gap
+// marker.
 func listMarkers(ctx context.Context, at objects.Store, folder string) ([]string, error) {
 	var all []string
 	err := scan(ctx, at, folder, fmt.Sprintf("%s/%012d", folder, gapEntry), func(name string) bool {
@@ -195,7 +200,8 @@ func (t *Timeline) listFolder(
 		case p.To-1 > f.Last.Index:
 			return p.From <= f.Last.Index || f.Writer == t.Writer()
 		}
-		// selectParts needs all parts that overlap a wanted one, and the part after them.
+		// In a folder that counts only up to some entry, selectParts needs all parts that overlap a
+		// wanted one, and the part after them. So the scan goes on past the first unwanted part.
 		enough := l.Cut && p.From >= end
 		if !l.Cut && !wanted(l, p) {
 			l.Cut, enough = true, f.Last.Index == unlimited
@@ -208,7 +214,9 @@ func (t *Timeline) listFolder(
 	})
 }
 
-// markers returns the markers that a listing of the timeline shows. own are those in its folder.
+// markers returns the markers that a listing of the timeline shows. own has the markers in the
+// timeline's own folder. In a later timeline, the writers come from its record and its own folder,
+// and are renamed as if they were in the ledger's folder. Locate reverses that.
 func (t *Timeline) markers(ctx context.Context, at objects.Store, own []string) ([]string, error) {
 	if t.Record == nil {
 		return slices.DeleteFunc(own, t.isOverruledFence), nil
@@ -251,6 +259,7 @@ func (t *Timeline) selectParts(
 		}
 	}
 	parts = slices.DeleteFunc(parts, func(p Part) bool { return p.State })
+	// Each pass takes one group of parts that overlap each other.
 	for len(parts) > 0 {
 		n, end := 1, parts[0].To
 		for ; n < len(parts) && parts[n].From < end; n++ {
@@ -278,10 +287,13 @@ func (t *Timeline) selectParts(
 type selection struct {
 	at   objects.Store
 	last juno.Pos
-	// next has the entries with which the history is known to begin a part, and that part if any.
+	// next has a key for each entry at which the history is known to begin a part. The value is
+	// that part, or nil at the end of the group if no part follows.
 	next map[juno.Index]*Part
 }
 
+// among returns the parts of an overlapping group that lead to the group's end. It reads files only
+// where several parts end with the same entry.
 func (s *selection) among(ctx context.Context, parts []Part) (selected []Part, _ error) {
 	slices.SortStableFunc(parts, compareEnds)
 	for i, p := range slices.Backward(parts) {
@@ -300,8 +312,8 @@ func (s *selection) among(ctx context.Context, parts []Part) (selected []Part, _
 	return selected, nil
 }
 
-// isContinued reports whether the history goes on from the certificate of a part. In doubt it does,
-// so that a reader reports the damage or the conflict.
+// isContinued reports whether the history goes on from the certificate of a part. If that cannot be
+// determined, it returns true, so that a reader reports the damage or the conflict.
 func (s *selection) isContinued(ctx context.Context, p Part) (bool, error) {
 	t, err := p.trace(ctx, s.at, juno.Pos{})
 	switch next := s.next[p.To]; {

@@ -27,7 +27,8 @@ type Notes struct {
 	// Backup says that the copy is kept for later, and is not meant to run now.
 	Backup bool `json:"backup,omitempty"`
 	// Rewound says that the copy was restored to a point in time.
-	Rewound       bool `json:"rewound,omitempty"`
+	Rewound bool `json:"rewound,omitempty"`
+	// HoldDeadlines says that the restore was asked to hold the ledger's deadlines.
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
 	// Halt is the number of the halt that was in force in the source; 0 if none was.
 	Halt uint64 `json:"halt,omitempty"`

@@ -12,8 +12,9 @@ import (
 	"juno/snapshot"
 )
 
-// isDamaged reads a file with dropped entries if it was modified since the last survey, or was
-// damaged then. The objects of a bucket are written whole, and count by their names.
+// isDamaged reports whether a file fails to decode. It reads only files in a folder that have
+// dropped entries, and that were modified since the last survey, are empty, or were damaged then.
+// The objects of a bucket are written whole, so they count by their names.
 func (s *survey) isDamaged(ctx context.Context, p archivefile.Part) (bool, error) {
 	if s.folder == "" {
 		return false, nil

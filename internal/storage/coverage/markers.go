@@ -13,8 +13,8 @@ import (
 	"juno/objects"
 )
 
-// An archiver leaves markers for the readers that lack its directory. They are unsigned, so they
-// can raise an alarm, and end none on a node.
+// An archiver leaves markers in the archive, for the readers that do not have its directory.
+// Markers are unsigned, so on a node they can raise an alarm, but never end one.
 const (
 	restartedMarker = "/restarted-"
 	lostMarker      = "/lost-"
@@ -51,8 +51,9 @@ func (t *Tracker) mark(
 	return nil
 }
 
-// SurveyAndMark is Survey for an archiver, before it adds a file. It records a loss in the archive,
-// and also that it begins an emptied one again: that may be the mount point of the real one.
+// SurveyAndMark is Survey for an archiver, before it adds a file. It records a loss in the archive.
+// If the archive is empty although it has had files, it records a restart, because the folder may
+// be the empty mount point of the real archive.
 func (t *Tracker) SurveyAndMark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
@@ -77,7 +78,8 @@ func (t *Tracker) SurveyAndMark(
 	return archivefile.Mark(ctx, at, name, name)
 }
 
-// Accept takes the archive as it is now, and returns the entries that are given up.
+// Accept records that an operator accepts the archive as it is now, with its losses and restarts.
+// It returns the entries that are newly given up.
 func (t *Tracker) Accept(
 	ctx context.Context, at objects.Store, dropped juno.Index,
 ) (Ranges, error) {

@@ -17,8 +17,9 @@ import (
 // PageFiles is how many files one request to a bucket lists.
 const PageFiles = 1000
 
-// Address returns the archive that a node can read, if any. Without the setting archive, only the
-// archiver need have the credentials of a bucket.
+// Address returns the archive that the node itself can read, or "". Without the setting archive,
+// that is the archive which an archiver has recorded, unless it is a bucket: only the archiver
+// needs to have a bucket's credentials.
 func (t *Tracker) Address() string {
 	if recorded := t.Last().Archive; t.Archive == "" && !archivefile.IsBucket(recorded) {
 		return recorded
@@ -26,8 +27,8 @@ func (t *Tracker) Address() string {
 	return t.Archive
 }
 
-// Ask lists the archive of a log that begins after an entry, and updates the answer. The last one
-// stays if the archive has more than filesMax files, unless that is 0.
+// Ask lists the archive, and updates the answer for a log that has dropped the entries up to
+// dropped. If filesMax is not 0 and the archive has that many files, the last answer stays.
 func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) error {
 	address := t.Address()
 	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived && !t.Last().forgotten
@@ -52,7 +53,9 @@ func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) err
 	if len(l.Parts) == 0 {
 		return t.change(func(a *Answer) {
 			a.Unavailable = Ranges{}.With(Range{1, dropped})
-			// Otherwise the archive need never have had them.
+			// Only a log that drops nothing unarchived, in a ledger that was never recovered,
+			// proves that this archive had the dropped entries. Otherwise only the entries in Had
+			// count.
 			if t.LogKept != datadir.KeepUnarchived || len(t.Dir.Genesis.Recoveries) > 0 {
 				a.Unavailable = a.Unavailable.Within(a.Had)
 			}
@@ -61,8 +64,9 @@ func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) err
 	return t.Survey(ctx, store, l, dropped)
 }
 
-// Survey updates the answer from a complete listing, before which the log began after an entry. An
-// empty one changes nothing: the archive may only be unmounted, which Ask reports.
+// Survey updates the answer from a complete listing. dropped is the last entry that the log had
+// dropped before the listing was made. An empty listing changes nothing, because the archive may
+// only be unmounted, which Ask reports.
 func (t *Tracker) Survey(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
@@ -88,7 +92,9 @@ func (t *Tracker) Survey(
 			// The entries after the end of a new timeline were abandoned, and are not lost.
 			a.Timeline, a.Had = timeline, a.Had.Within(Ranges{{1, l.Last()}})
 		}
-		if len(a.Had) == 0 { // an archiver leaves no gap after the beginning
+		// This is the first survey. An archiver leaves no gap, so the archive must have had every
+		// entry from its beginning to its end.
+		if len(a.Had) == 0 {
 			a.Had, a.Restarts = a.Had.With(Range{s.firstOf(l), l.Last()}), found
 		}
 		if a.forgotten {
@@ -109,7 +115,7 @@ func (t *Tracker) Survey(
 	})
 }
 
-// survey finds the entries of listed files.
+// survey finds out which entries the files of one listing have.
 type survey struct {
 	at      objects.Store
 	folder  string // empty: files count by their names
@@ -122,6 +128,8 @@ type survey struct {
 	modified int64
 }
 
+// entriesOf returns the entries that the listed files have. A damaged file has none, and a file
+// with a snapshot has only the entries after that.
 func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges, error) {
 	all := make(Ranges, len(l.Parts))
 	for i, p := range l.Parts {
@@ -142,7 +150,8 @@ func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges,
 	return all.With(), nil
 }
 
-// baseOf returns the index of the snapshot that a file begins with, which its name does not tell.
+// baseOf returns the index of the snapshot with which a file begins, which its name does not tell.
+// For a cold or damaged file it returns the last entry, so that the file supplies no entries.
 func (s *survey) baseOf(ctx context.Context, p archivefile.Part) (juno.Index, error) {
 	if base, ok := s.last.Bases[p.Name]; ok {
 		return base, nil

@@ -1,9 +1,12 @@
-// Package halt carries a halt from a ledger to its copies.
+// Package halt carries a halt from a ledger to its copies. A halted ledger accepts no commands
+// until its administrators resume it.
 //
 // A halt takes effect without consensus, so it is no entry of the log. A node has it in its hard
-// state, a restored copy in its mark, and an archive in a signed object. Every halt and
-// resume has a higher number than those before it, so the newest [State] of all sources decides.
-// See docs/adr/0104-halts-and-refusals.md and docs/adr/0122-signed-halts.md.
+// state, a restored copy in its mark (package copymark), and an archive in an order, which is an
+// object with the administrators' signatures. Every halt and resume has a higher number than the
+// ones before it, so the newest [State] of all sources decides.
+//
+// Read halt.go first. See docs/adr/0104-halts-and-refusals.md and docs/adr/0122-signed-halts.md.
 package halt
 
 import (
@@ -44,7 +47,8 @@ func inLog(log *wal.Log) State {
 	return State{}.Or(State{Number: hard.ModeNonce, Halted: hard.Halted})
 }
 
-// Keep copies the state of a log into the hard state among records that will replace its own.
+// Keep preserves a log's halt or resume. The caller is about to append records with a new hard
+// state, and Keep copies the log's present State into that hard state.
 func Keep(log *wal.Log, records []juno.Record) {
 	s := inLog(log)
 	for i, r := range records {

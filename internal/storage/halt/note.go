@@ -34,7 +34,8 @@ func loadNote(fsys vfs.FS, dir string) (note, error) {
 	return controlfile.ReadJSON[note](fsys, filepath.Join(dir, copymark.HaltName), 2*orderBytesMax)
 }
 
-// Note records a halt in a directory, durably, unless that knows as much. order may be nil.
+// Note durably records a halt in a directory, unless the directory has a newer halt, or the same
+// one and order adds nothing. order may be nil.
 func Note(fsys vfs.FS, dir string, number uint64, order []byte) error {
 	old := readNote(fsys, dir)
 	if number < old.Number || number == old.Number && (old.Order != nil || order == nil) {

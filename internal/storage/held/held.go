@@ -1,10 +1,12 @@
 // Package held reads and writes the file "held" of a ledger's directory.
 //
 // The file remembers a position whose history was verified while the ledger was open. The next
-// start verifies only what came after it, and a log that lacks it is known to be an older copy. Its
-// bytes are version (1), cluster (32), position (40), SHA-256 of those under a tag (32); a file
-// that is not exactly that is not there. The full check is juno verify. A hash of zeros
-// stands for an entry that a source has told of, and could not give.
+// start verifies only the later entries, and a log that lacks the position is known to be an older
+// copy. The full check is juno verify. A position with a hash of zeros stands for an entry that a
+// source has told of, and could not supply.
+//
+// The file has a version (1 byte), the ledger's id (32), the position (40), and a tagged SHA-256 of
+// those fields (32). A file in any other form counts as absent.
 package held
 
 import (

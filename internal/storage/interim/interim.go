@@ -2,8 +2,8 @@
 //
 // Such a node has two states: one that begins with a snapshot and serves, and one that executes the
 // whole history. Neither directory can be renamed while it is open, so a marker file says which one
-// serves, and removing it is the atomic step of the switch. It holds why the rebuild fails, if it
-// does.
+// serves, and removing the marker is the atomic step of the switch. If the rebuild fails, the
+// marker file holds the reason.
 package interim
 
 import (

@@ -34,7 +34,8 @@ type Known struct {
 	Resumed string `json:"resumed,omitempty"`
 	// Fence is the writer whose fence file has fenced the directory.
 	Fence string `json:"fence,omitempty"`
-	// Writers, Fork and Proven are those of the comparison that has fenced the directory.
+	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
+	// directory. A Proven above 0 means that a fence is stored.
 	Writers string     `json:"writers,omitempty"`
 	Fork    juno.Index `json:"fork,omitempty"`
 	Proven  juno.Index `json:"proven,omitempty"`
@@ -58,8 +59,8 @@ func (k Known) Write(fsys vfs.FS, dir string) error {
 	return controlfile.WriteJSON(fsys, filepath.Join(dir, KnownName), k)
 }
 
-// MayHold reports whether an archive is a bucket, or a folder that has that of a ledger or of one
-// of its predecessors.
+// MayHold reports whether an archive may have a ledger's entries without listing it. That is true
+// of any bucket, and of a folder with a subfolder for the ledger or for one of its predecessors.
 func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 	for ; g != nil && archive != ""; g = g.Predecessor() {
 		_, err := fsys.Stat(filepath.Join(archive, g.ID().String()))
@@ -70,8 +71,9 @@ func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 	return false
 }
 
-// HistoryArchive returns the archive from which a directory's early entries are read: that of its
-// setting, or the original's if the setting names a folder without the ledger.
+// HistoryArchive returns the archive from which a directory's early entries are read. That is the
+// directory's setting archive, unless the setting names a folder without the ledger, and the
+// original directory's archive may have it.
 func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
 	known, _ := ReadKnown(fsys, dir) // a damaged file names no other archive
 	original := known.Original

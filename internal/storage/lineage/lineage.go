@@ -1,8 +1,14 @@
 // Package lineage records which directory has written which entries of a single-node ledger.
 //
-// All copies of such a ledger have the same key, so signatures do not tell them apart. A copy that
-// takes over draws an id, after which a promotion names its timeline. The first writer has none.
-// Ids are unsigned claims: they never make an entry acceptable, and never prove a fork.
+// All copies of such a ledger have the same key, so signatures do not tell them apart. When a copy
+// takes over, which means that it begins to write, it therefore draws a random id. That id and its
+// first entry are a [Writer]. The ledger's first writer has no id. A writer is resumed if an
+// operator has ordered it, with juno resume or juno promote. Ids are unsigned claims: they never
+// make an entry acceptable, and never prove a fork.
+//
+// Read lineage.go first. known.go stores what a directory has learned from its archive, and
+// order.go an operator's order to be the primary. Package takeover makes the decisions, and
+// explains fences.
 package lineage
 
 import (
@@ -21,7 +27,7 @@ import (
 const (
 	// FileName is the file of a ledger's directory that holds its Writers.
 	FileName = "writers"
-	// Header is the HTTP header in which a gateway tells them to the readers of its feed.
+	// Header is the HTTP header in which a gateway sends the writers to the readers of its feed.
 	Header = "Juno-Writers"
 	// writersMax keeps that header within the buffers of proxies.
 	writersMax = 64
@@ -43,8 +49,9 @@ func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uin
 // directoryBits of an id name the directory, and are zero for the ledger's first.
 const directoryBits = 0xffffffff << 32
 
-// Confirmed returns the record of a resume in the directory of this writer, which has written
-// before. It fences copies made with cp, which only the other bits of the id tell from it.
+// Confirmed returns a new, resumed writer in the same directory as w, for a resume of a directory
+// that has written before. It keeps the directoryBits of the id, and draws the other bits. Those
+// tell it from copies made with cp, which it fences.
 func (w Writer) Confirmed(first juno.Index) Writer {
 	return Writer{first, w.ID&directoryBits | uint64(rand.Uint32()), true}
 }
@@ -141,7 +148,8 @@ func (ws Writers) String() string {
 	return strings.Join(texts, " ")
 }
 
-// With returns the union. Of two directories with the same first entry, that of ws counts.
+// With returns the union of two lists. If writers of two different directories have the same first
+// entry, only the writer in ws is kept.
 func (ws Writers) With(others Writers) (all Writers) {
 	for _, w := range slices.Concat(ws, others) {
 		excludes := func(v Writer) bool {
@@ -182,12 +190,13 @@ func (ws Writers) LastResumed() Writer {
 	return Writer{}
 }
 
-// MayInclude reports whether a writer is among those of a directory, or too old for it to remember.
+// MayInclude reports whether w is among a directory's writers ws, or is so old that the directory
+// may have forgotten it.
 func (ws Writers) MayInclude(w Writer) bool {
 	return slices.Contains(ws, w) || len(ws) >= writersMax && w.First <= ws[0].First
 }
 
-// UpTo returns the writers of the entries up to one.
+// UpTo returns the writers whose first entry is at most last.
 func (ws Writers) UpTo(last juno.Index) Writers {
 	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool { return w.First > last })
 }

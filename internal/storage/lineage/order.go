@@ -25,8 +25,8 @@ const (
 type Order struct {
 	// Writer is zero if there is no order.
 	Writer Writer
-	// Replaces has the writers that the directory knew of, beside those of its own history. Any
-	// other promotion or resume fences the directory.
+	// Replaces has the writers that the directory knew of when it got the order. A promotion or
+	// resume that is neither here nor in the directory's own history fences the directory.
 	Replaces Writers
 	// Promoted says that the order needs a promotion record, even if no entry is in its way.
 	Promoted bool

@@ -8,7 +8,7 @@ import (
 )
 
 // Peek reads only the beginning of a history. It returns the genesis, which is not verified, and
-// the entry before the first one: that of a snapshot, or 0.
+// the index before the first entry. In a history with a snapshot, that is the snapshot's index.
 func Peek(read Reader) (_ *juno.Genesis, start juno.Index, _ error) {
 	return Prologue(read, Discard{})
 }

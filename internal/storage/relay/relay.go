@@ -1,5 +1,9 @@
 // Package relay has the complete interface of a receiver of a history, and the basic receivers.
 //
+// A receiver is shown a history by calls of its methods: the genesis, the ends of epochs, perhaps a
+// snapshot, and then entries and records. [Discard] ignores them all, [Tracer] notes their
+// positions, and [Peek] reads only the beginning. Read relay.go first.
+//
 // The released snapshot.Receiver cannot get new methods, so a wrapper that embeds it silently drops
 // the checkpoints. Juno's own wrappers embed a [Receiver]. [Of] adapts a released receiver once,
 // where it enters.
@@ -13,7 +17,8 @@ import (
 // Receiver is a snapshot.Receiver with the methods that were added after its release.
 type Receiver interface {
 	snapshot.Receiver
-	// Checkpoint comes at any time before the entry of the certificate, which is not verified.
+	// Checkpoint passes an unverified checkpoint certificate. It may come at any time before the
+	// certificate's entry.
 	Checkpoint(k *juno.CheckpointCertificate)
 	// After returns the last entry that the receiver has already, or zero. A source may leave out
 	// earlier entries, but shows its newest commit certificate in any case.
@@ -26,7 +31,7 @@ type Reader func(to Receiver) error
 // Show is the Reader for a released receiver.
 func (read Reader) Show(to snapshot.Receiver) error { return read(Of(to)) }
 
-// Of returns a receiver with the methods that r lacks.
+// Of returns r as a Receiver, adding the methods that it lacks.
 func Of(r snapshot.Receiver) Receiver {
 	if complete, ok := r.(Receiver); ok {
 		return complete

@@ -38,7 +38,8 @@ func NewSink[E ~struct{ Key, Value []byte }](consume func(iter.Seq2[E, error]) e
 	return s
 }
 
-// Put hands on a copy of an element. Some elements after consume has failed, it returns that error.
+// Put passes on a copy of an element. If consume has failed, Put returns its error, but perhaps
+// only some calls later, because the elements are buffered.
 func (s *Sink[E]) Put(key, value []byte) error {
 	select {
 	case s.in <- E{bytes.Clone(key), bytes.Clone(value)}:
@@ -48,7 +49,8 @@ func (s *Sink[E]) Put(key, value []byte) error {
 	}
 }
 
-// End ends the elements, with an error unless that is nil. The sink may be nil, or have ended.
+// End ends the elements, waits for consume, and returns its error. If invalid is not nil, consume
+// gets that error as its last item. End does nothing if the sink is nil or has ended.
 func (s *Sink[E]) End(invalid error) error {
 	if s == nil || s.in == nil {
 		return nil

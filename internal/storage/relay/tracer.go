@@ -11,7 +11,8 @@ import (
 // Tracer hands on a history, and notes how far it has come. It verifies nothing.
 type Tracer struct {
 	Receiver
-	// Given, unless zero, is a position from which the chain goes on, whatever came before.
+	// Given, unless zero, is a position that the caller knows. The chain hashes of later entries
+	// are computed from it, whatever came before.
 	Given juno.Pos
 	// Visit is told each position, with its entry unless it is the origin or a snapshot. If it is
 	// nil, no entry is hashed, and only the index of At counts.
@@ -19,7 +20,8 @@ type Tracer struct {
 	// Ended, unless nil, is told the ends of epochs, also those among the records.
 	Ended func(juno.EpochChange)
 
-	// At, State and Proven are those of the newest entry, snapshot and commit certificate.
+	// At is the position that the history has reached, State the position of its snapshot, and
+	// Proven the position in its newest commit certificate.
 	At, State, Proven juno.Pos
 	Proof             *juno.QuorumCertificate // of Proven; nil until one has come
 	// Failed is the error of the receiver, which says nothing about the source.

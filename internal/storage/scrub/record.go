@@ -18,15 +18,20 @@ const (
 // it a pass begins anew.
 type record struct {
 	Passes uint64 `json:"passes"`
-	// Wanted is the count of passes up to which they run at full speed.
+	// Wanted is the value that Passes must reach to satisfy all requests. Until then, passes run at
+	// full speed.
 	Wanted uint64 `json:"wanted,omitempty"`
 	// Began, Ended and Problem are of the last complete pass.
 	Began   juno.Millis `json:"began_ms"`
 	Ended   juno.Millis `json:"ended_ms"`
 	Problem string      `json:"problem,omitempty"`
-	Pass    *pass       `json:"pass,omitempty"` // that is under way; never changed in place
+	// Pass is the pass that is under way, or nil. It is replaced and never changed in place, so a
+	// copy of the record can be saved without the lock.
+	Pass *pass `json:"pass,omitempty"`
 }
 
+// pass is the progress of one pass. Part is an index into Options.Parts, Cursor the argument of
+// that part's next step, and Bytes the amount read so far.
 type pass struct {
 	Began     juno.Millis `json:"began_ms"`
 	Requested bool        `json:"requested,omitempty"`
@@ -45,7 +50,8 @@ func load(fsys vfs.FS, file string) (r record) {
 	return r
 }
 
-// Last fills in what a directory's file says, for a reader of a ledger that another process runs.
+// Last fills in a report from a directory's file, for a reader of a ledger that another process
+// runs. It returns what the last pass could not read at all.
 func Last(fsys vfs.FS, file string, to *juno.StorageReport) (problem string) {
 	r := load(fsys, file)
 	r.report(to)
@@ -92,7 +98,7 @@ func (r *record) next(now, earliest time.Time, period time.Duration) (*pass, tim
 	return r.Pass, 0
 }
 
-// advance takes the progress of the pass that is under way.
+// advance records the progress of the pass that is under way, and ends that pass if it is complete.
 func (r *record) advance(p pass, complete bool, now time.Time) {
 	p.Problem = p.Problem[:min(len(p.Problem), problemBytesMax)]
 	r.Pass = &p

@@ -23,7 +23,8 @@ const (
 	retryAfter = 2 * time.Second
 )
 
-// Pace is told of bytes that were read, and returns when more may be. Its error ends the step.
+// Pace takes the number of bytes that a step has read, and returns when the step may read more. Its
+// error ends the step.
 type Pace = func(bytes int64) error
 
 // Part is one kind of files.
@@ -31,8 +32,8 @@ type Part struct {
 	Name string
 	// Bytes estimates what a pass reads.
 	Bytes func() int64
-	// Step reads on from a cursor, nil at the beginning, and returns the next; nil at the end.
-	// Damage is no error of a step.
+	// Step reads on from a cursor, which is nil at the beginning. It returns the next cursor, or
+	// nil at the end. Damage that it finds is not an error.
 	Step func(ctx context.Context, cursor []byte, pace Pace) (next []byte, err error)
 }
 
@@ -162,6 +163,7 @@ func (s *Scrubber) read(ctx context.Context, p pass) {
 		}
 		part := s.o.Parts[p.Part]
 		next, err := part.Step(ctx, p.Cursor, pace)
+		// The scrubber was stopped, or a request has replaced this pass.
 		if pace(0) != nil {
 			return
 		}

@@ -39,8 +39,9 @@ func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedT
 	return all
 }
 
-// NoteRound follows a successful round of the only voter, up to an entry. The directory, and so its
-// later copies, remember that the archive has files, and the archive gets the newest takeover.
+// NoteRound runs after a successful round, which has archived the entries up to last. For the only
+// voter, it notes in the directory that the archive has files, which later copies inherit. It also
+// stores the fence file of the newest resumed takeover.
 func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 	if err := g.identify(ctx, r); err != nil {
 		return err
@@ -73,7 +74,7 @@ func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 }
 
 // lostTakeovers returns the fence files of takeovers that the archive has lost, and that are not
-// part of the directory's history.
+// part of the directory's history. own has the directory's writers.
 func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archivedTakeover {
 	writer, _ := own.Of(s.Tip + 1)
 	return slices.DeleteFunc(archivedTakeovers(s.guard.Ledger, markers),

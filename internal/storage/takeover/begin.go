@@ -45,15 +45,17 @@ func (g *Guard) Admit(ctx context.Context) error {
 	return err
 }
 
-// Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
-// ask the archive again, because an outage must not undo what was proven.
+// Readmit is Admit after an attempt to append the later entries. failure is the error of that
+// attempt, or nil. It does not ask the archive again, because an outage must not undo what was
+// proven.
 func (g *Guard) Readmit(failure error) error {
 	_, err := g.next(g.Last(), facts{ordered: g.ordered(), tried: true}, g.Intent, failure)
 	return err
 }
 
-// Begin is the last step before a node starts on a log that ends with an entry. A copy then ceases
-// to be one.
+// Begin is the last step before a node starts on a log that ends with the entry last. It decides
+// once more whether the directory may write, records a new writer if one is needed, and removes the
+// mark of a copy.
 func (g *Guard) Begin(last juno.Index) error {
 	g.comparing.Store(g.Archive != "" && !g.Alone())
 	if g.Archive == "" && g.address() != "" {
@@ -73,11 +75,17 @@ func (g *Guard) Begin(last juno.Index) error {
 	return copymark.Clear(g.FS, g.Dir)
 }
 
+// ordered reports whether the directory is opened on an operator's order, and not by an ordinary
+// start.
 func (g *Guard) ordered() bool { return g.Intent != Ordinary || copymark.Read(g.FS, g.Dir).Resumed }
 
-// Confirm is the resume of a directory whose node runs, and writes the entries from first on.
+// Confirm records a resume in a directory whose node is running. The new writer begins with the
+// entry first.
 func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true, Resume) }
 
+// drawWriter decides by the last comparison whether the directory may write. If that needs a new
+// writer, it stores one that begins with the entry first. For a resume or a promotion it also
+// stores the order.
 func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error {
 	c := g.Last()
 	next, err := g.next(c, facts{ordered: ordered, tried: true}, intent, nil)
@@ -117,6 +125,7 @@ func (c *Comparison) withTakeover(
 ) lineage.Writers {
 	switch {
 	case c.Fork > 0:
+		// The archive's writers may belong to the other history, so the copy adopts none of them.
 	case c.isBranched():
 		// Two writers can begin with the same entry, and the copy continues the one that has won.
 		known = c.writers.UpTo(c.Proven).With(known)
@@ -141,8 +150,9 @@ func (g *Guard) forgetFence() error {
 	return k.Write(g.FS, g.Dir)
 }
 
-// BeyondGap returns the ways to go on without the archive's entries from first on, and names all
-// that each gives up. The log takes none of the entries before a gap by itself.
+// BeyondGap returns advice for an archive with a gap that begins with the entry first. It names the
+// commands that go on without the missing entries, and all entries that each gives up. The log does
+// not take the entries before a gap by itself.
 func (c *Comparison) BeyondGap(first juno.Index) string {
 	all := fmt.Sprintf("To give up all entries from %d to %d: %s", c.Tip+1, c.Claimed, c.abandon())
 	if first <= c.Tip+1 {
@@ -153,7 +163,8 @@ func (c *Comparison) BeyondGap(first juno.Index) string {
 		c.Claimed, c.dir, c.archive, all)
 }
 
-// next completes the facts and decides. Unless the directory may write, the error says why not.
+// next completes the facts from the comparison, and decides the next step. The caller sets only
+// f.ordered and f.tried. Unless the directory may write, the error says why not.
 func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step, error) {
 	bar := g.CheckVoter()
 	if err := CheckRetired(g.FS, g.Dir); err != nil {

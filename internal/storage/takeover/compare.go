@@ -28,27 +28,35 @@ const (
 	triesMax = 8
 	// recentEntries is a number of entries whose files fit one page.
 	recentEntries = 500
-	// agreedName is the file that names the newest file of the archive that agrees with the log,
-	// so that short-lived processes do not each read it.
+	// agreedName is a file in the ledger's directory. It names the newest file of the archive that
+	// agrees with the log, so that short-lived processes need not each read that file.
 	agreedName = "archive.agreed"
 )
 
-// search is one comparison under way. Hashes are chained, so the newest common entry decides.
+// search is a comparison that is under way. Hashes are chained, so if the log and the archive agree
+// on one entry, they agree on all earlier ones.
 type search struct {
 	*Comparison
-	guard    *Guard
-	store    objects.Store
-	start    juno.Index
-	agreed   string // the note of an earlier search, or empty
-	thorough bool   // it relies on no such note
+	guard *Guard
+	store objects.Store
+	// start is the index before the log's first entry.
+	start juno.Index
+	// agreed is the contents of the file agreedName, or empty.
+	agreed string
+	// thorough says that the search ignores that file.
+	thorough bool
 
-	members *verify.Memberships // of the directory, and of the files that were read
+	// members are the memberships that the directory and the files read so far prove.
+	members *verify.Memberships
 
-	seen, tries int  // files of the listing, and those that were read and have decided nothing
-	silent      bool // a file has timed out
+	// seen counts the listed files that examine has had. tries counts the files that it has read
+	// without finding agreement.
+	seen, tries int
+	// silent says that the read of a file has timed out, so that no further part is read.
+	silent bool
 }
 
-// compare lists the archive backwards from the end of the log, so its work does not grow with age.
+// compare compares the log with the archive at an address, which may be empty.
 func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Comparison {
 	if address == "" {
 		return &uncompared
@@ -56,6 +64,8 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 	return g.search(ctx, address, thorough).Comparison
 }
 
+// search makes a comparison. It lists the archive backwards from the end of the log, so its work
+// does not grow with the archive's age.
 func (g *Guard) search(ctx context.Context, address string, thorough bool) *search {
 	c := &Comparison{
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
@@ -86,7 +96,9 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 	}
 	c.Err, c.listed = cmp.Or(err, c.Err), err == nil
 	for _, p := range slices.Backward(l.Parts[max(0, len(l.Parts)-triesMax):]) {
-		if p.From > c.Tip+1 && c.Fork == 0 && !c.Behind() { // it lies beyond a gap
+		// examine skips the files that begin after the log's next entry, as after a gap. Their
+		// certificates can still prove that the log is behind.
+		if p.From > c.Tip+1 && c.Fork == 0 && !c.Behind() {
 			s.judge(ctx, p)
 		}
 	}
@@ -105,8 +117,9 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 	return s
 }
 
-// proveWriters reads a file of the archive's newest writer. A writer counts only from a proven
-// entry on, and the files beside the end of an old log prove none of a later takeover.
+// proveWriters raises Proven to an entry of the archive's newest writer, if a file proves one. A
+// writer counts only once one of its entries is proven, and the files near the end of an old log
+// prove no entry of a later takeover.
 func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 	newest, _ := s.writers.Of(s.Claimed)
 	var failure error
@@ -126,7 +139,7 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 			break
 		}
 	}
-	// Those files may be of a later membership, which only the files before them prove.
+	// The newest files may be signed by a later membership, which only the files before them prove.
 	for _, p := range parts {
 		if p.To > cmp.Or(s.Fork, s.Tip+1) && (!prove(p) || failure != nil) {
 			break
@@ -147,10 +160,13 @@ func (s *search) findRelatives(ctx context.Context) {
 	}
 }
 
-// examine takes the files that a listing has gained, and reports whether it needs no earlier ones.
-// The newest file that can be read shows whether the histories agree.
+// examine is the callback of archivefile.ListBack. It compares the files that the listing has
+// gained, and reports whether it needs no earlier ones. The newest file that can be read shows
+// whether the histories agree. If they differ, a binary search finds the first difference.
 func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
-	if s.seen == 0 { // the log is asked after the listing, or a busy ledger would seem to be behind
+	// The end of the log is read again after the listing. A busy ledger would otherwise seem to be
+	// behind its own archive.
+	if s.seen == 0 {
 		s.start, s.Tip = s.guard.Committed()
 		s.timeline, s.markers = l.Timeline, l.Markers
 		s.writers = lineage.InArchive(s.guard.Ledger, l.Markers)
@@ -183,7 +199,8 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 	return s.exact || s.silent || agreeing < len(parts) || l.Has(s.start)
 }
 
-// judge reads one file, and adds what it proves to the result.
+// judge reads one file, and adds what it proves to the comparison. differs says that the file
+// contradicts the log. decided is false if the file could not be read or compared.
 func (s *search) judge(ctx context.Context, p archivefile.Part) (differs, decided bool) {
 	if s.silent || s.exact {
 		return false, false
@@ -204,7 +221,8 @@ func (s *search) judge(ctx context.Context, p archivefile.Part) (differs, decide
 	return first > 0, decided
 }
 
-// agreement returns the note that a file agrees with the log; nothing if it goes on after the log.
+// agreement returns the text for the file agreedName which says that p agrees with the log. It
+// returns "" if the log lacks the last entry of p.
 func (s *search) agreement(p archivefile.Part) string {
 	if p.To-1 > s.Tip {
 		return ""

@@ -27,41 +27,62 @@ type Comparison struct {
 	// Err says why the archive could not be compared.
 	Err error
 
-	ledger        juno.ClusterID
-	dir, archive  string
+	ledger       juno.ClusterID
+	dir, archive string
+	// alone says that the directory belongs to the only voter, and copied that it is a copy.
 	alone, copied bool
-	writers       lineage.Writers // of the archive
-	halts         halt.Archive
-	order         lineage.Order   // of the directory, or zero
-	own           lineage.Writers // of the directory
-	ahead         *evidence       // of entries after Tip, or nil
-	fencedBy      lineage.Writer  // of a promotion record or a signed fence file, or zero
-	lost          bool            // the archive has had the entries of that writer
-	resumed       lineage.Writer  // that an earlier comparison has proven, or zero
-	successor     juno.ClusterID  // that has superseded the ledger, or zero
-	missing       error           // why the entries of a predecessor cannot be read
+	// writers are the writers that the archive names, and halts its halts and resumes.
+	writers lineage.Writers
+	halts   halt.Archive
+	// order is the directory's order, or zero.
+	order lineage.Order
+	// own are the writers of the directory's history.
+	own lineage.Writers
+	// ahead has the proven hashes of a file that extends beyond Tip, or is nil. Guard.Last compares
+	// later entries with it.
+	ahead *evidence
+	// fencedBy is the writer whose promotion record or signed fence file fences the directory, or
+	// zero.
+	fencedBy lineage.Writer
+	// lost says that the archive once had the entries of that writer, and has lost them.
+	lost bool
+	// resumed is the writer that an earlier comparison has found to be resumed since the directory
+	// was copied, or zero.
+	resumed lineage.Writer
+	// successor is the ledger that has superseded this one, or zero.
+	successor juno.ClusterID
+	// missing says why the entries of a predecessor cannot be read, or is nil.
+	missing error
 	// unknownFence is the damage of the file that stores a fence, if the archive could not be
 	// compared either. Nothing then shows whether the directory is fenced.
 	unknownFence error
 
-	exact      bool   // the entry before Fork is proven to agree
-	location   string // of the archive, whatever the working directory is
-	configured bool   // the setting archive names it
-	listed     bool   // it has answered, although it may be empty
-	// timeline is the winner, and markers are the names that it shows. It is nil without an answer.
+	// exact says that the entry before Fork is proven to agree, so Fork is the very first
+	// difference.
+	exact bool
+	// location is the archive's address, independent of the working directory.
+	location string
+	// configured says that the setting archive names this archive.
+	configured bool
+	// listed says that the archive has answered, although it may be empty.
+	listed bool
+	// timeline is the winning timeline, and markers has the names that its listing shows. Both are
+	// nil if the archive has not answered.
 	timeline *archivefile.Timeline
 	markers  []string
 	// archived is the newest memberships in the archive; nil unless a record may have to be signed.
 	archived *verify.Memberships
-	// overruled says that the directory's order is void, because it lacks one of them.
+	// overruled says that the directory's order is void, because its log lacks a change of
+	// membership that the archive has.
 	overruled bool
 }
 
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
 
-// otherWriter computes Other. That writer can begin within the log, since two directories that
-// start at the same ledger time write the same entry. A copy may just not know its own writer.
+// otherWriter computes Other. That writer can begin within the log, because two directories that
+// start at the same ledger time write the same first entry. A copy is exempt from that rule,
+// because it may just not know the writer of its own entries.
 func (c *Comparison) otherWriter() lineage.Writer {
 	own, _ := c.own.Of(c.Tip + 1)
 	for _, w := range c.writers.UpTo(c.Tip + 1) {
@@ -79,6 +100,7 @@ func (c *Comparison) overtaken() bool { return c.alone && c.Behind() && c.Other.
 // superseded reports whether a copy has taken over from a directory that is itself a writer.
 func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 
+// differs reports whether the directory has forked from the archive, or has been replaced.
 func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.fencedBy.First > 0 }
 
 // NeedsResume reports whether an operator has resumed another directory since a copy was made.
@@ -93,8 +115,10 @@ func (c *Comparison) stopped() bool {
 	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn && !c.awaitsRecord())
 }
 
-// fenced reports whether the archive's other history is that of a writer whom an operator has
-// resumed since the directory's own began, or since the fork.
+// fenced reports whether an operator has chosen another writer in the directory's place. Either a
+// signed object says so, or the archive has another history with a resumed writer that the
+// directory does not know. That writer must begin no earlier than the directory's own writer, or
+// than the last entry before the fork.
 func (c *Comparison) fenced() bool {
 	if c.fencedBy.First > 0 {
 		return true
@@ -111,7 +135,7 @@ func (c *Comparison) fenced() bool {
 	return w.First > 0 && !c.knows(w) && since <= w.First
 }
 
-// Problem says why the ledger is not healthy; nothing if it is.
+// Problem says why the ledger is not healthy, or returns "" if it is.
 func (c *Comparison) Problem() string {
 	if !c.differs() {
 		return ""
@@ -119,7 +143,7 @@ func (c *Comparison) Problem() string {
 	return c.Describe()
 }
 
-// Describe says how the two differ, and what to do; nothing if they agree.
+// Describe says how the log and the archive differ, and what to do. It returns "" if they agree.
 func (c *Comparison) Describe() string {
 	switch {
 	case c.overruled:

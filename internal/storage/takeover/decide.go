@@ -1,7 +1,8 @@
 package takeover
 
-// facts are all that decides whether a directory may begin to write. For example, Monday's backup
-// of a ledger that was archived on Tuesday is copied, listed and behind.
+// facts are the inputs of decide, which determines whether a directory may begin to write. For
+// example, Monday's backup of a ledger that was archived on Tuesday is copied, listed and behind.
+// In the comments of the fields, "it" is the directory, and "later" means after the end of its log.
 type facts struct {
 	barred  bool // it is retired, or the backup of one voter among several
 	several bool // other nodes vote too, so consensus decides who writes

@@ -18,8 +18,10 @@ func (g *Guard) isOwn(address string) bool {
 
 func (g *Guard) isConfigured(address string) bool { return g.Archive != "" && g.isOwn(address) }
 
-// CheckRound fails if a replaced directory would begin its archive again, as in the empty mount
-// point, or write in place of a lost takeover. That archive would agree with it and its copies.
+// CheckRound runs before a round. It fails if a replaced directory would begin its archive again,
+// for example in an empty mount point, or would write in place of a takeover that the archive has
+// lost. Such an archive would agree with the replaced directory and its copies, and so would no
+// longer fence them.
 func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string) error {
 	if !g.isOwn(address) {
 		return nil
@@ -52,8 +54,9 @@ func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
 	return g.searchAgain(ctx, address).Comparison
 }
 
-// searchAgain is compareAgain that can read further files. Only the result for the archive of the
-// settings is remembered. A directory without that setting remembers a fence from any archive.
+// searchAgain is compareAgain, but returns the search, so that the caller can read further files.
+// Only the result for the directory's own archive is remembered. A directory without the setting
+// archive remembers a fence from any archive.
 func (g *Guard) searchAgain(ctx context.Context, address string) *search {
 	s := g.search(ctx, address, true)
 	if g.isOwn(address) || (g.Archive == "" && s.fenced()) {

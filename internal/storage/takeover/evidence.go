@@ -14,6 +14,7 @@ import (
 const hashesMax = 1 << 20
 
 // evidence is the chain hashes of consecutive entries that a certificate in an archive proves.
+// hashes[0] belongs to the entry first.
 type evidence struct {
 	first  juno.Index
 	hashes []juno.Hash
@@ -38,8 +39,9 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 	return from + juno.Index(same), true
 }
 
-// read returns what a file proves: all its hashes if its entries lead from the log to its
-// certificate, and otherwise only the hash in that certificate.
+// read verifies a file's certificate, and returns the hashes that the file proves. If its entries
+// lead from a position of the log to the certificate, those are the hashes of all of them.
+// Otherwise it is only the hash in the certificate.
 func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error) {
 	within := archivefile.AnswerWithin
 	if s.Claimed > s.Tip {
@@ -81,7 +83,8 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	return &evidence{t.Proven.Index, []juno.Hash{t.Proven.Hash}}, nil
 }
 
-// add appends the hash of the next entry, or begins again with that of a later snapshot.
+// add appends the hash of the next entry. At a snapshot after first, it discards the hashes so far,
+// and begins again with the snapshot's position.
 func (e *evidence) add(at juno.Pos, entry *juno.Entry) {
 	if entry == nil && at.Index > e.first {
 		e.first, e.hashes = at.Index, nil

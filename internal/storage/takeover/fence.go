@@ -47,6 +47,8 @@ func (s *search) findFence(ctx context.Context, markers []string) {
 	for _, name := range markers {
 		text, ok := strings.CutPrefix(name, fencePrefix(s.guard.Ledger))
 		w := lineage.Parse(text).LastResumed()
+		// A copy is not fenced by a writer whose entries the archive is proven to have. The
+		// comparison of those entries decides instead.
 		archived := s.copied && slices.Contains(s.writers, w) && w.First <= s.Proven
 		if !ok || w.First == 0 || own.MayInclude(w) || s.knows(w) || archived {
 			continue
@@ -63,7 +65,8 @@ func (s *search) findFence(ctx context.Context, markers []string) {
 	}
 }
 
-// obey reports whether the fence file of a writer is signed, which fences the directory.
+// obey reads a fence file of the writer w. If the file has the node's signature, obey fences the
+// directory and returns true.
 func (s *search) obey(ctx context.Context, name string, w lineage.Writer) bool {
 	signed, err := s.isSigned(ctx, name)
 	s.Err = cmp.Or(s.Err, err)

@@ -45,8 +45,8 @@ func Outdated(fsys vfs.FS, dir string) string {
 		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
 }
 
-// hasLeft reports whether an operator has changed the setting archive since a directory stored what
-// it knows.
+// hasLeft reports whether an operator has changed a directory's setting archive since k was stored.
+// That ends the fence in k.
 func hasLeft(path string, k lineage.Known) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -86,14 +86,16 @@ func (g *Guard) inheritKnown(source string) error {
 	return nil
 }
 
-// Inherit records who wrote the entries up to one that were taken from other sources.
+// Inherit adds the writers of the entries up to last to the directory's own list, for entries that
+// were taken from other sources.
 func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
 	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
 }
 
-// Accept is Inherit before the entries (after, last] are appended. Those of another writer come
-// only from a source that an operator has named. They make the directory a copy of that writer's,
-// so that it draws an id of its own.
+// Accept is Inherit before the entries (after, last] are appended. all has the writers of all
+// sources, and named the writers of the sources that an operator has named. Entries of another
+// writer are accepted only from a named source, or in a promotion. They mark the directory as a
+// copy, so that it draws an id of its own before it writes.
 func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
 	if g.Intent.Has(Promote) { // the decision to catch up has looked at these writers
 		named = all
@@ -131,8 +133,9 @@ func (c *Comparison) NewestHalt(
 }
 
 // InheritHalt stores a halt that the log of a starting node lacks. logged is the number of the
-// newest order among its entries. The archive has the halt for a volume that was put back, but
-// anybody may have written there, so an unsigned one is only a warning.
+// newest halt or resume among the log's entries. The archive supplies the halt if the node's volume
+// was rolled back. Anybody may have written to the archive, so an unsigned halt only causes a
+// warning.
 func (g *Guard) InheritHalt(
 	ctx context.Context, log *wal.Log, members *juno.EpochConfig, logged uint64, warn func(string),
 ) (err error) {

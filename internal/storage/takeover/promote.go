@@ -10,7 +10,9 @@ import (
 )
 
 // decidePromotion is decide for juno promote. No fence stops it, because the operator replaces
-// whoever is the primary now. It refuses whenever archived entries would be given up unasked.
+// whoever is the primary now. It refuses if archived entries would be given up without --abandon or
+// --force. tried says that the directory has tried to catch up, and failure is the error of that
+// attempt.
 func (g *Guard) decidePromotion(
 	c *Comparison, intent Intent, tried bool, failure error,
 ) (step, error) {
@@ -31,6 +33,7 @@ func (g *Guard) decidePromotion(
 	case c.fault() != nil && !intent.Has(Force):
 		return refused("%v. To go on all the same: %s", c.fault(), force)
 	case intent.Has(Abandon):
+		// The remaining cases protect archived entries, which the operator has chosen to give up.
 	case c.Fork > 0:
 		return refused("entries %d to %d of %s differ from entries %[1]d to %[4]d of the archive "+
 			"%s. To keep the archive's, %s. To give them up: %s", c.Fork, c.Tip, g.Dir, c.Claimed,
@@ -87,7 +90,7 @@ func (g *Guard) checkSigner(c *Comparison) error {
 	return nil
 }
 
-// newOrder returns the order of a new writer, in a directory that had some writers before.
+// newOrder returns the order for the new writer w. before has the directory's earlier writers.
 func (g *Guard) newOrder(
 	c *Comparison, before lineage.Writers, w lineage.Writer, promoted bool,
 ) lineage.Order {

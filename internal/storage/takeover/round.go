@@ -17,10 +17,11 @@ import (
 	"juno/snapshot"
 )
 
-// Round is where an archive round of the only voter writes.
+// Round is the destination of one round of the only voter's archiver.
 type Round struct {
 	Address string
-	// Store is that location. All uploads use it, because a store in a folder locks out any other.
+	// Store is the open store at Address. All uploads use it, because a store in a folder locks out
+	// any other.
 	Store   objects.Store
 	NodeKey func() (juno.PrivateKey, error)
 	// Note is told when the round begins a timeline.
@@ -106,16 +107,20 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 	return nil, failure
 }
 
-// A writer's id does not tell a directory from a clone of it, and its first entry does not even
-// tell it from its predecessor: two directories begin with the same term start. So a resumed writer
-// stores the position of its first other entry, in the name LEDGER/writer-WRITER-wrote-INDEX-HASH.
-// A history with that entry is the work of this writer, in whichever directory.
+// identityPrefix begins the name of the marker LEDGER/writer-WRITER-wrote-INDEX-HASH, which
+// identifies the work of a resumed writer.
+//
+// A writer's id does not tell a directory from a clone of it. Its first entry does not even tell it
+// from its predecessor, because two directories can begin with the same term start. So the marker
+// has the position of the writer's first other entry. A history with that entry is the work of this
+// writer, in whichever directory.
 
 func identityPrefix(ledger juno.ClusterID, w lineage.Writer) string {
 	return w.ObjectName(ledger) + "-wrote-"
 }
 
-// identify stores that marker for a directory with an order, unless its writer has one.
+// identify stores the marker of identityPrefix for a directory with an order, unless its writer has
+// one or has begun the archive's timeline.
 func (g *Guard) identify(ctx context.Context, r Round) error {
 	w := lineage.ReadOrder(g.FS, g.Dir).Writer
 	if w == g.identified || w.First == 0 {
@@ -157,9 +162,9 @@ func (g *Guard) firstOwnEntry(w lineage.Writer) (_ juno.Pos, found bool) {
 	return juno.Pos{}, false
 }
 
-// isOwnConflict reports whether the entries that the log lacks may be of the directory's own
-// writer: of a clone, or of this directory before its volume was rolled back. That directory may be
-// the one that the applications use, so only an operator may abandon them.
+// isOwnConflict reports whether the archived entries that the log lacks may come from the
+// directory's own writer: from a clone, or from this directory before its volume was rolled back.
+// The applications may be using that history, so only an operator may abandon those entries.
 func (s *search) isOwnConflict() bool {
 	w := s.order.Writer
 	if s.timeline.Writer() == w || w.First <= s.start {
@@ -255,8 +260,9 @@ func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, err
 	return ancestors, err
 }
 
-// ancestorsIn is findAncestors in one timeline. If no file that the log reaches agrees with it, the
-// branch point is the end of the last earlier file, and compared is false.
+// ancestorsIn is findAncestors in the timeline that the store shows. If no file that ends within
+// the log agrees with it, the branch point is the end of the last file before the log, and compared
+// is false.
 func (s *search) ancestorsIn(
 	ctx context.Context, at objects.Store,
 ) (ancestors []archivefile.Ancestor, compared bool, failure error) {

@@ -1,9 +1,28 @@
 // Package takeover decides whether a directory may write to its ledger.
 //
-// A backup is passive until its first write, the takeover, and that of a cluster's voter for ever.
-// A [Guard] compares a log with its archive by chain hashes. Only certificates count as evidence,
-// so an archive that is forged or lost stops nothing. Every start of a node passes [Guard.Begin].
-// See docs/adr/0099-one-writer.md and docs/adr/0120-one-takeover.md.
+// All copies of a single-node ledger have the same key, so two of them could write at once and fork
+// the ledger. They share only the archive. A [Guard] therefore compares a directory's log with its
+// archive by chain hashes, and every start of a node passes [Guard.Begin]. Unsigned data alone
+// stops no running primary, and neither does a lost archive. In a cluster, consensus decides who
+// writes, and the comparison detects lost entries.
+//
+// Read decide.go first, which has the decision, and then begin.go. compare.go makes a [Comparison],
+// and round.go prepares an archiver's uploads.
+//
+// # Terms
+//
+// A copy is a backup or a restored directory that has not written yet (package copymark). Its first
+// write is a takeover, which makes it a new writer (package lineage). The backup of one voter among
+// several never takes over. A writer is resumed if an operator has chosen it, with juno resume or
+// juno promote. Those commands store an order in the directory. A stray writer has taken over by a
+// mere write, and may be a test copy.
+//
+// A directory is fenced, and refuses to write, once it learns that an operator has chosen another
+// writer in its place. It learns that from the writer's archived entries, from a promotion record,
+// or from a signed fence file. A round is one run of the archiver. Package archivefile explains
+// timelines, records and markers.
+//
+// See docs/adr/0099-one-writer.md, docs/adr/0120-one-takeover.md and docs/adr/0133-timelines.md.
 package takeover
 
 import (
@@ -54,7 +73,7 @@ func CheckVoter(fsys vfs.FS, dir string, members *juno.EpochConfig, node juno.No
 		"with juno node recover, or a lost quorum with juno recover", juno.ErrReadOnly, dir)
 }
 
-// Problem says why the ledger is not healthy; nothing if it is.
+// Problem says why the ledger is not healthy, or returns "" if it is.
 func (g *Guard) Problem() string {
 	c := g.Last()
 	if first, sure := g.lacking(); first > 0 && sure && c.Fork == 0 {
@@ -117,7 +136,8 @@ func (g *Guard) catchesUp(now *Comparison) bool {
 	return !now.alone && now.Behind() && (c == nil || c.Behind())
 }
 
-// Differs stands for any Problem where clients can read it, who must not learn of locations.
+// Differs replaces the text of a Problem where clients can read it, because they must not learn of
+// paths and addresses.
 const Differs = "the history differs from the archive's; juno status DIR names the entries"
 
 // Replaced stands for the Problem of a directory that a promotion has fenced. Its history need not

@@ -15,8 +15,8 @@ import (
 	"juno/vfs"
 )
 
-// This file decides who the primary is in an archive with timelines. The rules are those of
-// docs/adr/0133-timelines.md.
+// This file decides who the primary is in an archive with timelines. docs/adr/0133-timelines.md
+// gives the rules and their reasons.
 
 // storedTimeline is the control file with the newest promotion record that a directory has seen.
 type storedTimeline struct {
@@ -152,7 +152,7 @@ func (s *search) obeyTimeline(ctx context.Context) {
 	}
 	s.archived = archived
 	if signs && !archivefile.HasChanges(own, archived) {
-		// The writer of the change is not known, so this one stands for it in the stored fence.
+		// The writer that has made the change is not known, so the stored fence gets a placeholder.
 		s.fencedBy, s.overruled = lineage.Writer{First: s.order.Writer.First, Resumed: true}, true
 	}
 }
@@ -166,8 +166,8 @@ func (g *Guard) loggedMembers() (*verify.Memberships, error) {
 	return archivefile.Members(g.Genesis, g.Ledger, epochs)
 }
 
-// stray returns the first copy that has taken over by a write at an entry or later, and that the
-// directory does not know. It is zero if the archive has entries of no such writer.
+// stray returns the first stray writer in the archive that begins with the entry since or later,
+// and that the directory does not know. It returns zero if there is none.
 func (c *Comparison) stray(since juno.Index) lineage.Writer {
 	for _, w := range c.writers.UpTo(c.Claimed) {
 		if w.First >= since && !c.knows(w) && len(c.writers.Confirming(w)) == 0 {

@@ -24,6 +24,7 @@ type cache struct {
 	mu     sync.Mutex
 	chunks []*chunk // proven, ascending by their last entries
 	bytes  int64    // of these, and of those that wait for their proof
+	// clock counts the uses of the cache. It orders the chunks for eviction, and names their files.
 	clock  uint64
 	pinned [2]juno.Index // the first and last entry whose chunks are not evicted
 }

@@ -34,16 +34,20 @@ type chunk struct {
 	used  uint64
 }
 
+// page is the bytes [offset, end) of a chunk's file, with their CRC-32C.
 type page struct {
 	offset, end int
 	sum         uint32
 }
 
+// entryPage is a page of entries. after is the position before its first entry.
 type entryPage struct {
 	page
 	after juno.Pos
 }
 
+// proofPage is a page of commit certificates from one file of the archive. last is the index of the
+// newest one. verified says that their signatures and positions have been checked.
 type proofPage struct {
 	page
 	last     juno.Index

@@ -4,11 +4,12 @@ import (
 	"juno"
 )
 
-// afterCold returns the end of a span that has a cold file, from shortly before an entry on. Files
-// become cold by age, so the later ones may all be readable.
+// afterCold shortens a span that has a cold file, so that it begins shortly before the given entry.
+// Files become cold by age, so the later ones may all be readable. It returns the whole span if it
+// finds no such beginning.
 //
-// The start is only claimed, by a certificate in the entry's file or the one before. That is as
-// safe as an anchor, because no other hash leads to the anchor at the end.
+// The new beginning is only claimed, by a certificate in the entry's file or an earlier one. That
+// is as safe as an anchor, because no other hash leads to the anchor at the span's end.
 func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 	for inside := index; inside > s.after.Index; {
 		p, err := f.choose(inside, s.last.Index)

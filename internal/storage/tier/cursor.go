@@ -18,10 +18,12 @@ import (
 // some thousand entries, and a certificate some kilobytes.
 const frameProofBytesMax = 64 << 20
 
-// file is a part, with the entries [From, To) that it is believed to have of this ledger.
+// file is a part of the archive. From and To come from its name. From is raised once the file's
+// snapshot is found, and To is lowered if cut is set.
 type file struct {
 	archivefile.Part
-	// cut says that it is a predecessor's, and goes on with entries that the recovery has lost.
+	// cut says that the file belongs to a predecessor, and goes on with entries that the recovery
+	// has not kept.
 	cut bool
 }
 
@@ -35,8 +37,10 @@ type frame struct {
 // beginning, and a scan asks for one chunk after the other.
 type cursor struct {
 	*file
-	frame            // what is left of the last one
-	next  juno.Index // the first entry that is left
+	// frame has the unread rest of the frame that was decoded last.
+	frame
+	// next is the first entry that the cursor has not passed yet.
+	next  juno.Index
 	pull  func() (frame, error, bool)
 	close func()
 }
@@ -92,7 +96,8 @@ func (c *cursor) advance(index juno.Index) (bool, error) {
 
 var errStopped = errors.New("the cursor is closed")
 
-// framer collects frames. One is complete when the next begins.
+// framer is a receiver that groups entries with the certificates that follow them. It yields a
+// frame when the next one begins, or the file ends.
 type framer struct {
 	relay.Discard
 	frame

@@ -71,7 +71,8 @@ func (t *Tier) listEnds(store objects.Store, after juno.Index) juno.Index {
 	return after
 }
 
-// take removes and returns the ends after one entry up to another.
+// take returns the ends of files in (after, last], and forgets all ends up to last. It first asks
+// for a new listing, and waits at most listWithin for it.
 func (e *fileEnds) take(after, last juno.Index) []juno.Index {
 	listed := make(chan struct{})
 	select {

@@ -13,8 +13,9 @@ import (
 const (
 	// cursorsMax is how many scans can continue in their files. Each cursor takes some megabytes.
 	cursorsMax = 3
-	// passedSpansMax is how many spans are cached that a cursor passes on its way to an entry, so
-	// that a backward scan does not decode a file once for each of them. A file has 16 by default.
+	// passedSpansMax limits how many spans are cached that a cursor passes on its way to an entry.
+	// Caching them keeps a backward scan from decoding a file once for each span. A full file has
+	// 16 spans by default.
 	passedSpansMax = 16
 )
 
@@ -25,14 +26,18 @@ type fetcher struct {
 	listing listing
 	cursors []*cursor // the one that was used last is last
 	builder builder
-	passed  []juno.Pos // of one load: the ends of its chunks and files
+	// passed has the ends of the chunks and files of the span that is being loaded. They become
+	// anchors once the span is proven.
+	passed []juno.Pos
 
-	// Of one fetch: whether the listing is new, whether a file was cold, and the unusable files.
+	// These fields describe the present fetch. listed says that it has listed the archive, and cold
+	// that it has met a cold file. excluded has the files that it has found unusable, by name.
 	listed, cold bool
 	excluded     map[string]error
 }
 
-// fetch caches the chunk that has an entry.
+// fetch caches the chunk that has an entry. If a file turns out to be unusable, it tries again
+// without that file.
 func (f *fetcher) fetch(index juno.Index) error {
 	f.listed, f.cold, f.excluded = false, false, map[string]error{}
 	for f.cache.find(index) == nil {
@@ -57,7 +62,8 @@ func (f *fetcher) fetch(index juno.Index) error {
 	return nil
 }
 
-// attempt loads the span of an entry, and before it those that are on the way there.
+// attempt loads the span of an entry. It first loads the uncached spans that the cursor has to
+// decode on its way there.
 func (f *fetcher) attempt(index juno.Index) error {
 	wanted, err := f.locate(index)
 	if err != nil {
@@ -135,8 +141,9 @@ func (f *fetcher) covered(s span) error {
 	return nil
 }
 
-// load proves a span, and caches the chunk that has the entry wanted and some that follow. The ends
-// of all its chunks and files become anchors.
+// load hashes all entries of a span, and caches the chunk that has the entry wanted and some that
+// follow. Readers see the chunks only after the hashes have led to the span's last anchor. The ends
+// of all its chunks and files then become anchors.
 func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 	var kept []*chunk
 	f.passed = append(f.passed[:0], s.after)
@@ -280,8 +287,9 @@ func (f *fetcher) addCursor(p *file) (*cursor, error) {
 	return c, err
 }
 
-// choose returns a file that has an entry. One that was wrong before comes last, since it may have
-// been replaced. The archive is listed again if there is no other.
+// choose returns a file that has the entry index. If it knows of no good one, it lists the archive
+// again, once in a fetch. A file that an earlier fetch found wrong is the last resort, since it may
+// have been replaced. last bounds the gap that an error describes.
 func (f *fetcher) choose(index, last juno.Index) (*file, error) {
 	var doubtful *file
 	var wrong error

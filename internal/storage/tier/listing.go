@@ -16,7 +16,8 @@ import (
 // listing is the files of an archive.
 type listing struct {
 	files []*file // ascending by the first entry in their names
-	// firsts has those entries, and ends the highest To of the files up to each.
+	// For a binary search, firsts[i] is the first entry in the name of files[i], and ends[i] the
+	// highest To among files[0] to files[i].
 	firsts, ends []juno.Index
 }
 
@@ -31,8 +32,8 @@ func (t *Tier) openStore() (objects.Store, error) {
 	return store, nil
 }
 
-// list reads the names of the ledger's files, and those of its predecessors: a recovered ledger
-// continues their chain.
+// list lists the files of the ledger and of its predecessors, because a recovered ledger continues
+// their chain.
 func (f *fetcher) list() error {
 	l, g := listing{}, f.o.Genesis
 	for _, r := range g.Recoveries {
@@ -53,8 +54,8 @@ func (f *fetcher) list() error {
 	return nil
 }
 
-// listLedger adds the files of one ledger's timeline that has a position. If ends is set, their
-// later entries are left out.
+// listLedger adds the files of one ledger, from the timeline that has the position at. If ends is
+// set, their entries after that position are left out.
 func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, at juno.Pos, ends bool) error {
 	listed, err := archivefile.List(f.ctx, archivefile.Through(f.store, ledger, at), ledger, 0)
 	if err != nil {
@@ -70,7 +71,7 @@ func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, at juno.Pos, end
 	return nil
 }
 
-// having returns the files that have an entry, those that begin last first.
+// having returns the files that have an entry, in descending order of their first entries.
 func (l *listing) having(index juno.Index) (all []*file) {
 	i := sort.Search(len(l.files), func(i int) bool { return l.firsts[i] > index })
 	for i--; i >= 0 && l.ends[i] > index; i-- {

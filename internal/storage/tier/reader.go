@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	// piecePagesMax bounds one read of the cache. Reads begin small, for callers that stop soon.
+	// piecePagesMax bounds a piece, which is the pages of one read of the cache. The first piece of
+	// a scan is one page, for callers that stop soon.
 	piecePagesMax = 32
 	// triesMax is how often in a row a chunk is fetched again that turns out to be unusable.
 	triesMax = 4
@@ -85,7 +86,8 @@ func (r Reader) posIn(k *chunk, index juno.Index) (juno.Pos, error) {
 }
 
 // Scan visits the entries [from, to) until visit returns false. Their hashes are set only if hashes
-// is true. A payload is the caller's, and keeps its piece in memory.
+// is true. The caller may keep a payload, but that keeps all pages in memory that were read with
+// it.
 func (r Reader) Scan(from, to juno.Index, hashes bool, visit func(*juno.Chained) bool) error {
 	type decoder struct {
 		*juno.Decoder

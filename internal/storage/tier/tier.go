@@ -1,15 +1,18 @@
 // Package tier reads the entries that a log has dropped from an archive that is not trusted
 // (docs/adr/0055-the-archive-as-a-tier.md).
 //
+// Read tier.go first. reader.go serves reads from the cache, and fetch.go fills the cache.
+//
 // # Concepts
 //
 // An anchor is a position that the node knows to be in its own chain: the genesis, the start of its
 // log, and some of the entries that it dropped or has proven since, among them the last entry of
-// each file. The entries between two neighbouring anchors are proven when the chain hash over them
-// leads from one to the other.
+// each file. A span is the entries between two neighbouring anchors. They are proven when the chain
+// hash over them leads from one anchor to the other.
 //
 // A chunk is a range of proven entries with their certificates, in a file of the cache. One
-// goroutine fetches chunks, and any number read those that are cached.
+// goroutine fetches chunks, and any number read the cached ones. A file of the archive is cold if
+// it must be restored from its storage class before it can be read.
 //
 // # Guarantees
 //
@@ -42,8 +45,9 @@ import (
 const (
 	// spanEntries is the greatest distance of anchors. It bounds what is hashed to read one entry.
 	spanEntries = 16 << 10
-	// retryAfter is how long a failed fetch answers for further ones, so that queries do not queue
-	// up behind an archive that is down.
+	// retryAfter is how long reads return the error of a slow fetch that could not reach the
+	// archive, without fetching again. Queries would otherwise queue up behind an archive that is
+	// down.
 	retryAfter = 2 * time.Second
 	// idleAfter is how long files stay open for a scan that may continue.
 	idleAfter = time.Minute
@@ -133,8 +137,9 @@ func (t *Tier) Close() {
 	t.cache.clear()
 }
 
-// Anchor notes positions of the entries after one up to another, before a log drops them. Without
-// them, the first read has to hash the archive from the anchor before them to the one after.
+// Anchor stores anchors among the entries (after, to], before a log drops them. at returns the
+// position of an entry in that log. Without these anchors, the first read would have to hash the
+// archive from the anchor before the entries to the anchor after them.
 func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.Pos, error)) error {
 	all, step := []juno.Pos{after}, t.o.spanEntries
 	for index := after.Index - after.Index%step + step; index <= to; index += step {
@@ -155,14 +160,15 @@ func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.P
 	return t.anchors.save()
 }
 
-// Pin keeps the entries from one to another in the cache once they are there, in place of those
-// that were pinned before.
+// Pin keeps the entries from first to last in the cache once they are there. It replaces the range
+// that was pinned before.
 func (t *Tier) Pin(first, last juno.Index) {
 	t.cache.mu.Lock()
 	defer t.cache.mu.Unlock()
 	t.cache.pinned = [2]juno.Index{first, last}
 }
 
+// run is the goroutine that fetches chunks, one job at a time.
 func (t *Tier) run() {
 	defer close(t.done)
 	defer t.fetcher.closeCursors()
@@ -187,8 +193,8 @@ func (t *Tier) run() {
 
 var errClosed = errors.New("the ledger is closed")
 
-// chunk returns the chunk that has an entry. With patience above zero, it does not wait for a fetch
-// that has been running for longer than that.
+// chunk returns the chunk that has an entry, and fetches it if the cache lacks it. If patience is
+// above zero, it does not wait for a fetch that has been running for longer than that.
 func (t *Tier) chunk(
 	ctx context.Context, index juno.Index, patience time.Duration,
 ) (*chunk, error) {
@@ -236,7 +242,7 @@ func (t *Tier) jobFor(index juno.Index) (*job, bool) {
 	return t.running, false
 }
 
-// failsToo reports whether the failure of a job is also that of another entry.
+// failsToo reports whether the failure of a job applies to a read of the given entry too.
 func (t *Tier) failsToo(j *job, index juno.Index) bool {
 	return j.index == index || errors.As(j.err, new(unreachableError))
 }

@@ -18,9 +18,9 @@ func Checkpoints(log *wal.Log, from, to juno.Index) (all []*juno.CheckpointCerti
 	return all
 }
 
-// Newest returns the last record of a kind of history, of the entries before end unless that is 0.
-// It looks at longer and longer ends of the log: proofs are never far from the end, checkpoints may
-// be anywhere.
+// Newest returns the last intact record of a kind among the entries before end, or in the whole log
+// if end is 0. It searches backwards in growing steps, because proofs are close to the end, but
+// checkpoints may be anywhere.
 func Newest(
 	log *wal.Log, k juno.RecordKind, end juno.Index,
 ) (newest juno.Record, found bool, _ error) {

@@ -1,8 +1,12 @@
 // Package walport presents a log of package wal, which may be damaged, as the consensus core reads
 // and repairs it. The node and the simulator share it.
 //
-// Reads return what is intact. Damage becomes gaps, and the patches of peers become offers. The
-// package decides nothing: the core chooses what to fetch, and the log proves it.
+// Reads return what is intact. The core sees damage as gaps, and the patches that it fetches from
+// peers are offered to the log. The package decides nothing: the core chooses what to fetch, and
+// the log verifies it. Read walport.go first.
+//
+// A proof is a record with the commit certificate of an entry. A fenced log is one that early
+// releases refuse to open, because its entries may need rules that they do not know.
 package walport
 
 import (
@@ -37,8 +41,8 @@ func CreateEmpty(fsys vfs.FS, dir string, g *juno.Genesis) error {
 	return log.Close()
 }
 
-// Entries returns the entries [lo, hi), cut short once they take more than bytesMax of payload, but
-// never to none; or those before an error.
+// Entries returns the entries [lo, hi). It stops before their payloads exceed bytesMax, but returns
+// at least one entry. With an error, it returns the entries before the one that failed.
 func Entries(log *wal.Log, lo, hi juno.Index, bytesMax int) (all []juno.Entry, _ error) {
 	size := 0
 	for e, err := range log.Entries(lo, hi) {
@@ -53,8 +57,8 @@ func Entries(log *wal.Log, lo, hi juno.Index, bytesMax int) (all []juno.Entry, _
 	return all, nil
 }
 
-// Records yields the intact records of a kind of history about [lo, hi), as log.Records. Its
-// errors are not those of damage.
+// Records is log.Records without the damaged records: it skips every wal.ErrCorrupt, and yields any
+// other error.
 func Records(log *wal.Log, k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
 	return func(yield func(juno.Record, error) bool) {
 		for r, err := range log.Records(k, lo, hi) {
@@ -95,8 +99,9 @@ func Gaps(log *wal.Log) (all []optional.Gap) {
 	return all
 }
 
-// Offer implements optional.RepairableLog. What a node has not committed counts as another source:
-// a correct node may have other entries there.
+// Offer implements optional.RepairableLog. Entries that a peer has not committed count as a
+// separate source, so that the peer is not blamed for them: a correct node may have other entries
+// there.
 func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 	source := fmt.Sprintf("%s%d", sourcePrefix, p.From)
 	if !p.Committed {

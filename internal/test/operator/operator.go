@@ -1,9 +1,11 @@
-// Package operator generates the life of a ledger as its operator lives it: copies, failovers,
-// halts and lost files, by the subcommands of the manual and the remedies that they print.
+// Package operator tests a ledger through a random sequence of an operator's events: copies,
+// failovers, halts and lost files. It uses the subcommands of the manual, and runs the remedies
+// that they print. [Draw] makes a sequence from a seed, and [Live] runs it. Read operator.go first.
 //
-// The model shares no code with the product. It is the list of acknowledged payments, how many of
-// them each copy and the archive must have, and whether the ledger is halted. Nodes and subcommands
-// run in the test's process and in virtual time, so a seed costs only their work.
+// The expected results come from a model that shares no code with the product. The model is the
+// list of acknowledged payments, how many of them each copy and the archive must have, and whether
+// the ledger is halted. Nodes and subcommands run in the test's process and in virtual time, so a
+// test never waits for a timeout.
 package operator
 
 import (
@@ -20,7 +22,7 @@ import (
 	"juno/server"
 )
 
-// Topology is how a ledger runs.
+// Topology is how a ledger runs: embedded in a program, or as a cluster of one or four nodes.
 type Topology int
 
 // The topologies, as bits of a set.
