@@ -82,7 +82,7 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	h := juno.HistoryReport{
 		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
 		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
-		ArchiveProblem: cmp.Or(found.Unreadable(), l.coverage.Doubt(), found.Superseded()),
+		ArchiveProblem: cmp.Or(found.Unreadable(), l.coverage.Warning(), found.Superseded()),
 	}
 	if l.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)

@@ -34,8 +34,8 @@ func TestAnEndlessStateFillsNoDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	disk := &fillingDisk{vfs.OS{}, 200 << 20, intake.RoomLook}
-	if r.space, err = intake.NewRoom(disk, l.dir.Path); err != nil {
+	disk := &fillingDisk{vfs.OS{}, 200 << 20, intake.SpaceCheckBytes}
+	if r.space, err = intake.NewSpaceLimit(disk, l.dir.Path); err != nil {
 		t.Fatal(err)
 	}
 	value := make([]byte, 1<<20)

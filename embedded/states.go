@@ -99,7 +99,7 @@ func (s *states) Receive(wanted *consensus.SnapshotRequest) (cluster.Incoming, e
 // receive begins to receive the state that a proven manifest describes. The elements cannot be
 // verified until all of them have arrived, so their use of disk and memory is limited.
 func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
-	disk, err := intake.NewRoom(l.fsys, l.dir.Path)
+	disk, err := intake.NewSpaceLimit(l.fsys, l.dir.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +137,7 @@ type receiving struct {
 	// set is the state hash of the elements so far.
 	set state.SetHash
 	// space refuses elements that would fill the disk.
-	space *intake.Room
+	space *intake.SpaceLimit
 	// memory has the elements that state.LoadPrefix needs.
 	memory *audit.Memory
 	// file passes the elements to the goroutine that writes the snapshot.

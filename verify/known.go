@@ -29,7 +29,7 @@ func (p *provenEntry) leadsTo(at juno.Pos) error {
 		return "it has only the " + has + "; verify it --against a ledger's directory, or an " +
 			"export that was made with --whole"
 	}
-	if err := chain.Judge(at); err != nil {
+	if err := chain.Check(at); err != nil {
 		return fmt.Errorf("%w: %w", ErrReceipt, err)
 	}
 	p.known = at.Index

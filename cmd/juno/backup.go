@@ -103,7 +103,7 @@ func warnOutdated(c cli.Console, path string) {
 	tracker := coverage.Tracker{
 		FS: vfs.OS{}, Dir: dir, Archive: settings.Archive, LogKept: settings.LogKept,
 	}
-	if text := cmp.Or(tracker.Loss(), tracker.Doubt()); text != "" {
+	if text := cmp.Or(tracker.Loss(), tracker.Warning()); text != "" {
 		warnTo(c)(text)
 	}
 }

@@ -47,7 +47,7 @@ func (m *recoveryMode) choose(
 	})
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
-	if warning := newest.Doubt(); warning != "" {
+	if warning := newest.Warning(); warning != "" {
 		warnTo(c)(warning)
 	}
 	switch {

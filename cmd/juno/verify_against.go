@@ -73,7 +73,7 @@ func (o *otherLedger) checkPosition(at juno.Pos) error {
 	if at.Index < o.start && o.restoreWhole != nil {
 		o.restoreWhole()
 	}
-	return known.Log(o.start, o.head, o.hashAt).Judge(at)
+	return known.Log(o.start, o.head, o.hashAt).Check(at)
 }
 
 // resolveKnown checks the known entries against the ledger, and fails if it contradicts one. It
@@ -129,7 +129,7 @@ func (o *otherLedger) extend(v *verify.Verdict) error {
 		Detail: o.path + " has the same history up to there",
 	})
 	for _, at := range o.known {
-		outcome := known.Log(o.start, head.Index, o.hashAt).Judge(at)
+		outcome := known.Log(o.start, head.Index, o.hashAt).Check(at)
 		v.Findings = append(v.Findings,
 			known.Finding(at, fmt.Sprint("entries up to ", head.Index), outcome))
 		v.Known = v.Verified()

@@ -9,7 +9,7 @@ import (
 // check is the name of the findings.
 const check = "known"
 
-// Finding converts the result of Evidence.Judge to a finding. found is what the evidence has
+// Finding converts the result of Evidence.Check to a finding. found is what the evidence has
 // instead of the wanted hash. An undecided finding has no Items.
 func Finding(want juno.Pos, found string, outcome error) juno.Finding {
 	f := juno.Finding{Check: check, From: want.Index, To: want.Index + 1, Items: 1, OK: true}

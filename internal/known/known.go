@@ -28,8 +28,8 @@ type Evidence struct {
 	Lack func(juno.Index) string
 }
 
-// Judge returns nil if the position is proven, and otherwise ErrContradicted or ErrUndecided.
-func (e Evidence) Judge(want juno.Pos) error {
+// Check returns nil if the position is proven, and otherwise ErrContradicted or ErrUndecided.
+func (e Evidence) Check(want juno.Pos) error {
 	switch found, held := e.HashAt(want.Index); {
 	case !held:
 		return fmt.Errorf("%w whether its history has the known entry %d: %s", ErrUndecided,

@@ -46,7 +46,7 @@ func (all knownEntries) check(v *verify.Verdict) {
 		log := known.Log(v.Start.Index, v.Held.Index,
 			func(juno.Index) (juno.Hash, bool) { return k.found, k.held })
 		f := known.Finding(k.want, "", nil)
-		if err := log.Judge(k.want); err != nil { // rule: known
+		if err := log.Check(k.want); err != nil { // rule: known
 			f = known.Finding(k.want, k.describe(v), err)
 		}
 		if f.OK && isOfOriginal(v, k.want) {

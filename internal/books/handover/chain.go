@@ -163,7 +163,7 @@ func (c Chain) Known(at juno.Pos) error {
 		return fmt.Sprintf("it was read at entry %d; verify it --against a ledger's directory, or "+
 			"an export that was made with --whole, or ask for a package that juno audit wrote "+
 			"with --at %d or --after such a one", c[len(c)-1].Proof.Head.Index, index)
-	}}.Judge(at)
+	}}.Check(at)
 }
 
 func (c Chain) hashAt(index juno.Index) (juno.Hash, bool) {

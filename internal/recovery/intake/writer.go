@@ -3,7 +3,7 @@
 // Read writer.go first. A [Writer] makes the new log of an import. An [Extension] continues the log
 // of an existing directory, for an update or a repair. It first stages the new entries in a
 // separate log, and appends nothing unless the audit proves all of them. Neither type keeps a
-// state. A [Room] keeps an endless source from filling the disk.
+// state. A [SpaceLimit] keeps an endless source from filling the disk.
 //
 // A proof is a log record with the commit certificate of an entry.
 package intake
@@ -45,7 +45,7 @@ type Writer struct {
 	Options wal.Options
 	Start   juno.Pos
 
-	room *Room
+	space *SpaceLimit
 	// proof is the newest commit certificate so far, or nil.
 	proof *juno.QuorumCertificate
 	// batch is not written yet, and size is the bytes of its entries.
@@ -61,7 +61,7 @@ type Writer struct {
 func (w *Writer) Begin(fsys vfs.FS, dir *datadir.Directory, after juno.Pos) (err error) {
 	w.Dir, w.Start = dir, after
 	w.Options = walport.Options(fsys, dir.LogPath(), dir.Genesis, juno.Pos{})
-	w.room, err = NewRoom(fsys, dir.Path)
+	w.space, err = NewSpaceLimit(fsys, dir.Path)
 	return err
 }
 
@@ -95,7 +95,7 @@ func (w *Writer) Take(n, bytes int) error {
 	if w.Progress != nil {
 		w.Progress(w.taken)
 	}
-	return w.room.Take(n, bytes)
+	return w.space.Take(n, bytes)
 }
 
 func (w *Writer) openLog() (err error) {

@@ -128,8 +128,8 @@ func (r *Repairer) inheritHalt(ctx context.Context, marks *salvage.Marks) error 
 	if !s.Halted {
 		return nil
 	}
-	if doubt := s.Doubt(); doubt != "" {
-		r.Warn(doubt)
+	if warning := s.Warning(); warning != "" {
+		r.Warn(warning)
 	}
 	return halt.Note(r.Guard.FS, r.Dir.Path, s.Number, nil)
 }

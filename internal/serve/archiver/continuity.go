@@ -70,7 +70,7 @@ func (a *Archiver) confirmContinuity(ctx context.Context, expected, last juno.In
 		return nil
 	}
 	if a.tracker.Last().Restarted {
-		return errors.New(a.tracker.Doubt())
+		return errors.New(a.tracker.Warning())
 	}
 	if last > expected {
 		if err := a.checkContinuity(ctx, expected); err != nil {

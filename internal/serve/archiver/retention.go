@@ -63,7 +63,7 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 	if !regular {
 		return err
 	}
-	warning := a.tracker.Doubt()
+	warning := a.tracker.Warning()
 	if warning != "" && warning != a.warning {
 		a.output.Warn(warning)
 	}

@@ -274,7 +274,7 @@ func (t *Timeline) selectParts(
 				s.next[end] = &parts[n]
 			}
 			var err error
-			if group, err = s.among(ctx, slices.Clone(group)); err != nil {
+			if group, err = s.choose(ctx, slices.Clone(group)); err != nil {
 				return nil, err
 			}
 		}
@@ -292,9 +292,9 @@ type selection struct {
 	next map[juno.Index]*Part
 }
 
-// among returns the parts of an overlapping group that lead to the group's end. It reads files only
-// where several parts end with the same entry.
-func (s *selection) among(ctx context.Context, parts []Part) (selected []Part, _ error) {
+// choose returns the parts of an overlapping group that lead to the group's end. It reads files
+// only where several parts end with the same entry.
+func (s *selection) choose(ctx context.Context, parts []Part) (selected []Part, _ error) {
 	slices.SortStableFunc(parts, compareEnds)
 	for i, p := range slices.Backward(parts) {
 		_, continued := s.next[p.To]

@@ -35,7 +35,7 @@ func TestOnlySignaturesEndASignedHalt(t *testing.T) {
 			}
 			starting, failed := a.Signed(ctx, State{}, members)
 			restored := a.Restored(ctx, members)
-			got, named := [2]bool{starting.Halted, restored.Halted}, restored.Doubt() != ""
+			got, named := [2]bool{starting.Halted, restored.Halted}, restored.Warning() != ""
 			if err != nil || failed != nil || got != want || named != (want[0] != want[1]) {
 				t.Errorf("%s: %+v and %+v, want %v: %v", events, starting, restored, want, err)
 			}

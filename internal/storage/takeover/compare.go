@@ -99,7 +99,7 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 		// examine skips the files that begin after the log's next entry, as after a gap. Their
 		// certificates can still prove that the log is behind.
 		if p.From > c.Tip+1 && c.Fork == 0 && !c.Behind() {
-			s.judge(ctx, p)
+			s.comparePart(ctx, p)
 		}
 	}
 	if c.alone && (c.Fork > 0 || c.Behind()) {
@@ -183,7 +183,7 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 			s.Proven = max(s.Proven, p.To-1)
 			return true
 		}
-		if differs, decided := s.judge(ctx, p); decided && !differs {
+		if differs, decided := s.comparePart(ctx, p); decided && !differs {
 			s.noteAgreed(note)
 			return true
 		}
@@ -192,16 +192,17 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 			return true
 		}
 	}
-	agreeing := sort.Search(len(parts), func(n int) bool { // judge notes the earliest difference
-		differs, _ := s.judge(ctx, parts[n])
+	// As a side effect, comparePart notes the earliest difference in Fork.
+	agreeing := sort.Search(len(parts), func(n int) bool {
+		differs, _ := s.comparePart(ctx, parts[n])
 		return !differs
 	})
 	return s.exact || s.silent || agreeing < len(parts) || l.Has(s.start)
 }
 
-// judge reads one file, and adds what it proves to the comparison. differs says that the file
+// comparePart reads one file, and adds what it proves to the comparison. differs says that the file
 // contradicts the log. decided is false if the file could not be read or compared.
-func (s *search) judge(ctx context.Context, p archivefile.Part) (differs, decided bool) {
+func (s *search) comparePart(ctx context.Context, p archivefile.Part) (differs, decided bool) {
 	if s.silent || s.exact {
 		return false, false
 	}

@@ -147,8 +147,8 @@ func (g *Guard) InheritHalt(
 	if s, err = archive.Signed(ctx, s, members); err != nil && copymark.IsSet(g.FS, g.Dir) {
 		return fmt.Errorf("%w: %w; correct that, and repeat the command", juno.ErrReadOnly, err)
 	}
-	if doubt := archive.Claimed(s).Doubt(); doubt != "" && !s.Halted {
-		warn(doubt + ", and is ignored. If the ledger is meant to be halted, run juno freeze")
+	if warning := archive.Claimed(s).Warning(); warning != "" && !s.Halted {
+		warn(warning + ", and is ignored. If the ledger is meant to be halted, run juno freeze")
 	}
 	// The only voter does not commit a resume again that it has appended from another source.
 	if s.Halted || own.Halted && s.Number == logged && g.Alone() {

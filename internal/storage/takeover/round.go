@@ -37,8 +37,8 @@ func (g *Guard) Enter(ctx context.Context, r Round) (objects.Store, error) {
 		return nil, err
 	}
 	own, order := lineage.Read(g.FS, g.Dir), lineage.ReadOrder(g.FS, g.Dir)
-	doubtful := t.Record != nil && (!own.MayInclude(t.Writer()) || g.known().Proven > 0)
-	if doubtful || needsRecord(t, own, order, g.Ledger, g.isConfigured(r.Address)) {
+	mayBeFenced := t.Record != nil && (!own.MayInclude(t.Writer()) || g.known().Proven > 0)
+	if mayBeFenced || needsRecord(t, own, order, g.Ledger, g.isConfigured(r.Address)) {
 		// An ordinary round does without this comparison, because it compares its own files.
 		switch s := g.searchAgain(ctx, r.Address); {
 		case s.fenced():
@@ -94,7 +94,7 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 	if isLate && s.Fork == 0 && s.listed {
 		// The comparison has stopped at the newest file, which is the directory's own.
 		for _, p := range late.Parts {
-			s.judge(ctx, p)
+			s.comparePart(ctx, p)
 		}
 	}
 	conflicts := s.listed && (s.Fork > 0 || s.Behind())

@@ -74,7 +74,8 @@ func (f *fetcher) attempt(index juno.Index) error {
 	if err != nil {
 		return err
 	}
-	for room := f.cache.bytesMax / chunkBytesMax; len(spans) <= int(min(passedSpansMax, room)); {
+	capacity := f.cache.bytesMax / chunkBytesMax
+	for len(spans) <= int(min(passedSpansMax, capacity)) {
 		before := spans[len(spans)-1].after.Index
 		if before < c.next || f.cache.find(before) != nil {
 			break
@@ -156,7 +157,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 			}
 		}
 	}()
-	b, room := &f.builder, f.cache.bytesMax/2
+	b, bytesLeft := &f.builder, f.cache.bytesMax/2
 	var source *file
 	for at := s.after; at.Index < s.last.Index; at = b.last {
 		b.begin(at)
@@ -164,10 +165,10 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 			return err
 		}
 		f.passed = append(f.passed, b.last)
-		if b.last.Index < wanted || room <= 0 {
+		if b.last.Index < wanted || bytesLeft <= 0 {
 			continue
 		}
-		room -= int64(b.size())
+		bytesLeft -= int64(b.size())
 		if err := f.cache.write(b.chunk, b.finish()); err != nil {
 			return err
 		}
@@ -291,14 +292,14 @@ func (f *fetcher) addCursor(p *file) (*cursor, error) {
 // again, once in a fetch. A file that an earlier fetch found wrong is the last resort, since it may
 // have been replaced. last bounds the gap that an error describes.
 func (f *fetcher) choose(index, last juno.Index) (*file, error) {
-	var doubtful *file
+	var lastResort *file
 	var wrong error
 	for _, p := range f.listing.having(index) {
 		switch {
 		case f.excluded[p.Name] != nil:
 			wrong = f.excluded[p.Name]
 		case f.isWrong(p.Name):
-			doubtful = p
+			lastResort = p
 		default:
 			return p, nil
 		}
@@ -309,8 +310,8 @@ func (f *fetcher) choose(index, last juno.Index) (*file, error) {
 			return nil, err
 		}
 		return f.choose(index, last)
-	case doubtful != nil:
-		return doubtful, nil
+	case lastResort != nil:
+		return lastResort, nil
 	case wrong != nil:
 		return nil, wrong
 	}

@@ -21,25 +21,25 @@ const (
 
 // Reader reads the entries up to the start of one log. Callers ask for no others.
 type Reader struct {
-	tier     *Tier
-	ctx      context.Context
-	patience time.Duration
+	tier    *Tier
+	ctx     context.Context
+	timeout time.Duration
 }
 
 // Below returns the reader of the entries up to start, a committed position of the node's own log.
-// With patience above zero a read fails once a fetch has run for that long; the fetch goes on.
-func (t *Tier) Below(ctx context.Context, start juno.Pos, patience time.Duration) Reader {
+// With timeout above zero a read fails once a fetch has run for that long; the fetch goes on.
+func (t *Tier) Below(ctx context.Context, start juno.Pos, timeout time.Duration) Reader {
 	if _, known := t.anchors.at(start.Index); !known {
 		t.anchors.add(start)
 	}
-	return Reader{t, ctx, patience}
+	return Reader{t, ctx, timeout}
 }
 
 // use calls read with the chunk that has an entry, and with a new one if that is unusable.
 func (r Reader) use(index juno.Index, read func(*chunk) error) error {
 	t := r.tier
 	for try := 1; ; try++ {
-		k, err := t.chunk(r.ctx, index, r.patience)
+		k, err := t.chunk(r.ctx, index, r.timeout)
 		if err != nil {
 			return err
 		}

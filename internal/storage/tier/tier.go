@@ -193,10 +193,10 @@ func (t *Tier) run() {
 
 var errClosed = errors.New("the ledger is closed")
 
-// chunk returns the chunk that has an entry, and fetches it if the cache lacks it. If patience is
+// chunk returns the chunk that has an entry, and fetches it if the cache lacks it. If timeout is
 // above zero, it does not wait for a fetch that has been running for longer than that.
 func (t *Tier) chunk(
-	ctx context.Context, index juno.Index, patience time.Duration,
+	ctx context.Context, index juno.Index, timeout time.Duration,
 ) (*chunk, error) {
 	for first := true; ; first = false {
 		if c := t.cache.find(index); c != nil {
@@ -204,8 +204,8 @@ func (t *Tier) chunk(
 		}
 		j, joined := t.jobFor(index)
 		var late <-chan time.Time
-		if patience > 0 && !j.began.IsZero() {
-			late = time.After(time.Until(j.began.Add(patience)))
+		if timeout > 0 && !j.began.IsZero() {
+			late = time.After(time.Until(j.began.Add(timeout)))
 		}
 		select {
 		case <-j.done:

@@ -443,7 +443,7 @@ func TestHangingArchive(t *testing.T) {
 		p.write(1, 100)
 		p.store.hang = make(chan struct{})
 		r := p.open(true)
-		r.patience = time.Minute
+		r.timeout = time.Minute
 		began := time.Now()
 		for range 3 {
 			p.fails(p.read(r, 1, 2), false, "has been running for 1m0s")
