@@ -8,12 +8,6 @@ import (
 	"testing"
 )
 
-// jargonFolders lists the folders whose source TestJargonInSource does not check, with the packages
-// below them. Take a folder out once its comments and names have been rewritten.
-var jargonFolders = strings.Fields(`
-	archive internal/recovery internal/storage
-`)
-
 var (
 	// coinedWord matches a whole word that has a standard replacement; jargon has further ones.
 	coinedWord = word("(?i)(doubt(ed)?|judge[ds]?|patience|excuses?|merits?|lent|sieve|sift|" +
@@ -34,16 +28,8 @@ var (
 // of public packages are released and must stay, so a comment may mention the exported names that
 // its package declares or uses.
 func TestJargonInSource(t *testing.T) {
-	sources := readModule(t).sources
-	for _, folder := range jargonFolders {
-		if !slices.ContainsFunc(sources, func(s *Source) bool { return under(s.Package, folder) }) {
-			t.Errorf("jargonFolders lists %s, which has no package; fix: take it out", folder)
-		}
-	}
-	sources = slices.DeleteFunc(slices.Clone(sources), func(s *Source) bool {
-		return s.Test ||
-			slices.ContainsFunc(jargonFolders, func(f string) bool { return under(s.Package, f) })
-	})
+	isTest := func(s *Source) bool { return s.Test }
+	sources := slices.DeleteFunc(slices.Clone(readModule(t).sources), isTest)
 	// A name is checked once in each package, because checking every use would be slow.
 	names := make(map[[2]string]bool)
 	for _, s := range sources {
