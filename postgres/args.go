@@ -48,7 +48,7 @@ func typeNames(oids []uint32) string {
 }
 
 // read decodes an argument. Nil data is NULL. An ambiguous date adds a warning to d.
-func (p *parameter) read(data []byte, format int16, d *types.Doubts) (v juno.Value, err error) {
+func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.Value, err error) {
 	t, text := types.Type(p.oid), ""
 	switch {
 	case data == nil:
@@ -80,14 +80,14 @@ func (p *parameter) read(data []byte, format int16, d *types.Doubts) (v juno.Val
 }
 
 // readValue reads the text form of a type as a value of its kind.
-func readValue(t types.Type, text string, d *types.Doubts) (juno.Value, error) {
+func readValue(t types.Type, text string, d *types.Warnings) (juno.Value, error) {
 	if catalog.IsObject(uint32(t)) {
 		return juno.TextValue(text), nil
 	}
 	env := utc
 	if t == types.Date {
 		env = new(*utc)
-		env.Doubts = d
+		env.Warnings = d
 	}
 	v, err := env.Input(t, text)
 	if t == types.Bytea {
@@ -97,8 +97,8 @@ func readValue(t types.Type, text string, d *types.Doubts) (juno.Value, error) {
 }
 
 // warnOfAmbiguity sends the warnings about ambiguous values that parameter.read has collected.
-func (s *session) warnOfAmbiguity(d *types.Doubts) {
-	for _, text := range d.Warnings() {
+func (s *session) warnOfAmbiguity(d *types.Warnings) {
+	for _, text := range d.All() {
 		s.notice("WARNING", "01000", text, "")
 	}
 }

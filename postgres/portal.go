@@ -161,7 +161,7 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 		return fail("08P01", "%d formats for %d parameters", n, len(parameters))
 	}
 	p.args = make([]juno.Value, len(parameters))
-	var ambiguous types.Doubts
+	var ambiguous types.Warnings
 	for i, data := range m.Parameters {
 		var err error
 		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i), &ambiguous)

@@ -82,8 +82,8 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 			if item.Memo != "" {
 				item.Name += ": " + item.Memo
 			}
-			if item.Doubt != "" {
-				item.Name += "; " + item.Doubt
+			if item.Warning != "" {
+				item.Name += "; " + item.Warning
 			}
 			fmt.Fprintf(w, balance+"  %s\n", "  "+item.Date.String(),
 				money(item.Amount), printable(item.Name))

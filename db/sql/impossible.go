@@ -31,7 +31,7 @@ func (a *answer) warnOfImpossible(p *plan) {
 		return
 	}
 	d := domainChecker{engine: a.engine, run: a.run, env: a.run.env, sentinels: p.sentinels}
-	d.env.Budget, d.env.Doubts = &checkBudget{left: checkCostMax}, nil
+	d.env.Budget, d.env.Warnings = &checkBudget{left: checkCostMax}, nil
 	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
 		if warning := d.check(&p.domainTests[i]); warning != "" {

@@ -68,7 +68,7 @@ type run struct {
 	accounts accountReads
 
 	env       types.Env
-	warnings  types.Doubts       // collects the warnings
+	warnings  types.Warnings     // collects the warnings
 	indexHint string             // see tree.Statement
 	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }

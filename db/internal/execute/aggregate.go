@@ -271,7 +271,7 @@ func (c *compiler) unmixed(e *tree.Expr, slot *value) eval {
 		switch {
 		case !slot.isBlob():
 		case a.Compares:
-			c.env.Doubts.Warn(types.MixedCurrencyWarning(slot.text(), "compared"))
+			c.env.Warnings.Warn(types.MixedCurrencyWarning(slot.text(), "compared"))
 		default:
 			check(types.MixedCurrencyError(slot.text(), "GROUP BY currency"))
 		}

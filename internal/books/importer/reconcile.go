@@ -45,9 +45,9 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
-	// Doubt is a warning, or empty. It names the entry or the row that the item may repeat, or says
+	// Warning, unless it is empty, names the entry or the row that the item may repeat, or says
 	// that the item is overdue.
-	Doubt string
+	Warning string
 }
 
 // Reconcile matches a statement with the books as [Check] does, and lists what is left of both.
@@ -100,10 +100,10 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
 		if found.needsReview() || found.reason == otherPayment {
-			row.Doubt = "may be " + found.claim()
+			row.Warning = "may be " + found.claim()
 		}
 		if c.known[n] {
-			row.Doubt = "taken for " + found.claim()
+			row.Warning = "taken for " + found.claim()
 			listed.inferred = append(listed.inferred, row)
 		} else {
 			listed.missing = append(listed.missing, row)
@@ -148,9 +148,9 @@ func (c *checker) reconciliation(
 	twins := c.twinsIn(g, lines)
 	for _, it := range g.openItems() {
 		open := it.listed("")
-		open.Doubt = twins[it.Place]
-		if open.Doubt == "" && c.mayBePosted(g, it) {
-			open.Doubt = g.ageOf(it) + ", so check that no posted row includes this payment"
+		open.Warning = twins[it.Place]
+		if open.Warning == "" && c.mayBePosted(g, it) {
+			open.Warning = g.ageOf(it) + ", so check that no posted row includes this payment"
 		}
 		r.OnlyInBooks = append(r.OnlyInBooks, open)
 	}

@@ -207,9 +207,9 @@ func toBoolean(c *types.Call, args []types.Value) (types.Value, error) {
 		if word, err := c.Input(boolean, v.Text); err == nil {
 			return word, nil
 		}
-		if _, err := numbers.ParseText(v.Text); err != nil && c.Doubts != nil {
-			c.Doubts.Warn("a text that is neither a boolean nor a number is used as a condition, " +
-				"and is false unless it begins with a number: compare it with a value")
+		if _, err := numbers.ParseText(v.Text); err != nil && c.Warnings != nil {
+			c.Warnings.Warn("a text that is neither a boolean nor a number is used as a " +
+				"condition, and is false unless it begins with a number: compare it with a value")
 		}
 	}
 	x, err := toFloat(c, args)

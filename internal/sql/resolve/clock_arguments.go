@@ -203,7 +203,7 @@ func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
 	t, err := time.Parse(time.DateOnly, day)
 	if err == nil && t.Day() > 28 && !choosesDay(args[2].Text) &&
 		t.AddDate(0, monthsOf(args[0].Text), 0).Day() != t.Day() {
-		c.Doubts.Warn("a day that a month lacks was carried into the next month: " +
+		c.Warnings.Warn("a day that a month lacks was carried into the next month: " +
 			"add the modifier 'floor' for its last day, or 'ceiling' to accept that")
 	}
 	return args[0], nil
@@ -229,7 +229,7 @@ func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modi
 	}
 	check := func(c *types.Call, args []types.Value) (types.Value, error) {
 		if !args[0].IsNull() && !kind.reads(args[0], strings.ToLower(args[1].Text)) {
-			c.Doubts.Warn(warning)
+			c.Warnings.Warn(warning)
 		}
 		return args[0], c.Work(len(args[0].Text))
 	}

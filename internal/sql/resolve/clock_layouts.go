@@ -261,9 +261,9 @@ func checkLayout(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 func warnOfLayout(c *types.Call, l layout) error {
-	if c.Doubts == nil {
+	if c.Warnings == nil {
 		return types.ErrNeedsClock // only an execution can warn
 	}
-	c.Doubts.Warn("times in the layout '" + string(l) + "' are compared with a text in another")
+	c.Warnings.Warn("times in the layout '" + string(l) + "' are compared with a text in another")
 	return nil
 }

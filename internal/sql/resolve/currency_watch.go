@@ -269,7 +269,7 @@ func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 }
 
 func warnOfCurrencies(c *types.Call, mixed, done string) {
-	c.Doubts.Warn(types.MixedCurrencyWarning(mixed, done))
+	c.Warnings.Warn(types.MixedCurrencyWarning(mixed, done))
 }
 
 // watcher wraps an amount v with the currency of, for one place in a statement. The wrapper warns

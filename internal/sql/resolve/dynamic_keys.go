@@ -186,7 +186,7 @@ func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
 func warnOfClasses(c *types.Call, place int64, v types.Value, warning string) {
 	isText := types.Boolean(v.Class == types.String)
 	if first, _ := c.First(place, isText); first != isText {
-		c.Doubts.Warn(warning)
+		c.Warnings.Warn(warning)
 	}
 }
 
@@ -205,7 +205,7 @@ func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
 	firstWhole, _, _ := strings.Cut(first.Text, ".")
 	if first.Text != v.Text &&
 		(len(whole) != len(firstWhole) || v.Text[0] == '-' || first.Text[0] == '-') {
-		c.Doubts.Warn(sortedAsTexts)
+		c.Warnings.Warn(sortedAsTexts)
 	}
 	return v, nil
 }

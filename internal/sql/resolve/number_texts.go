@@ -136,7 +136,7 @@ func spellsNumber(v types.Value) bool {
 // texts.
 func warnOfTextOrder(c *types.Call, a, b types.Value) {
 	if warning := TextOrderWarning(a, b); warning != "" {
-		c.Doubts.Warn(warning)
+		c.Warnings.Warn(warning)
 	}
 }
 
@@ -166,6 +166,6 @@ func warnOfSerials(c *types.Call, place int64, v types.Value) {
 	slot := int64(crc32.ChecksumIEEE([]byte(prefix))%serialPlaces) + 1
 	first, _ := c.First(-place-slot<<32, v)
 	if len(first.Text) != len(v.Text) && trimDigits(first.Text) == prefix {
-		c.Doubts.Warn(sortedAsTexts)
+		c.Warnings.Warn(sortedAsTexts)
 	}
 }

@@ -16,7 +16,7 @@ func (r *resolver) watchNotIn(in value) value {
 		return in
 	}
 	warn := func(c *types.Call, _ []types.Value) (types.Value, error) {
-		c.Doubts.Warn("NOT IN is never true, because its subquery returns a NULL: " +
+		c.Warnings.Warn("NOT IN is never true, because its subquery returns a NULL: " +
 			"add IS NOT NULL there, or use NOT EXISTS")
 		return types.Value{}, nil
 	}

@@ -83,11 +83,11 @@ func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
 // different valid date if read day first. Only the first such date of a statement gets a warning.
 func (l *literal) warnOfOrder(text string) {
 	const place = math.MinInt64 // a key for Env.First that the resolver never uses
-	if !l.monthFirst || l.day > 12 || l.day == l.month || l.env.Doubts == nil {
+	if !l.monthFirst || l.day > 12 || l.day == l.month || l.env.Warnings == nil {
 		return
 	}
 	if first, _ := l.env.First(place, types.Str(text)); first.Text == text {
-		l.env.Doubts.Warn(fmt.Sprintf("'%.40s' was read month first, as %04d-%02d-%02d: "+
+		l.env.Warnings.Warn(fmt.Sprintf("'%.40s' was read month first, as %04d-%02d-%02d: "+
 			"write that, or '%04[2]d-%02[4]d-%02[3]d' for the day first",
 			text, l.year, l.month, l.day))
 	}

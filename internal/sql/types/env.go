@@ -22,8 +22,8 @@ type Env struct {
 	Codec func(Type) *Codec
 	// Budget may be nil.
 	Budget Budget
-	// Doubts collects warnings. It is nil if nobody takes them.
-	Doubts *Doubts
+	// Warnings collects warnings. It is nil if nobody takes them.
+	Warnings *Warnings
 	// Session is for the functions that have the flag ReadsCatalog.
 	Session any
 }

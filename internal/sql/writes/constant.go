@@ -177,7 +177,7 @@ func (c *constants) instant(
 	text string, t types.Type, m types.Modifier, at int,
 ) (juno.Value, bool) {
 	env := builtin.NewEnv(c.Profile)
-	env.Doubts = new(types.Doubts)
+	env.Warnings = new(types.Warnings)
 	zone, err := times.LoadZone(c.Settings.TimeZone)
 	if err != nil {
 		parse.Abort(err)
@@ -191,7 +191,7 @@ func (c *constants) instant(
 			v, err = env.Input(types.Timestamptz, text)
 		}
 	}
-	if err == types.ErrNeedsClock || err == nil && env.Doubts.Warnings() != nil {
+	if err == types.ErrNeedsClock || err == nil && env.Warnings.All() != nil {
 		return juno.Value{}, false // only a query has a clock, and can warn
 	}
 	when, infinite, invalid := times.ToTime(v)

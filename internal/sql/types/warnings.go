@@ -28,9 +28,9 @@ const (
 	rememberedBytes = 128
 )
 
-// Doubts holds the warnings of one execution, and the values that lead to them. It is safe for
+// Warnings holds the warnings of one execution, and the values that lead to them. It is safe for
 // concurrent use, and its zero value is ready.
-type Doubts struct {
+type Warnings struct {
 	mu       sync.Mutex
 	warnings []string
 	first    map[firstKey]Value
@@ -44,19 +44,19 @@ type firstKey struct {
 var firstSeed = maphash.MakeSeed()
 
 // Warn adds a warning, unless it is already there or there are WarningsMax.
-func (d *Doubts) Warn(text string) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if len(d.warnings) < WarningsMax && !slices.Contains(d.warnings, text) {
-		d.warnings = append(d.warnings, text)
+func (w *Warnings) Warn(text string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(w.warnings) < WarningsMax && !slices.Contains(w.warnings, text) {
+		w.warnings = append(w.warnings, text)
 	}
 }
 
-// Warnings returns the warnings so far, sorted.
-func (d *Doubts) Warnings() []string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return slices.Sorted(slices.Values(d.warnings))
+// All returns the warnings so far, sorted.
+func (w *Warnings) All() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Sorted(slices.Values(w.warnings))
 }
 
 // First returns the first value that a place in the statement has had under some keys. If there was
@@ -70,19 +70,19 @@ func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
 			Value
 		}{key.keys, k})
 	}
-	d := e.Doubts
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if first, ok := d.first[key]; ok {
+	w := e.Warnings
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if first, ok := w.first[key]; ok {
 		return first, true
 	}
-	if len(keys) > 0 && (len(d.first) >= rememberedMax || e.Keep(rememberedBytes) != nil) {
+	if len(keys) > 0 && (len(w.first) >= rememberedMax || e.Keep(rememberedBytes) != nil) {
 		return v, false
 	}
-	if d.first == nil {
-		d.first = map[firstKey]Value{}
+	if w.first == nil {
+		w.first = map[firstKey]Value{}
 	}
 	v.Text = strings.Clone(v.Text)
-	d.first[key] = v
+	w.first[key] = v
 	return v, true
 }
