@@ -68,7 +68,8 @@ func TestReplacedArchiveIsNotCounted(t *testing.T) {
 			replace(s)
 			east.mustPay(t, "during")
 			wantExitCode(t, east.Stop(), 1)
-			s.fails(1, "lacks entry", round...)
+			s.fails(1, "lacks entry .* First mount .*--accept-loss", round...)
+			s.fails(3, "lacks entry", "status", "east")
 
 			east = s.serve("gateway", flags...)
 			s.awaitMessage(east, "a promotion of a standby cannot be seen")

@@ -158,8 +158,8 @@ func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if !configured && !p.intent.Has(takeover.Force) {
 		// A mistyped address must not become the setting, which would contradict the right one.
 		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
-			return fmt.Errorf("--archive: %w. To go on without its entries, and without fencing "+
-				"the old primary, add --force", err)
+			return fmt.Errorf("--archive: %w. Is it mounted, and is the address right? To go on "+
+				"without its entries, and without fencing the old primary, add --force", err)
 		}
 	}
 	return archiver.WriteSetting(dir, address)

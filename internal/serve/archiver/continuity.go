@@ -7,8 +7,11 @@ import (
 	"slices"
 
 	"juno"
+	"juno/embedded"
+	"juno/internal/serve/backend"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -43,24 +46,73 @@ func (a *Archiver) expectedEntry() juno.Index {
 	return expected
 }
 
-// checkContinuity fails if the destination lacks an entry that an earlier round has left there.
+// checkContinuity fails if the destination lacks an entry that an earlier round has left there,
+// unless the round has a takeover to complete or to report.
 func (a *Archiver) checkContinuity(ctx context.Context, expected juno.Index) error {
 	if expected == 0 {
 		return nil
 	}
-	l, err := archivefile.ListAround(ctx, a.guard.View(a.store, a.to.address), a.o.ID, expected)
-	holds := func(p archivefile.Part) bool { return p.From <= expected && expected < p.To }
-	if err != nil || slices.ContainsFunc(l.Parts, holds) {
+	accepted, err := a.hasEntry(ctx, expected)
+	if err == nil && !accepted {
+		accepted, err = a.guard.Reclaim(ctx, a.timelineRound())
+	}
+	if err != nil {
 		return err
 	}
-	if a.guard.Compare(ctx, a.to.address).IsFenced() {
-		// A promotion has abandoned the entry. The round goes on to store and report the fence.
-		return nil
+	if accepted {
+		return a.tracker.NoteLacking(0)
+	}
+	return errors.Join(a.explainLacking(ctx, expected), a.tracker.NoteLacking(expected))
+}
+
+func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error) {
+	l, err := archivefile.ListAround(ctx, a.guard.View(a.store, a.to.address), a.o.ID, index)
+	holds := func(p archivefile.Part) bool { return p.From <= index && index < p.To }
+	return err == nil && slices.ContainsFunc(l.Parts, holds), err
+}
+
+// explainLacking returns the error of a refused round, with the harmless remedy first.
+func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) error {
+	promote := ""
+	if a.guard.Compare(ctx, a.to.address).LacksOwnTimeline() {
+		promote = fmt.Sprintf(" If this is the real archive, and the promotion of %s has used a "+
+			"copy of it, stop the gateway or the server and run: juno promote %[1]s.",
+			a.to.dir.Path)
 	}
 	return fmt.Errorf("%s lacks entry %d, which was archived before, so it may not be the archive "+
 		"that a standby reads. Nothing is archived, and a promotion of a standby cannot be seen. "+
-		"Is it mounted, and is it the right location? If the files are gone for good, and no "+
-		"standby was promoted: %s", a.store, expected, a.tracker.AcceptCommand())
+		"First mount the folder or correct the address; the next round then succeeds.%s If you "+
+		"accept this location instead, standbys that read the old location get nothing more, and "+
+		"promoting one of them loses the later payments. Only if the files are gone for good, "+
+		"and no standby was promoted: %s", a.store, expected, promote, a.tracker.AcceptCommand())
+}
+
+// Lacking returns an error if the archive of a ledger's settings lacks the entry with which the
+// previous round has ended. It writes nothing. An archive that cannot be listed is no error here,
+// because the ledger's report names that outage.
+func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
+	address := ledger.Internal(inside.Key{}).Guard().Archive
+	tracker := ledger.Internal(inside.Key{}).Coverage()
+	if address == "" || tracker.Last().Reached == 0 || backend.IsCopy(ledger.Directory().Path) {
+		return nil
+	}
+	store, err := archivefile.Open(address)
+	if err != nil {
+		return nil
+	}
+	a, err := New(ledger, Options{Address: address, Store: store})
+	if err != nil {
+		return nil // a retired directory has no rounds
+	}
+	a.tracker = tracker
+	expected := a.expectedEntry()
+	if expected == 0 {
+		return nil
+	}
+	if has, err := a.hasEntry(ctx, expected); has || err != nil {
+		return nil
+	}
+	return a.explainLacking(ctx, expected)
 }
 
 // confirmContinuity ends a round that has archived the entries up to last. It checks again, because

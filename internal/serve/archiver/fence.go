@@ -14,9 +14,7 @@ import (
 // updateTimeline is update for the only voter. If entries of a former primary are in the way, and
 // an operator has promoted or resumed this directory, it continues in a new timeline.
 func (a *Archiver) updateTimeline(ctx context.Context) (last juno.Index, _ error) {
-	round := takeover.Round{
-		Address: a.to.address, Store: a.store, NodeKey: a.to.dir.NodeKey, Note: a.output.Note,
-	}
+	round := a.timelineRound()
 	view, err := a.guard.Enter(ctx, round)
 	if err != nil {
 		return 0, err
@@ -38,6 +36,12 @@ func (a *Archiver) updateTimeline(ctx context.Context) (last juno.Index, _ error
 			"other directories: %v", err))
 	}
 	return last, nil
+}
+
+func (a *Archiver) timelineRound() takeover.Round {
+	return takeover.Round{
+		Address: a.to.address, Store: a.store, NodeKey: a.to.dir.NodeKey, Note: a.output.Note,
+	}
 }
 
 // checkFenceable fails before the first round after a takeover if the original's archive is empty.

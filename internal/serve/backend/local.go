@@ -130,7 +130,7 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 		facts = append(facts, text("quarantine", r.Quarantine))
 	}
 	if r.Stalled != "" {
-		facts = append(facts, text("stalled", r.Stalled))
+		facts = append(facts, text("stalled", takeover.Briefly(r.Stalled)))
 	}
 	halted, _, _ := l.Ledger.Halted(ctx) // the report knows it only in the node's own process
 	if r.Halted || halted {

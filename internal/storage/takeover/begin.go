@@ -178,7 +178,11 @@ func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step
 	f.fenceUnknown, f.markDamaged = c.MayBeFenced(), errMark != nil
 	f.hidden, f.awaitsRecord = c.fault() != nil, c.awaitsRecord()
 	if intent.Has(Promote) && !f.barred {
-		return g.decidePromotion(c, intent, f.tried, failure)
+		next, err := g.decidePromotion(c, intent, f.tried, failure)
+		if refused, ok := errors.AsType[*refusal](err); ok {
+			refused.promotion = true
+		}
+		return next, err
 	}
 	switch next := decide(f); {
 	case next == catchUp:

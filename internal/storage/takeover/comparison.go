@@ -164,8 +164,9 @@ func (c *Comparison) Describe() string {
 			c.dir, c.Tip, c.archive, c.Claimed)
 	case c.Err != nil && c.Tip > 0:
 		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger, "+
-			"so a promotion of another copy cannot be seen; unless nothing was archived yet, an "+
-			"older copy would fork the ledger: %v", c.dir, c.Err)
+			"so a promotion of another copy cannot be seen. That is normal before the first "+
+			"archive round. Otherwise, is the archive mounted and reachable? The cause: %v",
+			c.dir, c.Err)
 	}
 	return ""
 }

@@ -28,16 +28,18 @@ func (g *Guard) decidePromotion(
 		return refused("%s has no setting archive, so it can neither catch up nor fence the old "+
 			"primary: add --archive ARCHIVE, or to go on without one: %s", g.Dir, force)
 	case !c.HasFiles() && !intent.Has(Force):
-		return refused("the archive %s cannot be used: %v. To go on without its newest entries, "+
-			"and without fencing the old primary: %s", c.archive, c.Err, force)
+		return refused("the archive %s cannot be used: %v. Is it mounted, and is the address "+
+			"right? If you cannot wait for it, you can go on without its newest entries, and "+
+			"without fencing the old primary: %s", c.archive, c.Err, force)
 	case c.fault() != nil && !intent.Has(Force):
 		return refused("%v. To go on all the same: %s", c.fault(), force)
 	case intent.Has(Abandon):
 		// The remaining cases protect archived entries, which the operator has chosen to give up.
 	case c.Fork > 0:
 		return refused("entries %d to %d of %s differ from entries %[1]d to %[4]d of the archive "+
-			"%s. To keep the archive's, %s. To give them up: %s", c.Fork, c.Tip, g.Dir, c.Claimed,
-			c.archive, c.adopt(), abandon)
+			"%s. To keep the archive's entries and give up the entries of %[3]s, %[6]s. To keep "+
+			"the entries of %[3]s and abandon the archive's entries: %[7]s", c.Fork, c.Tip, g.Dir,
+			c.Claimed, c.archive, c.adopt(), abandon)
 	case stray.First > 0:
 		return refused("entries %d to %d of the archive %s are of a copy that took over by a "+
 			"write (writer %s). To keep them: %s && %s. If that was a test copy: %s", stray.First,

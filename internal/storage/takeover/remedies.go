@@ -71,7 +71,7 @@ func (c *Comparison) waysOut() string {
 		return fmt.Sprintf("The next round completes the promotion, and abandons those entries: "+
 			"juno archive %s --to %s", c.dir, c.archive)
 	}
-	return "To keep this history, " + c.keep() + ". To keep the archive's: " + c.adopt()
+	return "To keep this history, " + c.keep() + ". To keep the archive's history, " + c.adopt()
 }
 
 // describeFence is Describe for a directory that a record or a fence file has fenced.
@@ -83,15 +83,16 @@ func (c *Comparison) describeFence() string {
 			"later commands again. Only if that copy was a mistake or is lost, %s", w.First,
 			c.archive, c.dir, c.keep())
 	}
-	found, failBack := "", c.catchUp()
+	found := fmt.Sprintf(" If %s was only a test copy, you can delete it.", c.dir)
+	failBack := c.catchUp()
 	if first := c.FirstAbandoned(); first > 0 {
 		found = fmt.Sprintf(" Its entries %d to %d are abandoned: list them with juno log %s "+
-			"--from %[1]d, and send the applications' commands among them to the primary again.",
-			first, c.Tip, c.dir)
+			"--from %[1]d, and send the applications' commands among them to the primary again. "+
+			"Keep %[3]s until you have done so.", first, c.Tip, c.dir)
 		failBack = c.adopt()
 	}
 	return fmt.Sprintf("another copy has taken over at entry %d, as writer %s of the archive %s, "+
-		"so do not write to %s.%s If %[4]s was only a test copy, you can delete it. To have a "+
+		"so do not write to %s.%s To have a "+
 		"standby here, run: juno restore %[3]s NEWDIR --update --follow --keys %[4]s. To have the "+
 		"primary here, %[6]s. Only if the other copy took over by mistake, %[7]s",
 		w.First, w, c.archive, c.dir, found, failBack, c.keep())

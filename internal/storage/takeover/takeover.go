@@ -138,11 +138,28 @@ func (g *Guard) catchesUp(now *Comparison) bool {
 
 // Differs replaces the text of a Problem where clients can read it, because they must not learn of
 // paths and addresses.
-const Differs = "the history differs from the archive's; juno status DIR names the entries"
+const Differs = differsBriefly + "; juno status DIR names the entries"
 
 // Replaced stands for the Problem of a directory that a promotion has fenced. Its history need not
 // differ, and nothing is damaged.
-const Replaced = "fenced, because another copy was promoted; juno status DIR says what to do"
+const Replaced = replacedBriefly + "; juno status DIR says what to do"
+
+const (
+	differsBriefly  = "the history differs from the archive's"
+	replacedBriefly = "fenced, because another copy was promoted"
+)
+
+// Briefly returns Differs and Replaced without their advice to run juno status, for the output of
+// that command. It returns any other text unchanged.
+func Briefly(summary string) string {
+	switch summary {
+	case Differs:
+		return differsBriefly
+	case Replaced:
+		return replacedBriefly
+	}
+	return summary
+}
 
 // Summary returns Replaced or Differs, for a comparison that has a Problem.
 func (c *Comparison) Summary() string {

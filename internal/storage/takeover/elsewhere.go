@@ -1,0 +1,48 @@
+package takeover
+
+import (
+	"context"
+	"slices"
+
+	"juno/internal/storage/archivefile"
+)
+
+// A standby can be promoted while its archive's address leads elsewhere: to a stale copy of the
+// archive, or to an empty mount point. When the real archive returns, it lacks the new primary's
+// entries just as an older copy would, and the old primary that reads it is not fenced yet.
+
+// Reclaim is for a round whose archive lacks entries that earlier rounds have stored. It reports
+// whether the round must go on, because the archive is no older copy: it has the entries of another
+// writer, or it still needs a promotion record. The round then replaces that writer, or reports the
+// fence or the fork.
+//
+// In either case, Reclaim uploads the record of the directory's promotion to an archive that has
+// files, so that only one directory writes. An older copy loses no file by that.
+func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
+	c := g.Compare(ctx, r.Address)
+	if c.fenced() || c.alone && (c.Fork > 0 || c.awaitsRecord()) {
+		return true, nil
+	}
+	if !c.LacksOwnTimeline() {
+		return false, nil
+	}
+	if _, err := g.enter(ctx, r, c.timeline); err != nil {
+		return false, err
+	}
+	// Only a listing that has the record shows the files that the record abandons.
+	t, err := archivefile.Winner(ctx, r.Store, g.Ledger, c.timeline.Record)
+	if err != nil {
+		return false, err
+	}
+	abandoned, err := t.Abandoned(ctx, r.Store)
+	return slices.ContainsFunc(abandoned, func(a archivefile.Abandoned) bool {
+		return a.First > c.timeline.Record.BranchPoint()
+	}), err
+}
+
+// LacksOwnTimeline reports whether the archive has files of the ledger, but none of the timeline
+// that the directory's promotion has begun.
+func (c *Comparison) LacksOwnTimeline() bool {
+	return c.alone && c.HasFiles() && c.isBranched() && c.order.Writer.First > 0 &&
+		c.own.MayInclude(c.timeline.Writer()) && c.Claimed <= c.timeline.Record.BranchPoint()
+}
