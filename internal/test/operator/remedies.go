@@ -29,8 +29,10 @@ type remedy string
 func (r result) remedies() (all []remedy) {
 	r.t.Helper()
 	for _, text := range remedyPattern.FindAllString(r.said, -1) {
-		// A report of juno status refers to that same command, as juno status DIR.
-		if !slices.Contains(all, remedy(text)) && text != "juno status DIR" {
+		// A report of juno status refers to that same command, as juno status DIR. The advice to
+		// test in a sandbox names only the flag, and leads to another ledger.
+		mention := text == "juno status DIR" || text == "juno restore --sandbox"
+		if !slices.Contains(all, remedy(text)) && !mention {
 			all = append(all, remedy(text))
 		}
 	}
