@@ -18,6 +18,10 @@ const (
 	// overdueTicks is the age from which a proposal counts as unfinished work. Proposals that are
 	// refused without an entry end sooner.
 	overdueTicks = 100
+	// pauseMax is how long the loop may fail to run before the node counts as paused.
+	pauseMax = reachTicks * tickEvery
+	// pauseEffect is how long it takes after a pause until the lagTracker has noticed any lag.
+	pauseEffect = pauseMax + behindTicks*tickEvery
 )
 
 // progress records when the node last saw evidence that writes complete. It does not look for
@@ -30,6 +34,8 @@ type progress struct {
 	committing time.Time
 	// executing is when execution last advanced, or had nothing left to do.
 	executing time.Time
+	// observed is the time of the last observation, and resumed the end of the last pause.
+	observed, resumed time.Time
 
 	// committed and applied are the commit index and the executed index at the last observation.
 	committed, applied juno.Index
@@ -49,6 +55,10 @@ type observation struct {
 
 // observe updates the times in p that an observation gives evidence for.
 func (p *progress) observe(now time.Time, o observation) {
+	if !p.observed.IsZero() && now.Sub(p.observed) > pauseMax {
+		p.resumed = now
+	}
+	p.observed = now
 	s := o.core
 	// Every election commits the first entry of its term, even if the term commits nothing else.
 	// That commit alone is therefore no evidence of progress.
@@ -65,6 +75,13 @@ func (p *progress) observe(now time.Time, o observation) {
 		p.executing = now
 	}
 	p.committed, p.applied = s.Committed.Index, o.applied
+}
+
+// paused reports whether the loop is not running, or has only just begun to run again, as after
+// SIGSTOP or the suspension of a virtual machine. The loop counts time in ticks, and gets no ticks
+// during a pause. So its peers seem to have been heard a moment ago, with their old commit indexes.
+func (p *progress) paused(now time.Time) bool {
+	return now.Sub(p.observed) > pauseMax || now.Sub(p.resumed) < pauseEffect
 }
 
 // stall returns why writes do not complete, or "" if they do.

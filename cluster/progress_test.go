@@ -156,3 +156,31 @@ func TestALargeBatchIsNoStall(t *testing.T) {
 		}
 	})
 }
+
+// A node that was frozen remembers peers that seem recent, and must not trust them at once.
+func TestPause(t *testing.T) {
+	var p progress
+	now := time.Unix(1_800_000_000, 0)
+	run := func(d time.Duration) {
+		for end := now.Add(d); now.Before(end); now = now.Add(100 * time.Millisecond) {
+			p.observe(now, observation{core: &consensus.Status{}, quorum: true})
+		}
+	}
+	want := func(paused bool, when string) {
+		t.Helper()
+		if p.paused(now) != paused {
+			t.Errorf("%s: paused is not %v", when, paused)
+		}
+	}
+	run(time.Second)
+	want(false, "after the start")
+	now = now.Add(2 * time.Second)
+	run(time.Second)
+	want(false, "after a short delay")
+	now = now.Add(12 * time.Second)
+	want(true, "before the loop runs again")
+	run(4 * time.Second)
+	want(true, "before a lag would show")
+	run(4 * time.Second)
+	want(false, "afterwards")
+}

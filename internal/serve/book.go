@@ -90,7 +90,7 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 		signer, err := backend.Guard(b.backend).Signer(o.SignAs)
 		if errors.Is(err, datadir.ErrNoKey) {
 			return fmt.Errorf("%w; to sign as this client, bring its key into this directory: "+
-				"juno join DIR --key %s.key", err, o.SignAs)
+				"juno join DIR --key CLIENTDIR/keys/%s.key", err, o.SignAs)
 		} else if err != nil {
 			return err
 		}
