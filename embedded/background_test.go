@@ -61,10 +61,9 @@ var backgroundFailures = map[string]struct {
 	}},
 }
 
-const (
-	watchedNode     juno.NodeID = 3
-	checkpointEvery             = 20
-)
+const watchedNode juno.NodeID = 3
+
+const checkpointEvery = 20
 
 // No client talks to the watched node, so only the node itself can notice that a part has failed.
 func TestBackgroundFailuresAreNoticed(t *testing.T) {

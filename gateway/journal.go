@@ -31,12 +31,13 @@ type postingJSON struct {
 }
 
 func (h *headerJSON) entry() (juno.JournalEntry, error) {
-	return juno.JournalEntry{
-			Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
-			ID: h.ID.text,
-		}, notEmpty(map[string]optional{
-			"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
-		})
+	entry := juno.JournalEntry{
+		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
+		ID: h.ID.text,
+	}
+	return entry, notEmpty(map[string]optional{
+		"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
+	})
 }
 
 // hasUnsetReference reports whether the reference is null, and no payment id takes its place.

@@ -53,18 +53,28 @@ func TestWritesAndTheFeedHaveTheBalancesThatAnEntryLeft(t *testing.T) {
 	toNew := strings.Replace(oneDollar, "bob", "new", 1)
 	const half = `"amount":"0.5","currency":"USD"`
 	writes := []struct{ path, body, want string }{
-		{"/v1/journal", `{"reference":"p",` + oneDollar + `}`,
-			"alice 86.5/86.5 v3, bob 13.5/13.5 v2"},
-		{"/v1/pending", paying("h", ofAlice(`"available_min":"0"`)),
-			"alice 86.5/85.5 v3, bob 13.5/13.5 v2"},
-		{"/v1/pending/captures", `{"reference":"c","entry":"h",` + half + `}`,
-			"alice 86/86 v4, bob 14/14 v3"},
-		{"/v1/journal/refunds", `{"reference":"r","entry":"p",` + half + `}`,
-			"alice 86.5/86.5 v5, bob 13.5/13.5 v4"},
+		{
+			"/v1/journal", `{"reference":"p",` + oneDollar + `}`,
+			"alice 86.5/86.5 v3, bob 13.5/13.5 v2",
+		},
+		{
+			"/v1/pending", paying("h", ofAlice(`"available_min":"0"`)),
+			"alice 86.5/85.5 v3, bob 13.5/13.5 v2",
+		},
+		{
+			"/v1/pending/captures", `{"reference":"c","entry":"h",` + half + `}`,
+			"alice 86/86 v4, bob 14/14 v3",
+		},
+		{
+			"/v1/journal/refunds", `{"reference":"r","entry":"p",` + half + `}`,
+			"alice 86.5/86.5 v5, bob 13.5/13.5 v4",
+		},
 		{"/v1/pending", `{"reference":"n",` + toNew + `}`, "alice 86.5/85.5 v5, new 0/0 v0"},
 		{"/v1/pending/voids", `{"reference":"v","entry":"n"}`, "alice 86.5/86.5 v5, new 0/0 v0"},
-		{"/v1/commands", `{"text":"Post ref \"t\" run (transfer! \"bob\" \"new\" \"USD\" 1)"}`,
-			"bob 12.5/12.5 v5, new 1/1 v1"},
+		{
+			"/v1/commands", `{"text":"Post ref \"t\" run (transfer! \"bob\" \"new\" \"USD\" 1)"}`,
+			"bob 12.5/12.5 v5, new 1/1 v1",
+		},
 	}
 	var indexes []juno.Index
 	for _, w := range writes {

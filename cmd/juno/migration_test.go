@@ -251,7 +251,7 @@ func (m *migration) checkRefundable() {
 		WHERE refunded_cents > 0 AND cents > 0 AND more = `
 	for more, want := range []int{0, 6} {
 		got := m.run(`psql -Atc "$1" | juno shell books --as app --format csv`,
-			fmt.Sprint(trials, more))
+			trials+fmt.Sprint(more))
 		refused := strings.Count(got, "code,E-EXCESS") + strings.Count(got, "code,E-REVERSED")
 		if got == "" || refused != want || strings.Count(got, "\ncode,") != want {
 			m.t.Errorf("want %d refused refunds, got\n%.3000s", want, got)

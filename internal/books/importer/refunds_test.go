@@ -34,8 +34,10 @@ func (b *bench) wantRefusal(command string, want juno.Code) {
 
 func TestRefundsCountAgainstTheirPayment(t *testing.T) {
 	b := newBench(t)
-	first := []string{`p1,ann,shop,40,\N`, "p2,ann,shop,45,NULL", "r1,shop,ann,40,p1",
-		"r2,shop,ann,15,p2", "r0,shop,ann,0,p2"}
+	first := []string{
+		`p1,ann,shop,40,\N`, "p2,ann,shop,45,NULL", "r1,shop,ann,40,p1",
+		"r2,shop,ann,15,p2", "r0,shop,ann,0,p2",
+	}
 	b.want(paymentList(first...), withRefunds, "5 added, 0 known")
 	b.want(paymentList(first...), withRefunds+"; repost", "0 added, 5 known, 0 changed; ;")
 	b.wantRefusal(`Reverse id "p1"`, juno.CodeReversed)
