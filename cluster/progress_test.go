@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -183,4 +184,17 @@ func TestPause(t *testing.T) {
 	want(true, "before a lag would show")
 	run(4 * time.Second)
 	want(false, "afterwards")
+}
+
+// A published Status shares the list of alarms, so a further alarm must leave that list alone.
+func TestAlarmsLeavePublishedListsAlone(t *testing.T) {
+	var a alarms
+	for i := range alarmsMax {
+		a.add(1, strconv.Itoa(i))
+	}
+	published := a.all
+	a.add(2, "one more")
+	if published[0].Text != "0" || a.all[0].Text != "1" || len(a.all) != alarmsMax {
+		t.Errorf("the first alarm was %v, and is %v", published[0], a.all[0])
+	}
 }
