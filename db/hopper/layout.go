@@ -130,10 +130,11 @@ var bodies = map[string]bool{"defun": true, "defpub": true, "let": true, "when":
 // lines formats the node for the given column. The first line is not indented, because the caller
 // has already written up to that column.
 func (n *node) lines(column int) string {
-	if s, ok := n.flat(); n.open == 0 || ok && column+len(s) <= layoutColumns {
-		if n.open == 0 {
-			return n.text
-		}
+	if n.open == 0 {
+		return n.text
+	}
+	// An empty list cannot be broken into lines, however far it is indented.
+	if s, ok := n.flat(); ok && (column+len(s) <= layoutColumns || len(n.parts) == 0) {
 		return s
 	}
 	var b strings.Builder

@@ -3,6 +3,7 @@ package hopper
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -62,5 +63,13 @@ func TestLayoutOfForms(t *testing.T) {
 	got, err := Layout("m.hop", text)
 	if err != nil || got != want {
 		t.Errorf("%v\n%s\nwant\n%s", err, got, want)
+	}
+}
+
+func TestLayoutOfADeepEmptyList(t *testing.T) {
+	text := strings.Repeat("(a ", 60) + "()" + strings.Repeat(")", 60)
+	got, err := Layout("deep.hop", text)
+	if err != nil || strings.Join(strings.Fields(got), " ") != text {
+		t.Errorf("got %q, %v", got, err)
 	}
 }
