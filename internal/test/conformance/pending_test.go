@@ -148,7 +148,7 @@ func (c *call) pendingOverHTTP(ctx context.Context, f httpFront) answer {
 	}
 	_, text, err := f.send(ctx, http.MethodGet, path, keyHeader(""), nil)
 	var reply struct {
-		Balances []map[string]string
+		Balances []map[string]any
 		Entries  []struct {
 			State       string
 			ExpiresAt   string `json:"expires_at"`

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -168,7 +169,7 @@ func (c *call) overHTTP(ctx context.Context, f httpFront, key string) answer {
 		return httpAnswer(response.StatusCode, text, false)
 	}
 	var reply struct {
-		Balances []map[string]string
+		Balances []map[string]any
 		Entries  []struct {
 			Index                             int
 			Client, Reference, Date, Reverses string
@@ -182,7 +183,8 @@ func (c *call) overHTTP(ctx context.Context, f httpFront, key string) answer {
 	var rows [][]any
 	for _, b := range reply.Balances {
 		rows = append(rows, []any{
-			b["account"], b["kind"], b["currency"], b["balance"], b["book_balance"],
+			b["account"], cmp.Or(b["kind"], any("")), b["currency"], b["balance"],
+			b["book_balance"],
 		})
 	}
 	for _, e := range reply.Entries {
