@@ -35,10 +35,10 @@ var ErrDivideByZero = errors.New("amount: division by zero")
 //
 // Numbers that fit int64/int64 cost no allocation, nor does arithmetic on them as long as the
 // result and the products on the way to it fit too; larger ones are held as a big.Rat.
-type Amount struct { // The numerator. It is never MinInt64, whose negation overflows.
-	num int64    // The denominator, > 0. In the zero value it is 0, which stands for 1.
-	den int64    // Set only if num/den cannot hold the number; num and den are then 0.
-	big *big.Rat // set only where num/den does not fit; then num and den are 0
+type Amount struct {
+	num int64    // the numerator; never MinInt64, whose negation overflows
+	den int64    // the denominator, > 0; in the zero value it is 0, which stands for 1
+	big *big.Rat // set only if num/den cannot hold the number; num and den are then 0
 }
 
 // NewAmount returns n as an amount.

@@ -242,9 +242,9 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 	return b
 }
 
-// SignAnswers signs all sheets of one node with one signature. It panics if there are more than
-// AnswerSheetsMax, or if only some are Legacy. A sheet that is changed afterwards has to be signed
-// again.
+// SignAnswers signs all sheets of one node with one signature. It panics if there are none or more
+// than AnswerSheetsMax, or if only some are Legacy. A sheet that is changed afterwards has to be
+// signed again.
 func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 	if len(sheets) == 0 || len(sheets) > AnswerSheetsMax {
 		panic(fmt.Sprintf("sign %d sheets of answers, want 1 to %d", len(sheets), AnswerSheetsMax))

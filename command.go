@@ -72,8 +72,7 @@ const commandHeadBytesMax = 1 + 1 + KeyIDBytes + 2*binary.MaxVarintLen64 + 1 + 3
 // needsLongForm reports whether the command needs form 2, which has gas and cosigners.
 func (c *Command) needsLongForm() bool { return !c.Batched && (c.Gas != 0 || len(c.Cosigners) > 0) }
 
-// Check returns an error unless the command can be in a log, that is, unless ParseCommand would
-// accept its payload.
+// Check returns an error unless the command can be in a log as it is.
 func (c *Command) Check() error {
 	switch {
 	case c.Request == 0:

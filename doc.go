@@ -54,8 +54,8 @@
 // least one comes from a correct node. A [Receipt] holds all this in one file. It proves, to a
 // reader who has nothing else, that an entry is committed.
 //
-// An [Amount] is an exact rational number. Floating point occurs only where a [Query] calls a
-// function that is inexact by name.
+// An [Amount] is an exact rational number. Floating point occurs only in a [Query] and its result,
+// never in the ledger's own amounts.
 //
 // # Bytes
 //
@@ -105,9 +105,10 @@
 // # Guarantees
 //
 // Equal inputs give equal bytes, on every machine and in every run. The package uses no clock,
-// goroutine, entropy, floating point or I/O, and no result depends on the order of a map. What a
-// decoder accepts, its encoder writes back byte for byte. No input from outside causes a panic, or
-// an allocation larger than a small multiple of the input; a panic is a mistake of the caller.
+// goroutine, entropy or I/O, computes no amount in floating point, and no result depends on the
+// order of a map. What a decoder accepts, its encoder writes back byte for byte. No input from
+// outside causes a panic, or an allocation larger than a small multiple of the input; a panic is a
+// mistake of the caller.
 //
 // # What it does not do
 //

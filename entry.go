@@ -21,7 +21,7 @@ const (
 	EntryBatchHead EntryType = 3 // signature over the commands right after it: BatchHead
 	EntryConfig    EntryType = 4 // a new membership; the last entry of its epoch
 	EntryKeyOp     EntryType = 5 // a client key is registered, rotated or revoked: KeyOp
-	EntryMode      EntryType = 6 // the cluster is halted, resumed or upgraded
+	EntryMode      EntryType = 6 // a halt, a resume, an upgrade or a setting: ModeChange
 	EntryNoop      EntryType = 7 // nothing; moves the commit index
 )
 

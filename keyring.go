@@ -67,7 +67,8 @@ var (
 	ErrKeyNotValid = errors.New("key not valid at this index")
 	// ErrBadSignature means that the key did not sign these bytes for this cluster.
 	ErrBadSignature = errors.New("bad signature")
-	// ErrKeyExists means that the key, or another key with its id, is already in the keyring.
+	// ErrKeyExists means that the key, or another key with its id, is already in the keyring, or
+	// that the name to register is taken.
 	ErrKeyExists = errors.New("key exists already")
 )
 

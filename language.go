@@ -11,10 +11,11 @@ import (
 // CodeMark separates the data of a command, such as a memo, from its program: "data##CODEprogram".
 const CodeMark = "##CODE"
 
-// Blanks are the characters that may stand between words; a command is one line.
+// Blanks are the characters that may stand between the words of a command.
 const Blanks = " \t\r\n"
 
-// The words that commands begin with. VerbTransfer includes the parenthesis.
+// The words that transfers and the commands of LanguageAdmin begin with. VerbTransfer includes the
+// parenthesis.
 const (
 	VerbCreateAccount  = "CreateAccount"
 	VerbCreateCurrency = "CreateCurrency"

@@ -389,7 +389,8 @@ func withoutMember(all []Member, id NodeID) []Member {
 }
 
 // Differences describes for people how next differs from c, as in "node5 joins as an observer at
-// 10.0.0.5:7101, node2 gets another key". It returns "" if nothing differs.
+// 10.0.0.5:7101, node2 gets another key". It ignores Epoch and FirstLeader, and returns "" if
+// nothing else differs.
 func (c *EpochConfig) Differences(next *EpochConfig) string {
 	var all []string
 	add := func(format string, args ...any) { all = append(all, fmt.Sprintf(format, args...)) }

@@ -69,7 +69,7 @@ type Receipt struct {
 	Witnessed *WitnessProof
 }
 
-// errReceipt is what every error about a receipt begins with.
+// errReceipt is the prefix of the errors that receiptError makes.
 var errReceipt = errors.New("receipt")
 
 func receiptError(format string, args ...any) error {

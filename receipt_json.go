@@ -20,10 +20,11 @@ const (
 	receiptFormatDeal = "juno receipt 3"
 )
 
-// receiptJSON is the text of a receipt: one JSON object with these fields, in any order. The proof
-// is in the fields named bytes, head, path, links, previous_hash, genesis and signer, which hold
-// canonical bytes in lower-case hexadecimal. The other fields repeat those bytes in readable form.
-// ParseReceipt computes them again from the bytes and compares, so they cannot mislead a reader.
+// receiptJSON is the text of a receipt: one JSON object with these fields, in any order. Most of
+// the proof is in fields that hold canonical bytes in lower-case hexadecimal, such as bytes, links
+// and genesis. The result and the witnesses' checkpoint are text. The remaining fields repeat the
+// bytes in readable form. ParseReceipt computes those again from the bytes and compares, so they
+// cannot mislead a reader.
 type receiptJSON struct {
 	Format      string             `json:"format"`
 	Cluster     string             `json:"cluster"`

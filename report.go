@@ -548,7 +548,7 @@ func orNothing(s string) string {
 }
 
 // Fail records a fault at an entry, unless a fault at the same or an earlier entry is recorded
-// already.
+// already. The finding must have begun with OK set.
 func (f *Finding) Fail(at Index, expected, actual, detail string) {
 	if !f.OK && f.FirstBad <= at {
 		return

@@ -82,7 +82,7 @@ func (k PrivateKey) String() string {
 // Format prints String whatever the format string, so that %x and %d cannot show the secret either.
 func (k PrivateKey) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, k.String()) }
 
-// Sign signs message as it is, in about 17 µs. Juno builds all its messages with
+// Sign signs message as it is, in about 17 µs. The statements of a ledger are built with
 // AppendSigningBytes, so that a signature covers the kind of statement and the cluster. If an
 // external signer fails, the result is the zero signature, which is never valid; [PrivateKey.Try]
 // returns the reason.
@@ -418,7 +418,7 @@ const (
 	KindSnapshot   Kind = 8  // a node's snapshot manifest or checkpoint; lengths differ
 	KindConfig     Kind = 9  // an administrator's approval of a membership
 	KindKeyOp      Kind = 10 // a change of a client key
-	KindMode       Kind = 11 // an administrator's halt or resume
+	KindMode       Kind = 11 // an approval of a ModeChange, such as a halt
 	KindSync       Kind = 12 // a node's request for what it misses
 	KindReply      Kind = 13 // a node's reply to that request
 	KindLeave      Kind = 14 // a node leaves because its history is contradicted

@@ -22,7 +22,7 @@ const (
 	Integer
 	Text
 	Exact // an exact amount, in its canonical text: "12.5" or "1%3"
-	Float // only from SQL functions that are inexact by name, such as percentile
+	Float // inexact, such as the result of the SQL function percentile
 	Blob
 	Boolean  // 0 or 1; cells are Integer
 	LogIndex // an index of the log; cells are Integer
@@ -85,7 +85,7 @@ func TextValue(s string) Value { return Value{Kind: Text, Text: s} }
 // AmountValue returns an exact amount.
 func AmountValue(a Amount) Value { return Value{Kind: Exact, Text: a.String()} }
 
-// FloatValue returns a floating-point number. No other constructor makes an inexact value.
+// FloatValue returns a floating-point number, which is inexact, unlike an amount.
 func FloatValue(x float64) Value { return Value{Kind: Float, Float: x} }
 
 // BytesValue returns bytes, which it does not copy.
@@ -128,8 +128,8 @@ const (
 	floatPlainMax = 1e15
 )
 
-// floatText prints the shortest text that reads back as the same number, always with a point or
-// an exponent, so that it is not taken for one of the exact numbers.
+// floatText prints the shortest text that reads back as the same number, and gives a finite number
+// a point or an exponent, so that it is not taken for one of the exact numbers.
 func floatText(f float64) string {
 	if a := math.Abs(f); a != 0 && (a < floatPlainMin || a >= floatPlainMax) {
 		return strconv.FormatFloat(f, 'g', -1, 64)

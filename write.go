@@ -365,8 +365,9 @@ func (v *Value) amount() (Amount, error) {
 	return Amount{}, fmt.Errorf("want an exact amount, not %s", v.Kind)
 }
 
-// An INSERT that names one of journalColumns becomes a Post or an Open, in the canonical text of
-// internal/command/journal. The values that may be NULL are left out of the command then.
+// journalColumns are the columns that make a row a Post or an Open, in the canonical text of
+// internal/command/journal. A NULL is left out of that command. A NULL in payment_id, tags or
+// currencies counts as if the column had not been named.
 
 var journalColumns = [...]string{
 	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",

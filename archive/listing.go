@@ -10,7 +10,7 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// listedFor is how often a round lists everything. Any other round lists only the end of the
+// listedFor is how often a round lists everything. Other rounds usually list only the end of the
 // archive: S3 returns 1,000 names per request, and an archive can gain a part every minute.
 const listedFor = 24 * time.Hour
 

@@ -33,7 +33,7 @@ func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
 	return archivefile.Ledgers(ctx, at)
 }
 
-// ErrNone is an archive without a first part.
+// ErrNone means that an archive has no part of the ledger.
 var ErrNone = errors.New("no archive of that ledger here")
 
 // way is the best part that begins with some entry. end is the entry after the last one that this
@@ -68,6 +68,8 @@ func ways(all []Part) map[juno.Index]way {
 	best := map[juno.Index]way{}
 	for _, p := range all {
 		end, before := max(p.To, best[p.To].end), best[p.From]
+		// Prefer a part without a snapshot. Among parts of the same kind, prefer the one that
+		// reaches furthest.
 		if before.end == 0 || before.part.State && !p.State ||
 			end > before.end && before.part.State == p.State {
 			best[p.From] = way{p, end}
@@ -87,10 +89,10 @@ func spareOf(all, chain []Part) []bool {
 		inChain[chain[i].Name] = true
 	}
 	reached := map[juno.Index]bool{1: true}
-	var others []Part // that lead from entry 1 to the end of the chain, another way
+	var others []Part // the parts on other ways from entry 1 to the end of the chain
 	for _, p := range all {
 		begin[p.From]++
-		if !reached[p.From] || p.State && !chain[0].State { // history goes before a state
+		if !reached[p.From] || p.State && !chain[0].State { // a snapshot cannot replace entries
 			continue
 		}
 		reached[p.To] = true
@@ -100,6 +102,8 @@ func spareOf(all, chain []Part) []bool {
 	}
 	spare, end := make([]bool, len(chain)), juno.Index(0)
 	for i, p := range chain {
+		// end becomes the furthest end of the other parts that begin before p ends. If it lies
+		// after the beginning of p, one of them overlaps p.
 		for ; len(others) > 0 && others[0].From < p.To; others = others[1:] {
 			end = max(end, others[0].To)
 		}

@@ -121,7 +121,7 @@ func (r *reader) gap(chain, all []Part) error {
 	if len(chain) > 0 {
 		end = chain[len(chain)-1].To
 	}
-	// A part with a state goes last, because the others tell which entries are missing.
+	// A part with a snapshot goes last, because the others tell which entries are missing.
 	state := func(p Part) bool { return p.State }
 	if i := slices.IndexFunc(all, state); i >= 0 {
 		all = append(slices.DeleteFunc(slices.Clone(all), state), all[i:]...)

@@ -14,7 +14,7 @@ import (
 	"juno/objects"
 )
 
-// PartEntriesDefault is how many entries a part has at most: some tens of megabytes.
+// PartEntriesDefault is the default of Options.PartEntries: some tens of megabytes.
 const PartEntriesDefault = 250_000
 
 // Ledger is what is archived.
@@ -37,7 +37,8 @@ type Options struct {
 	Ledger Ledger
 	ID     juno.ClusterID // of the ledger
 	To     objects.Store
-	// PartEntries is how many entries a part has at most; 0: PartEntriesDefault.
+	// PartEntries is the number of entries after which a part ends, at the next entry that has a
+	// certificate; 0: PartEntriesDefault.
 	PartEntries juno.Index
 	// Progress may be nil. It receives how many entries this round has archived, and how many it
 	// has to archive in all.
