@@ -125,7 +125,7 @@ func (f *fetcher) seekTime() time.Duration {
 }
 
 // timeouts returns the timeouts for a request to a peer. They double with each round in which no
-// peer sent a piece.
+// peer sent a piece, at most fetchRounds times.
 func (f *fetcher) timeouts(peer juno.NodeID, rounds int) pieceTimeouts {
 	p := pieceTimeouts{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
 	if peer != f.sender() {

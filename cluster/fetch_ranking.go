@@ -95,6 +95,8 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 	r.rates[current] = rate
 	best, known := r.best()
 	noneMuchFaster := known && r.rates[best] <= margin*rate
+	// Another peer takes over if it has not been measured, or is more than margin times as fast,
+	// unless the current peer is fast enough.
 	if r.choose(); rate >= rateEnough || noneMuchFaster {
 		r.current = current
 	}

@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// ErrNotLeader ends a proposal that another node forwarded here, when the term or the role of this
-// node changes. The other node forwards it again.
+// ErrNotLeader ends a proposal that another node forwarded here, when this node takes a role other
+// than leader, as it does in a new term. The other node forwards it again.
 var ErrNotLeader = errors.New("not the leader")
 
 const (
@@ -24,7 +24,7 @@ const (
 	// no peer can fill the pool.
 	forwardedMax = 1 << 16
 	// forwardedUnitBytes is the amount of payload that counts as one more command towards
-	// forwardedMax. A peer can thus occupy at most 32 MiB.
+	// forwardedMax. A peer can thus occupy about 32 MiB.
 	forwardedUnitBytes = 512
 )
 
@@ -137,7 +137,8 @@ func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 
 // takeForwarded submits proposals that another node has forwarded. No client waits for them here:
 // the other node learns the outcome from the log. If the sender's quota or the admission queue is
-// full, the remaining proposals are dropped, and the sender forwards them again later.
+// full, the remaining proposals are dropped, and the sender forwards them again later. A node that
+// does not vote drops them all.
 func (n *Node) takeForwarded(from juno.NodeID, all []*Proposal) {
 	if !n.status.Load().votes() {
 		return

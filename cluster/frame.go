@@ -66,7 +66,8 @@ func laneOfFrame(frame []byte) (lane Lane, vote, ok bool) {
 }
 
 const (
-	// forwardBytes bounds the payload of one frame of proposals; a single proposal may be bigger.
+	// forwardBytes is the payload size at which a frame of proposals is full. Its last proposal may
+	// exceed it.
 	forwardBytes = 1 << 20
 	// forwardProposalsMax bounds the proposals of one frame.
 	forwardProposalsMax = 4096

@@ -24,7 +24,7 @@ type Log interface {
 	// Committed tells the log that all entries up to index are committed, and will never be
 	// truncated.
 	Committed(index juno.Index)
-	// Idle is called when nothing was written for a while, and before a clean end.
+	// Idle is called when nothing was written for a while, at a flush, and before a clean end.
 	Idle() error
 	// Certified tells the log that a quorum has signed the state at index. A node that is further
 	// behind can fetch that state instead of the entries up to index (Y4), so the log may drop

@@ -57,7 +57,7 @@ type prober struct {
 	mu     sync.Mutex
 	sent   time.Duration         // the stamp of the newest probe
 	wanted bool                  // a read has begun since the newest probe
-	asked  map[juno.NodeID]probe // the newest unanswered probe of each peer
+	asked  map[juno.NodeID]probe // the newest unanswered probe from each peer
 	peers  map[juno.NodeID]*probed
 	reads  map[*quorumRead]struct{} // the calls of ReadIndex that are waiting
 }

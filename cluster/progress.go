@@ -28,9 +28,10 @@ const (
 // causes, since anything that stops writes also stops the evidence. The loop updates it, and
 // readers compare it with their own clock, so a loop that hangs shows as a stall too.
 type progress struct {
-	// committing is the last time at which an entry was committed, or at which nothing was left to
-	// commit and a quorum was voting in the current term. It is zero if neither has happened since
-	// the start.
+	// committing is the last time at which there was evidence that entries can commit: one was
+	// committed, other than the first entry of a term; or a quorum was voting in the current term
+	// while no work was overdue or a client batch was being executed; or the leader was in its
+	// grace period. It is zero until then, except that the only voter begins with its start time.
 	committing time.Time
 	// executing is when execution last advanced, or had nothing left to do.
 	executing time.Time

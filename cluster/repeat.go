@@ -86,9 +86,9 @@ func (p *pool) leave(q *Proposal) {
 
 // follow handles a new proposal p that shares a request number with same, a proposal in the pool.
 // If same contains all commands of p, the ticket of p ends together with it. If a shared number has
-// another command, p fails with juno.ErrReused. If p is a batch that is only partly in the pool, it
-// fails with juno.ErrUnknown: its signature covers all its commands, so the rest cannot be proposed
-// alone.
+// another command, p fails with juno.ErrReused. If same has only some commands of the batch p, then
+// p fails with juno.ErrUnknown: its signature covers all its commands, so the rest cannot be
+// proposed alone.
 func (n *Node) follow(p, same *Proposal) {
 	commands := p.commands()
 	within := same.request <= p.request && p.end() <= same.end()

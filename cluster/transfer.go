@@ -34,7 +34,7 @@ import (
 const (
 	pieceMore = 0 // more pieces follow
 	pieceLast = 1 // it is the last piece
-	pieceNone = 2 // the node does not hold that state
+	pieceNone = 2 // the node does not hold that state, or cannot read it
 )
 
 const (

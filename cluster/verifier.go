@@ -156,6 +156,7 @@ func (v *verifier) run(checks []check) []bool {
 // names, so that no node can speak for another (B1).
 func (v *verifier) signer(s *consensus.Statement) (juno.KeyRecord, error) {
 	rings := *v.members.rings.Load()
+	// The key may belong to any of the ledger's own epochs. Search the newest first.
 	if s.Anywhere {
 		for i := len(rings) - 1; i >= int(v.members.founders.Epoch); i-- {
 			if r, known := rings[i].Lookup(s.Envelope.Key); known && isBy(s, &r) == nil {

@@ -14,6 +14,7 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	if done, err := c.stepRecall(m); done {
 		return err
 	}
+	// Nonce 0 marks a reply that nobody requested; see SyncReply.
 	if m.Nonce == 0 {
 		return c.stepHint(m)
 	}

@@ -59,6 +59,7 @@ func (c *Core) evaluateCommitIndexes() {
 	}
 	c.scratchIndices = reached
 	slices.Sort(reached)
+	// The list ascends, so this is the highest index that f+1 voters have reached.
 	index := c.wholeTo(reached[len(reached)-1-c.epoch.faulty])
 	if index <= c.commit.Index {
 		return

@@ -42,6 +42,12 @@
 //     client batch or one other entry, and is never split. A leader's batch is the groups that it
 //     proposes in one append.
 //   - A fragment is a run of fetched entries that no certificate has proven yet.
+//   - The gate is closed while every message must wait for a write to reach the disk, as after
+//     the node has begun to lead or has entered an epoch.
+//   - A recall is the question of a starting voter to its peers what it has signed before (H3).
+//   - A quarantined node takes no part any more, because others contradict its log or state (H2).
+//   - An epoch is inherited if it belongs to the predecessor, the ledger that this one continues
+//     after a disaster recovery (D1).
 //   - A tick is 10 ms. Te is the election timeout, Limits.ElectionTicks.
 //
 // # The same terms in other protocols

@@ -220,7 +220,8 @@ type accusation struct {
 }
 
 // refuseConflict refuses an append that contradicts the chain accepted in the term (N5). The node
-// keeps its chain, sends both headers as evidence, and asks for the next term.
+// keeps its chain, sends the header as evidence if one that it has kept proves the conflict, and
+// asks for the next term.
 func (c *Core) refuseConflict(ae *Append) error {
 	for i := range c.term.headers {
 		e := &Evidence{
@@ -243,8 +244,8 @@ func (c *Core) refuseConflict(ae *Append) error {
 		ae.Leader, ae.Prev, ae.Last, c.accepted.Pos)
 }
 
-// accuseInvalid sends evidence of invalid entries that the leader signed (N3), and asks for the
-// next term.
+// accuseInvalid sends evidence of invalid entries that the leader signed (N3), unless they are too
+// large, and asks for the next term.
 func (c *Core) accuseInvalid(ae *Append, why error) error {
 	size := 0
 	for i := range ae.Entries {
@@ -279,7 +280,8 @@ func (c *Core) checkDoubleVote(voter int, vote *juno.SignedVote) {
 
 // accuse stores evidence and sends it to all peers, if it is the first of its kind against the node
 // in this epoch. Evidence that ends the current term is sent once in each term even if it is not
-// the first, because the others may need it to leave a leader that was convicted before.
+// the first, because the others may need it to leave a leader that was convicted before. An
+// observer sends no evidence.
 func (c *Core) accuse(e *Evidence) {
 	node, _ := e.Accused()
 	a := accusation{node, e.What}

@@ -223,7 +223,8 @@ func (c *Core) requestFrom(peer juno.NodeID) {
 func (c *Core) Behind(peer juno.NodeID) { c.requestFrom(peer) }
 
 // ask sends a sync request to a peer. It does nothing if the previous request is too recent, or is
-// unanswered and not yet lost (F15). want is nil, or the position whose chain is needed.
+// unanswered and not yet lost (F15). Nor does it ask during a recall of the current epoch, or
+// before the tick peerRequest.quiet. want is nil, or the position whose chain is needed.
 func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	i := c.peer(peer)
 	if i < 0 || (c.recall.asking && !c.recall.over) || c.ticks < c.sync.peers[i].quiet {

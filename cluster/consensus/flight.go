@@ -55,6 +55,8 @@ func (c *Core) mayOverlap() bool {
 		return false
 	}
 	fastest, pause := l.capacity.fastest, c.ticks-l.batches[len(l.batches)-1].since
+	// Propose if enough entries wait. With distant peers, also propose once the pause since the
+	// last batch is 1/InFlightMax of the commit time, which spreads the batches evenly.
 	return c.pool.Len() >= c.limits.BatchTarget ||
 		fastest >= distantTicks && pause*uint64(most) >= fastest
 }

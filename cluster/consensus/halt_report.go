@@ -17,8 +17,9 @@ const kindHaltReport MessageKind = 13
 
 // haltReport says that a node obeys the halt with the number nonce.
 //
-// Signed bytes, as a statement of kind juno.KindLeave: 2 (1), node (4), epoch (4), number (8). A
-// leave begins with 1.
+// Signed bytes, with their sizes: version (1), node (4), epoch (4), number (8). They are signed as
+// a statement of kind juno.KindLeave, like the message Leave. The version tells the two apart: it
+// is 2 here, and 1 in a Leave.
 type haltReport struct {
 	node  juno.NodeID
 	epoch uint32
@@ -52,6 +53,8 @@ func (r *haltReport) appendTo(b []byte) []byte { return r.signed.appendTo(append
 func decodeHaltReport(d *juno.Decoder) Message {
 	d.Version(haltReportVersion, "halt report")
 	r := &haltReport{node: juno.NodeID(d.U32()), epoch: d.U32(), nonce: d.U64()}
+	// The permanent halt, whose number is juno.FinalNonce, is never reported. Nodes pass on its
+	// signed order instead; see supersede.go.
 	if d.Err() == nil && (r.node == 0 || r.nonce == juno.FinalNonce) {
 		d.Fail("report of halt %d by %s", r.nonce, r.node)
 	}
@@ -72,6 +75,7 @@ func (c *Core) reportHalt(to ...juno.NodeID) {
 		return voter < 0 || c.reportedHalts[voter] >= c.hard.ModeNonce
 	})
 	if c.lastHalt != nil && len(unaware) > 0 {
+		// The order waits for the disk, as in stepHalt. false says that this node is no recipient.
 		c.sendAfter(unaware, c.lastHalt, false)
 	}
 }

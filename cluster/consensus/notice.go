@@ -35,8 +35,9 @@ const kindNotice MessageKind = 12
 
 // notice announces that the leader's next append will take long.
 //
-// Signed bytes, as a statement of kind juno.KindAppend: 2 (1), term (8), leader (4), index before
-// the batch (8). An append header begins with 1.
+// Signed bytes, with their sizes: version (1), term (8), leader (4), index before the batch (8).
+// They are signed as a statement of kind juno.KindAppend, like an AppendHeader. The version tells
+// the two apart: it is 2 here, and 1 in an AppendHeader.
 type notice struct {
 	term   juno.Term
 	leader juno.NodeID

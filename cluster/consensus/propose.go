@@ -335,10 +335,10 @@ func (c *Core) acknowledged(v *Vote) {
 // peer returns the index of a node in epoch.peers, or -1.
 func (c *Core) peer(id juno.NodeID) int { return slices.Index(c.epoch.peers, id) }
 
-// retransmit is the leader's part of a heartbeat (N11). It sends every peer an empty append, and
-// sends entries again to the voters that seem to have lost them. For a follower that has accepted
-// nothing in this term, it starts after the follower's commit index, which is on every correct
-// chain, or after the base if that is higher.
+// retransmit is the leader's part of a heartbeat (N11). It sends every peer an empty append, unless
+// the leader is idle (see restsNow), and sends entries again to the voters that seem to have lost
+// them. For a follower that has accepted nothing in this term, it starts after the follower's
+// commit index, which is on every correct chain, or after the base if that is higher.
 func (c *Core) retransmit() {
 	c.sendNotices()
 	tip := c.log.tip()

@@ -88,7 +88,7 @@ const (
 	Candidate   Role = 2 // designated leader of the term, without an election certificate yet
 	Leader      Role = 3 // proposes
 	Observer    Role = 4 // follows and never votes
-	Quarantined Role = 5 // its log is contradicted by a quorum; sends nothing any more
+	Quarantined Role = 5 // others contradict its log or its state; it takes no part any more
 )
 
 var roleNames = [...]string{
@@ -123,7 +123,7 @@ type Status struct {
 	Role          Role
 	Term          juno.Term
 	Leader        juno.NodeID
-	Cause         Cause     // why a term change was last asked for; 0 if never
+	Cause         Cause     // why a term change was last asked for in this epoch, or 0
 	RequestedTerm juno.Term // the highest term that this node has asked for
 	Last          juno.Pos  // the end of the log
 	Accepted      *juno.Pos // the position accepted in this term, or nil
@@ -274,7 +274,8 @@ func (c *Core) Ready() (Ready, bool) {
 	return r, true
 }
 
-// isEmpty reports whether a Ready holds nothing but records.
+// isEmpty reports whether a Ready holds nothing but writes to the log: a truncation, entries or
+// records.
 func (r *Ready) isEmpty() bool {
 	return len(r.After) == 0 && len(r.Now) == 0 && len(r.Committed) == 0 && r.Forward == 0 &&
 		len(r.Epochs) == 0 && r.Snapshot == nil && len(r.Evidence) == 0 && len(r.Alarms) == 0 &&

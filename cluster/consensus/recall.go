@@ -39,8 +39,9 @@ func (c *Core) startRecall() {
 }
 
 // askRecall sends the request to the voters that have not answered. It is a sync request for 0
-// bytes, so that even nodes of releases without recalls answer it. It is not repeated while the
-// gate is closed, because the repetitions would pile up and be sent all at once.
+// bytes, so that even nodes of releases without recalls answer it. It is not sent while the gate is
+// closed, that is, while all messages wait for a write to reach the disk (see outbox.gate). Its
+// repetitions would otherwise pile up and be sent all at once.
 func (c *Core) askRecall() {
 	if !c.recall.asking || c.recall.over || c.out.persisted < c.out.gate {
 		return
@@ -92,6 +93,7 @@ func (c *Core) newestVote(id juno.NodeID) (newest *juno.SignedVote) {
 		}
 	}
 	if voter := c.epoch.voter(id); voter >= 0 {
+		// The last ring holds the voter's votes of its newest term; see voterVotes.
 		if rings := c.votes[voter].rings; len(rings) > 0 {
 			consider(rings[len(rings)-1].most())
 		}
@@ -140,7 +142,8 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 		return m.Signed != nil, nil
 	}
 	if m.Nonce == 0 && m.Proof != nil && m.Proof.Head.Type == juno.EntryConfig {
-		// The current epoch is over, so the node will sign nothing more in it. It may fetch the
+		// This unrequested reply has the certificate that ended an epoch, as sendEpochEnd sends it.
+		// If that is the current epoch, the node will sign nothing more in it. It may fetch the
 		// rest of the epoch, and asks again in the next one.
 		c.recall.over = c.recall.over || c.checkCommit(m.Proof) == nil
 	}

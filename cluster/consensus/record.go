@@ -210,8 +210,8 @@ type promise struct {
 	kept    func(d *Durable, m Message) bool // reports whether the state is on disk
 }
 
-// promises is the table in docs/SPECIFICATION.md §3.4. Term changes, sync messages and checkpoints
-// have no row of their own, and are subject only to the last row.
+// promises is the table in docs/SPECIFICATION.md §3.4. Kinds of messages without a row of their
+// own, such as term changes and checkpoints, are subject only to the last row.
 var promises = []promise{
 	{KindNewTerm, "HardState.Term = the new-term message's", func(d *Durable, m Message) bool {
 		return d.hard.Term >= m.(*NewTerm).Term

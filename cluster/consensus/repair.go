@@ -103,6 +103,7 @@ func (c *Core) tickRepair() {
 		c.offerMemory()
 	}
 	for i := range r.passes {
+		// No request is sent while the gate is closed, where it would only wait; see outbox.gate.
 		if c.ticks >= r.passes[i].due && c.out.persisted >= c.out.gate {
 			c.askRepair(c.epoch.peers[i], &r.passes[i])
 		}
@@ -352,6 +353,8 @@ func (c *Core) checkOwnProof(proof *juno.QuorumCertificate) error {
 		return fmt.Errorf("certificate at %s: it commits nothing that is final here", proof.Pos)
 	}
 	config := c.repair.genesis
+	// The members of an epoch are named by the record that ended the epoch before it. Epoch 0 has
+	// no such record.
 	if r := c.recordEnding(proof.Term.Epoch() - 1); r != nil {
 		config = r.Next
 	}

@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// source is the only peer that a node fetches from while it is more than one reply behind (N10).
-// Each peer has its own fragment, so entries from a second peer would be duplicates.
+// source is the one peer to which a node sends its regular sync requests while it is more than one
+// reply behind (N10). Each peer has its own fragment, so entries from a second peer would be
+// duplicates.
 type source struct {
 	peer  juno.NodeID // 0 if there is no source
 	since uint64      // the tick at which it was chosen

@@ -88,7 +88,7 @@ const syncBytesMax = 16 << 20
 type SyncReply struct {
 	Node    juno.NodeID
 	Nonce   uint64
-	Entries []juno.Entry            // consecutive, from SyncRequest.From on
+	Entries []juno.Entry            // consecutive, usually from SyncRequest.From on
 	Proof   *juno.QuorumCertificate // a commit certificate within or beyond Entries
 	// Election and Headers belong to the sender's current term. Headers are the leader's signed
 	// headers of uncommitted appends. In round 0 they come without an election.
@@ -186,7 +186,7 @@ func decodeSyncReply(d *juno.Decoder) Message {
 }
 
 // stepSyncRequest answers a peer that lacks entries (Y1). It answers at most one request of each
-// peer in a tick, and sends no more bytes than this node would request itself.
+// peer in a tick, and limits the entries to about Limits.SyncBytesMax, whatever the peer asks for.
 func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if m.Node == c.id {
 		return fmt.Errorf("sync request of this node itself")

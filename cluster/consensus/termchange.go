@@ -16,9 +16,9 @@ const (
 	CauseEvidence   Cause = 2 // the leader contradicted itself, or proposed what is not valid
 	CauseRevolution Cause = 3 // administrators asked for it
 	CauseResign     Cause = 4 // the leader resigns, or its turn is over
-	CauseJoin       Cause = 5 // f+1 other voters ask for the term
+	CauseJoin       Cause = 5 // f+1 other voters, or a leader that stops, ask for the term
 	CauseHalt       Cause = 6 // the ledger is halted, and the leader proposes commands
-	CauseEnd        Cause = 7 // the leader is about to stop
+	CauseEnd        Cause = 7 // the leader hands over, or the candidate is far behind
 )
 
 var causeNames = [...]string{

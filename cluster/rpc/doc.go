@@ -26,7 +26,8 @@
 // # Results of commands
 //
 // As a node executes commands, it sends their results to the open sessions of the keys that signed
-// them, without being asked. Every node does that, whichever node received the command. A result
+// them, without being asked. Every node does that, whichever node received the command. If a
+// command's tag names a session, other sessions of the key are left out; see audienceOf. A result
 // travels in a juno.AnswerSheet, a signed list of results for one key. A session that submits a
 // command again gets the original result, which is called a replay, even if another key signed the
 // command. A command that the node does not accept gets a Verdict instead.
@@ -40,8 +41,8 @@
 // type describes its body. Parsers accept exactly what the encoders emit.
 //
 // An existing message is never changed, but new kinds may be added. A node answers a kind of
-// request that it does not know with CodeMalformed. The comment of that kind says which older
-// request the client then sends instead.
+// request that it does not know with CodeMalformed. The client then sends an older request instead,
+// if there is one that serves.
 //
 // A request that is longer than FrameBytesMax travels in several frames; see Part.
 //

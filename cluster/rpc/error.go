@@ -30,7 +30,7 @@ const (
 	CodeMalformed   Code = 10 // the frame is not valid in this protocol
 	CodeUnsupported Code = 11 // this node does not support the request
 	CodeQuery       Code = 12 // the SQL statement is refused; see Offset and Hint
-	CodeHalted      Code = 13 // administrators have halted the ledger; it can be read
+	CodeHalted      Code = 13 // the ledger is halted; it can be read
 	CodeFailed      Code = 14 // the node failed for another reason, which Text gives
 	CodeLocal       Code = 15 // the statement's result differs between nodes; ask one node
 )
@@ -64,7 +64,7 @@ func (c Code) String() string {
 	return fmt.Sprintf("code(%d)", uint8(c))
 }
 
-// Error is the response to a request that has failed. No further response follows it.
+// Error is the response to a request that has failed. It ends the request.
 //
 // Body: code (1), text (text), offset + 1 (uvarint), hint (text), which may end with a SQLSTATE.
 type Error struct {
@@ -123,7 +123,8 @@ var reasons = []errorCode{
 // Error returns the text, made safe to display, because it may come from an untrusted node.
 func (e *Error) Error() string { return juno.Clean(e.Text) }
 
-// Is reports whether target is an Error with the same code.
+// Is reports whether target is an Error with the same code. A refusal that is marked with
+// stateReplaced also matches outcome.ErrReplaced.
 func (e *Error) Is(target error) bool {
 	if target == outcome.ErrReplaced {
 		_, state := cutState(e.Hint)

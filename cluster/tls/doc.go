@@ -10,9 +10,9 @@
 //
 // Each side presents a self-signed certificate whose key is the ed25519 key of the node or client
 // itself. The other side pins that key, like a raw public key of RFC 7250 but without its
-// extension, and ignores names, dates and authorities. The certificate is created when the program
-// starts, and proves nothing. The proof is the handshake's signature with the key
-// (CertificateVerify, RFC 8446 §4.4.3).
+// extension, and ignores names, dates and authorities. The certificate is created in memory, and
+// proves nothing. The proof is the handshake's signature with the key (CertificateVerify, RFC 8446
+// §4.4.3).
 //
 // The bytes that TLS signs begin with 64 spaces and a context string, and everything that Juno
 // signs begins with a domain tag of its own. So neither kind of signature can be mistaken for the
@@ -22,8 +22,9 @@
 //
 // A frame is its length in four bytes, big-endian, followed by its bytes. The length is checked
 // before memory is allocated. The limit is 512 bytes until the hello is accepted, and the
-// configured one afterwards. An empty frame is a heartbeat. Each side sends one every two seconds,
-// and closes a connection on which nothing has arrived for five.
+// configured one afterwards. Long frames are compressed if the handshake has negotiated that (see
+// package stream). An empty frame is a heartbeat. Each side sends one every two seconds, and closes
+// a connection on which nothing has arrived for five.
 //
 // # Non-goals
 //

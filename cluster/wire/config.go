@@ -53,24 +53,24 @@ type Config struct {
 	ID       juno.NodeID
 	Key      juno.PrivateKey // this node's key
 	Software string          // name of this program for peers; at most SoftwareBytesMax bytes
-	// Listen is "host:port". The host is an IP address, a name that resolves to an address of
-	// this machine, a network interface, or empty for all interfaces. Port 0 selects a free port.
+	// Listen is "host:port". The host is an IP address, a name that resolves to an address of this
+	// machine, a network interface, or empty for all IPv4 addresses. Port 0 selects a free port.
 	Listen string
 	Peers  []Peer // may include this node, which is ignored
 
-	// Deliver is called with every frame of a peer, always from the same goroutine, and must
-	// return soon. Deliver owns the frame.
+	// Deliver is called with every frame of a peer, and must return soon. The executor makes the
+	// calls, one at a time, but from several goroutines. Deliver owns the frame.
 	Deliver func(from juno.NodeID, frame []byte)
-	// Serve is called with every request of a client, from the goroutine of Deliver. reply may
-	// be called from any goroutine, at any time, any number of times. It never blocks, and does
-	// nothing once the client has disconnected. A response must not change afterwards. If Serve
-	// is nil, clients are refused.
+	// Serve is called with every request of a client, by the executor, like Deliver. reply may be
+	// called from any goroutine, at any time, any number of times. It never blocks, and does
+	// nothing once the client has disconnected. A response must not change afterwards. If Serve is
+	// nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// ServeLegacy, if not nil, is called instead of Serve for clients that connect in the way of
 	// release 5d3b088. The Line of such a client has a method Legacy that returns true.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks, and
-	// when one fails for a new reason. It is called from the goroutine of Deliver.
+	// when one fails for a new reason. The executor calls it, like Deliver.
 	OnChange func(PeerStatus)
 
 	FrameBytesMax int // 0 means FrameBytesDefault; a longer frame ends its connection
@@ -161,11 +161,11 @@ type DialConfig struct {
 	Key      juno.PrivateKey // the client's key, which the node must admit (SetClients)
 	Software string          // name of this program; at most SoftwareBytesMax bytes
 
-	// Receive is called with every frame of the node, always from the same goroutine, and must
-	// return soon. Receive owns the frame.
+	// Receive is called with every frame of the node, and must return soon. The executor makes the
+	// calls, one at a time, but not always from the same goroutine. Receive owns the frame.
 	Receive func(frame []byte)
 	// OnChange, if not nil, is called with nil when the connection comes up, and with the reason
-	// when it is down. It is called from the goroutine of Receive.
+	// when it is down. The executor calls it, like Receive.
 	OnChange func(problem error)
 
 	FrameBytesMax int // 0 means FrameBytesDefault

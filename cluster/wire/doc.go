@@ -22,7 +22,7 @@
 //   - A newcomer is an inbound connection whose hello has not been accepted yet. A [Session] is one
 //     whose hello was accepted.
 //   - The allowlist holds the public keys that may connect.
-//   - The executor is the transport's event loop. It runs one function at a time, so the state that
+//   - The executor is a part of the transport. It runs one function at a time, so the state that
 //     it owns needs no lock.
 //
 // An endpoint listens on one port for peers and clients. It makes two connections to every peer: an

@@ -31,7 +31,7 @@ type Endpoint struct {
 	transport Transport
 	address   string
 
-	setMu sync.Mutex // serializes SetPeers and SetClients
+	setMu sync.Mutex // serializes SetPeers, SetClients and SetAdmins
 	peers atomic.Pointer[map[juno.NodeID]*peer]
 }
 

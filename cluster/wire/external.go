@@ -9,9 +9,9 @@ import (
 	"juno/internal/keys/signing"
 )
 
-// An external signer does not reveal its secret, so its key cannot take part in a CURVE handshake.
-// Such a client performs the handshake with its guest key, and proves its identity by a signature
-// in the hello.
+// An external signer does not reveal its secret, so its key cannot take part in CURVE, the
+// handshake of ZeroMQ. Such a client performs the handshake with its guest key, and proves its
+// identity by a signature in the hello.
 //
 // A guest key is derived from public values, and proves only that the client knows a public key
 // that the node admits. That still lets the handshake refuse all other keys. The handshake also
@@ -36,7 +36,7 @@ func helloMessage(h *Hello, node juno.PublicKey) []byte {
 }
 
 // TransportKey returns the key with which the transport performs the handshake. That is Key, or the
-// guest key if an external signer holds Key. The result always has a seed.
+// guest key if an external signer holds Key. So the secret of the result is always in this process.
 func (c *DialConfig) TransportKey() juno.PrivateKey {
 	if c.Key.External() {
 		return guestKey(c.Cluster, c.Server, c.Key.Public())
@@ -56,6 +56,8 @@ func (c *Conn) signHello(ctx context.Context, cfg *DialConfig, message []byte) {
 		}
 		if err == nil {
 			c.transport.Post(func() {
+				// After a failure, the link's problem is still the signer's error. Replace it,
+				// since the link now begins to connect.
 				if c.link.Hello.Signature = s; failed {
 					c.link.Problem(ErrConnecting)
 				}

@@ -70,8 +70,8 @@ type Outbox struct {
 	mu        sync.Mutex
 	lanes     [LaneCount]Queue
 	BytesMax  [LaneCount]int
-	connected bool   // the transport has been asked to send the queued frames
-	scheduled bool   // the loop will flush the connection
+	connected bool   // the connection is up
+	scheduled bool   // the transport has been asked to send the queued frames
 	dropped   uint64 // frames that were refused, dropped or lost
 }
 

@@ -128,6 +128,7 @@ func (l *Link) Down() time.Duration {
 	}
 	l.up = false
 	l.Outbox.SetDisconnected()
+	// The peer has connected to this node meanwhile, so it is up: retry after the shortest pause.
 	if l.PeerUp {
 		l.PeerUp, l.Pause = false, 0
 	}

@@ -16,7 +16,8 @@ const lastAnswers = 10 * time.Second
 
 // Listener decides who may connect to an endpoint, and dispatches the frames that arrive. It is the
 // part of a listener that all transports share, while the transport accepts connections and reads
-// frames. Only the executor may call its methods, except for Allows and the methods of Gate.
+// frames. Only the executor may call its methods, except for Allows, Config, FrameMax and the
+// methods of Gate.
 type Listener struct {
 	Gate *Gate
 	// WakeAt asks the transport to call Tick at the given time, or earlier. The transport sets it.
