@@ -137,6 +137,7 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 		}
 		var late <-chan time.Time // a faulty minority must not hold up the next round
 		for heard := range to {
+			// More than two thirds have answered, so the others get only a limited time.
 			if late == nil && 3*heard > 2*len(to) {
 				late = time.After(k.timeout)
 			}

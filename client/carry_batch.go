@@ -23,7 +23,7 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	if err != nil {
 		return juno.Outcome{}, err
 	}
-	// ParseSignedBatch has checked the commands
+	// AskOf cannot fail, because ParseSignedBatch has checked the commands.
 	ask, _ := juno.AskOf(&juno.Entry{Type: juno.EntryCommand, Payload: u.Commands[0]})
 	item := rpc.Submission{Type: u.Type, Payload: u.Payload, Commands: u.Commands}
 	b := carried{

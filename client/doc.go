@@ -76,7 +76,8 @@
 //
 // # What it does not do
 //
-// It has no database, and no part of a node: it executes nothing, and parses neither commands nor
-// SQL. Besides the keys, the end of the numbers that were taken, and the proofs of the membership
-// in the file "epochs" of its directory, it keeps nothing on disk.
+// It has no database, and no part of a node: it executes neither commands nor SQL. Besides the
+// keys, the end of the numbers that were taken, and the proofs of the membership in the file
+// "epochs" of its directory, it keeps nothing on disk. A large query result may pass through a
+// temporary file.
 package client

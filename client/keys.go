@@ -22,7 +22,7 @@ type KeyStep string
 // The steps of a change that brings a new key.
 const (
 	KeyDrawn = KeyStep(submit.KeyDrawn) // the new key is on disk, and was not sent
-	// the key is in the log, but not yet installed on disk
+	// KeyAcknowledged says that the key is in the log, but not yet installed on disk.
 	KeyAcknowledged = KeyStep(submit.KeyAcknowledged)
 )
 
@@ -140,7 +140,9 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	return k.changes().RotateTo(ctx, file)
 }
 
-// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's.
+// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's. Under
+// client protection, another operator's key also needs the approval of administrators; see
+// SendKeyOp.
 func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return k.changes().Revoke(ctx, id)
 }

@@ -84,7 +84,7 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		switch k := b.copies[l]; {
 		case l.problem != nil:
 			k.next = now // the node may have lost it
-		// the last copy may still be in transit
+		// Send nothing while the last copy may still be in transit.
 		case k.arrived > 0 && now.Sub(k.next) < u.transitTime(u.bytes, k.arrived-1):
 		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
 			k.sending, u.inTransit = true, true

@@ -50,7 +50,8 @@ func (c *Client) numbersFromHellos() bool {
 	return c.findNext(time.Now().Add(-helloFresh))
 }
 
-// freshNumbers sees to it that the next number is one that nobody has used.
+// freshNumbers makes sure that the next number is known, and asks the voters if it may be out of
+// date.
 func (c *Client) freshNumbers(ctx context.Context) error {
 	if c.hasFreshNumbers() {
 		return nil

@@ -16,8 +16,8 @@ const unknownRelease = "unknown"
 
 // ofSameRelease returns the nodes of p.Disagree that can be blamed. It leaves out a node whose
 // release is unknownRelease or differs from the releases of all signers, because another release
-// may correct a result, or have other time zone data. A Byzantine node that lies about its release
-// is still named in Proof.Disagree.
+// may correct a result, or have other time zone data. A node that does not name its release is
+// blamed. A Byzantine node that lies about its release is still named in Proof.Disagree.
 func (c *Client) ofSameRelease(ctx context.Context, p *Proof) []juno.NodeID {
 	if len(p.Disagree) == 0 {
 		return nil

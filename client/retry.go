@@ -173,12 +173,15 @@ func (c *Client) sendDue(now time.Time) {
 // due returns the units that are to be sent to the leader, and those to all voters. The caller
 // holds mu.
 func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
+	// asked counts the commands that were recently sent to all voters; see askedMax.
 	asked := 0
 	for _, u := range c.units {
 		if u.rounds > 0 && u.rounds <= askedRounds {
 			asked += u.left
 		}
 	}
+	// queued counts the bytes in flight up to the end of u, which must all travel before its
+	// outcome.
 	queued := 0
 	for _, u := range c.units {
 		if u.left == 0 || u.copies.refusal != nil {

@@ -119,7 +119,8 @@ func (c *Client) renewKey() bool {
 	case admitted:
 		c.keyEnded.Store(nil)
 	case !refused: // neither is known; the next poll tries again
-	// the next key may just have been renamed
+	// The present key is refused. Try the next key, and then the file of the present one again,
+	// because the next key may just have been renamed to it.
 	case try(s.dir.NextKey), c.fileChanged() && try(s.dir.ClientKey):
 		return true
 	default:

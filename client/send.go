@@ -25,7 +25,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		var unsent error
 		if c.closed {
 			unsent = ErrClosed
-			// the key was rotated during the signing
+			// Otherwise the key may have been rotated during the signing.
 		} else if c.following.Load() && u.key != c.KeyID() {
 			unsent = juno.ErrKeyNotValid
 		}

@@ -6,8 +6,8 @@ import (
 )
 
 // Command is an argument of Apply, ApplyAll, ApplyEach and DryRun. The functions that return one
-// take the arguments of the clients' methods of the same name. If they are invalid, the call that
-// gets the command returns the error and sends nothing.
+// correspond to the clients' methods. If their arguments are invalid, the call that gets the
+// command returns the error and sends nothing.
 type Command struct{ write typed.Write }
 
 // Text returns the text that is signed, or the *juno.RefusalError of invalid arguments.
