@@ -34,7 +34,7 @@ type batch struct {
 	// exempt is true if the batch does not count towards the projector's lag (see
 	// tentative.commit).
 	exempt bool
-	// bytes is the size of the writes, results and moves.
+	// bytes is the approximate size of the batch's contents.
 	bytes int
 	// gas is the total gas of the results.
 	gas uint64

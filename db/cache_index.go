@@ -32,7 +32,8 @@ type bucket struct {
 	at [bucketWays]uint32
 }
 
-// home returns the first bucket and the tag for the hash of a key.
+// home returns the first bucket and the tag for the hash of a key. The multiplication scales the
+// upper 32 bits of the hash to the number of buckets. The tag is never 0, which marks a free way.
 func (c *cache) home(hash uint64) (i int, tag byte) {
 	return int((hash >> 32) * uint64(len(c.buckets)) >> 32), max(byte(hash), 1)
 }
@@ -79,7 +80,8 @@ func (b *bucket) waysOf(tag byte) uint {
 		zeroBytes(binary.LittleEndian.Uint64(b.tags[last:])^tags)<<last
 }
 
-// zeroBytes returns a mask with bit i set if byte i of a word is zero.
+// zeroBytes returns a mask with bit i set if byte i of a word is zero. Adding 0x7f to the lower
+// seven bits of a byte carries into its top bit unless they are all zero.
 func zeroBytes(word uint64) uint {
 	const low = 0x7f7f_7f7f_7f7f_7f7f
 	tops := ^(word&low + low | word | low)

@@ -36,7 +36,8 @@ type element struct {
 // commandKeptBytes is the length of the longest command whose memory is reused for the next one.
 const commandKeptBytes = 512
 
-// release frees the memory of a long command, which may be many times the size of its text.
+// release frees the memory of a long command or a large group, which may be many times the size of
+// its text.
 func (c *prepared) release() {
 	if len(c.Text) > commandKeptBytes || cap(c.Journal.Statements) > 2 {
 		*c = prepared{}

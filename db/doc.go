@@ -49,6 +49,14 @@
 // An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
 // a SQL transaction read through one; nothing of it is written or cached.
 //
+// The comments use these further terms. An image has the values of all balances at one entry
+// (package internal/history). A pending entry is a journal entry that reserves money until its
+// deadline, and a capture pays that money. A daily sum is an element with the total postings of one
+// balance on one accounting date. Moves are the journal entries of an executed command, in the
+// encoding of decoded.Records. A limited client or reader may see only the accounts in its scope. A
+// reader's store is the temporary store of a program that reads a directory without writing to it
+// (reader_state.go).
+//
 // # What a crash leaves
 //
 // After a process is killed, everything that it wrote is still there. After a power failure,
@@ -65,14 +73,14 @@
 //
 // # Guarantees
 //
-// The results, the state hash and every row are functions of the log. They do not depend on how
-// the entries were batched, on restarts, or on the size of the cache. A failure of the store stops
-// the ledger for good (ErrFailed). So does damage that is found after Open, and the next Open then
+// The results, the state hash and every row are functions of the log. They do not depend on how the
+// entries were batched, on restarts, or on the size of the cache. A failure of the store stops the
+// ledger for good (ErrFailed). So does damage that is found after Open, and the next Open then
 // returns ErrDamaged.
 //
 // # What it does not do
 //
 // The package does not know what is committed, and verifies no signature unless it is asked to
-// ([Ledger.Audit]). The package never deletes history.
-// A history that begins later is made by importing a snapshot ([Base]).
+// ([Ledger.Audit]). Only [Rebuild] deletes history. A history that begins later is made by
+// importing a snapshot ([Base]).
 package db

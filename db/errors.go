@@ -43,6 +43,6 @@ var (
 	// ErrNoPoint means that Elements was given an index that is not a sync point. Only sync points
 	// have session elements.
 	ErrNoPoint = store.ErrNoPoint
-	// ErrClosed is returned by every call on a ledger that was closed.
+	// ErrClosed means that the ledger was closed.
 	ErrClosed = store.ErrClosed
 )

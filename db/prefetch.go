@@ -26,8 +26,8 @@ const (
 	// prefetchBytesMax bounds the bytes that one goroutine reads ahead.
 	prefetchBytesMax = 256 << 10
 	// Reading an element in key order costs a fraction of a miss. Once there have been warmMisses
-	// misses, warm reads warmElements elements for each of them. It stops for good when the cache
-	// has all slots, or is nearly full of them.
+	// misses, warm reads up to warmElements elements for each of them. It stops for good when the
+	// cache has all slots, or is nearly full of them.
 	warmMisses, warmElements = 512, 32
 )
 
@@ -99,7 +99,8 @@ func newPrefetcher() prefetcher {
 }
 
 // note counts a read of the store as a miss if counts is true. A read of a dated daily sum always
-// counts, even if it found nothing, because most such sums are new.
+// counts, even if it found nothing, because most such sums are new. Those reads are counted
+// separately, and a read of an undated sum is not counted.
 func (p *prefetcher) note(key []byte, counts bool) {
 	switch {
 	case bytes.HasPrefix(key, []byte(journal.DailyPrefix)):

@@ -6,7 +6,8 @@ import (
 	"juno/db/state"
 )
 
-// Rules returns the rules version after the newest applied entry. It waits until that is projected.
+// Rules returns the rules version after the newest applied entry. It waits until that entry is
+// projected, unless it belongs to a large atomic batch or follows one that is not projected yet.
 func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	at := l.Applied()
 	if b := l.unprojectedBatch(); b != nil {

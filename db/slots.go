@@ -19,8 +19,8 @@ import (
 const (
 	// classUnknown marks a balance whose account has not been read since the account last changed.
 	classUnknown = 0
-	// classNone marks a balance that has no class, because a limit below was reached. A payment
-	// then reads the element of the account.
+	// classNone marks a balance that has no class, because a limit below was reached or its account
+	// is malformed. A payment then reads the element of the account.
 	classNone = math.MaxUint16
 
 	// The classes may take 1/classesShare of the cache size, in addition to the cache.
@@ -153,8 +153,8 @@ func (l *Ledger) fillSlot(key, account, balance []byte) {
 	}
 }
 
-// cacheWrite puts a write into the cache. Execution must make all its writes through this function,
-// because a change of an account has to clear the class of the account's slots.
+// cacheWrite puts a write into the cache. Execution must write to the cache only through this
+// function, because a change of an account has to clear the class of the account's slots.
 func (l *Ledger) cacheWrite(key, value []byte, index juno.Index) {
 	l.cache.put(key, value, index)
 	if state.KindOf(key) != state.KindAccount {

@@ -57,8 +57,8 @@ func (l *Ledger) Verify(
 // out.
 //
 // A check of signatures or proofs alone begins at the newest sync point before the range, with the
-// keys and members of that state. A check that needs the balances begins with the oldest retained
-// state.
+// keys and members of that state. A check that needs the balances begins with the oldest stored
+// state that the log still continues.
 func (l *Ledger) Audit(
 	ctx context.Context, r sql.VerifyRequest, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
@@ -130,6 +130,8 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 		o.Balances, o.Results = l.balancesAt(r.To-1), l.store.Results
 	case sql.VerifyAll:
 		o.Signatures, o.Proofs, o.Replay, o.Balances = true, true, true, l.balancesAt(r.To-1)
+		// If the caller executes the log itself and compares the stored results, this audit takes
+		// the postings from those results.
 		if executor.IsElsewhere(ctx) {
 			o.Replay, o.Results = false, l.store.Results
 		}

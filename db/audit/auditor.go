@@ -29,9 +29,10 @@ type Options struct {
 	// StateAt is the log position of State; zero stands for Start. For the entries up to there,
 	// only the chain and the certificates are verified.
 	StateAt juno.Pos
-	// From and To bound the entries that are reported on: [From, To). For the entries outside, only
-	// the chain and the certificates are verified, which may prove the entries inside. A From of 0
-	// stands for the first entry, and a To of 0 for the end of the entries that will come.
+	// From and To bound the entries that are reported on: [From, To). Earlier entries are still
+	// validated and executed, but their signatures are not verified. For later entries only the
+	// chain and the certificates are verified, which may prove the entries inside the range. A From
+	// of 0 stands for the first entry, and a To of 0 for the end of the entries that will come.
 	From, To juno.Index
 
 	Signatures bool // check signatures, and that every entry is valid at its position
@@ -79,7 +80,7 @@ type Auditor struct {
 	atomicEnd juno.Index // the last entry of the newest atomic batch
 }
 
-// New returns an auditor. Finish must be called, also after an error.
+// New returns an auditor. Unless New fails, the caller must call Finish, even if it gives up early.
 func New(o Options) (*Auditor, error) {
 	if o.From = max(o.From, o.Start.Index+1); o.Workers == 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
@@ -233,6 +234,7 @@ func (a *Auditor) link(e *juno.Chained, link *juno.EntryHeader) {
 			})
 		case hash != e.Hash:
 			keep(&a.chain, fault{e.Index, e.Hash.String(), hash.String(), detailHash})
+		// The next case has no body, because outOfOrder records the fault itself.
 		case a.before.Type.Valid() && a.outOfOrder(*link, e.Index):
 		case e.Index >= a.chain.From && a.options.before(e.Index):
 			a.chain.Items++

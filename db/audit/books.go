@@ -117,6 +117,7 @@ func (b *books) compare(all balancesFunc) error {
 	if failed == nil {
 		failed = err
 	}
+	// If fewer balances were met than have postings, the caller's state lacks some of them.
 	if failed == nil && met != b.posted.count {
 		failed = b.missing(all)
 	}

@@ -30,8 +30,8 @@
 // # Guarantees
 //
 // Entries that pass were signed by the clients, in that order, and committed by quorums of the
-// memberships that follow from the genesis or the state that the caller trusts. A check ends at its
-// first fault; the other checks go on.
+// memberships that follow from the genesis or the state that the caller trusts. A check reports
+// only its first fault, which does not stop the other checks.
 //
 // # What it does not do
 //

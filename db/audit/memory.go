@@ -136,6 +136,8 @@ func (m *Memory) Put(key, value []byte) error {
 	if state.KindOf(key).Admits() {
 		more += memoryAdmitsFactor * (len(key) + len(value))
 	}
+	// The table doubles when it is three quarters full, which adds 8 bytes for each of its
+	// positions.
 	full := 4*(m.count+1) > 3*len(m.table)
 	if full {
 		more += 8 * len(m.table)

@@ -211,6 +211,8 @@ func (p *proofs) finish() {
 	p.send()
 	for epoch := uint32(1); p.members.Of(epoch) != nil; epoch++ {
 		at := p.members.Of(epoch).Begin()
+		// at is where the memberships say that the previous epoch ended. on is where the log ends
+		// it: at its Config entry or, if none was seen, at the log's own entry with that index.
 		on, held := p.ends[epoch-1]
 		if h, near := p.window.HashAt(at.Index); near && !held {
 			on, held = juno.Pos{Index: at.Index, Hash: h}, true

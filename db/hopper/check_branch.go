@@ -133,6 +133,8 @@ func (c *checker) conditional(f *Form, want *typ) (code, *typ) {
 func (c *checker) choose(f *Form, all []choice) (code, *typ) {
 	t := typeNever
 	for i := range all {
+		// A when has no value, so the value of its body is dropped. A linear value must not be
+		// dropped: it keeps its type, and unite then refuses it.
 		if one := &all[i]; f.head() == "when" && !one.typ.linear() {
 			run := one.run
 			one.typ, one.run = typeUnit, func(f *frame) Value {

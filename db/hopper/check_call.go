@@ -330,7 +330,7 @@ func (c *checker) infer(pos Pos, param, arg *typ, a *arguments) {
 
 // admit fails if t is not allowed for a type variable. The letter of the variable is its
 // constraint:
-//   - a: any type that is not linear
+//   - a and r: any type that is not linear
 //   - b: any type
 //   - k: a type with an order
 //   - t: a type that can be converted to a text

@@ -7,8 +7,8 @@ import (
 )
 
 // compile checks and compiles a module, which the command either deploys or loads from the state.
-// It charges no gas: the deployment pays for the text once, and a module that is cached from an
-// earlier command must not make a later command cheaper.
+// Compiling itself costs no gas: the deployment pays for the text once, and a module that is cached
+// from an earlier command must not make a later command cheaper.
 func (m *machine) compile(f *Form, version int, text string, deploys bool) *module {
 	mod := &module{
 		name: f.List[1].Name, version: version, source: text, hash: hashOf(f), depth: 1,

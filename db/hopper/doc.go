@@ -21,9 +21,10 @@
 //
 // A guard is a condition, such as "two of these keys signed", that protects an account, a currency
 // or a module. The authority of the signers applies to the signed command itself and not to the
-// modules that it calls. The code of a module has authority only over its vaults, which are the
-// accounts that the module owns, and over what it is passed: an asset, or the evidence (Auth k)
-// that key k signed.
+// modules that it calls. The code of a module satisfies no condition on the signers. It has
+// authority over its vaults, which are the accounts that the module owns, over anything whose guard
+// names the module, and over what it is passed: an asset, or the evidence (Auth k) that key k
+// signed.
 //
 // # Passes
 //
@@ -34,9 +35,9 @@
 //
 // # Cost
 //
-// Gas is the unit of cost. Every operation whose work can grow is charged before it runs, by the
-// size of its operands. The same command costs the same gas on every node, whatever an interpreter
-// has cached.
+// Gas is the unit of cost. An operation whose work can grow is charged by the size of its operands,
+// usually before it runs. The same command costs the same gas on every node, whatever an
+// interpreter has cached.
 //
 // # Guarantees
 //

@@ -30,7 +30,7 @@ const (
 	CodeIndex    = juno.Code("E-INDEX")    // an asset of another currency, evidence of another key
 	CodeMatch    = juno.Code("E-MATCH")    // a match with a clause missing, or one too many
 	CodeEffect   = juno.Code("E-EFFECT")   // a function whose name has no ! would write
-	CodeBoundary = juno.Code("E-BOUNDARY") // a function as a parameter of a public one
+	CodeBoundary = juno.Code("E-BOUNDARY") // a public function takes or gives a function
 	CodeStore    = juno.Code("E-STORE")    // a value that cannot be stored in a record or an event
 	CodeAmbient  = juno.Code("E-AMBIENT")  // signers inside of a module, a vault outside of one
 
@@ -58,7 +58,7 @@ const (
 	CodeRowExists = juno.Code("E-ROW-EXISTS")
 	CodeIndexRun  = juno.Code("E-INDEX-RT") // as-currency met another currency
 	CodeInvariant = juno.Code("E-INVARIANT")
-	// money appeared or vanished: an error of the interpreter
+	// CodeConserve means that money appeared or vanished, which is a bug in the interpreter.
 	CodeConserve = juno.Code("E-CONSERVE")
 
 	// Values.

@@ -35,7 +35,7 @@ func New() *Interpreter {
 
 // Exec runs the text of a command against a state, which it does not change: the caller applies the
 // Diff of the outcome. An error of the program is returned in Outcome.Err. The error result is for
-// failures of the state, and then there is no outcome.
+// a state that fails or does not match env (see Env.Rules), and then there is no outcome.
 func (x *Interpreter) Exec(state State, env *Env, text string) (*Outcome, error) {
 	return x.exec(state, env, text, (*machine).command)
 }

@@ -77,6 +77,8 @@ func lintVaults(declarations []*Form) string {
 			functions[d.List[1].Name] = d
 		}
 	}
+	// ways counts the public functions that pay money out, and keys those among them that take an
+	// (Auth k).
 	ways, keys := 0, 0
 	for _, d := range declarations {
 		if d.head() == "defpub" && pays(d, functions, map[string]bool{}) {

@@ -92,7 +92,7 @@ type machine struct {
 	items    map[Item]*entry // the items that did not fit into few
 	written  []*entry        // in the order of their first writes
 	ops      []Op
-	touched  map[string]bool    // the modules whose rows or vaults changed
+	touched  map[string]bool    // the modules whose code, rows or vaults changed
 	modules  map[string]*module // the modules loaded by this command
 	stack    []Value            // the arguments of the running built-in functions
 	loader   *loader

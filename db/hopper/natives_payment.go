@@ -51,6 +51,8 @@ func (o origin) merge(p origin) origin {
 func asPayer(m *machine, pos Pos, _ context, args []Value) Value {
 	name, from := text(args[0]), args[1].(*asset).origin
 	g, in := m.account(pos, name).Guard, context{module: from.module}
+	// Money that was merged from the command and from a module passes if either of them satisfies
+	// the guard. Other money is tested against its only recorded origin.
 	if !from.command || in.module == "" || !m.satisfied(pos, g, context{}, 0) {
 		m.demand(pos, g, in, "pay in the name of account "+name)
 	}

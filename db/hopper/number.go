@@ -83,6 +83,7 @@ func halves(ns ...int64) bool {
 
 func addInt(a, b Int) Int {
 	if a.large == nil && b.large == nil {
+		// The sum has overflowed unless it moved from a in the direction of b's sign.
 		if sum := a.small + b.small; (sum > a.small) == (b.small > 0) {
 			return Int{small: sum}
 		}

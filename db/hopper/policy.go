@@ -48,7 +48,7 @@ func (m *machine) bind() error {
 
 // The gas for work that a policy does outside the machine.
 const (
-	claimGas     = 40    // for each segment of a name
+	claimGas     = 40    // for each colon in a name
 	overdraftGas = 4_000 // for testing the guard of a currency that operators do not issue
 )
 

@@ -33,7 +33,7 @@ func readInto(free []Form, source, text string) ([]*Form, error) {
 	return r.all()
 }
 
-// ReadScript parses a file of any number of commands. It is lenient: it does not apply the limits
+// ReadScript parses a file of any number of commands. It is lenient: it applies few of the limits
 // of a command, and reads a malformed literal as a name. Such errors are reported when Read parses
 // the command itself.
 func ReadScript(source, text string) ([]*Form, error) {

@@ -285,7 +285,8 @@ func (m *machine) conserves(pos Pos) {
 	}
 }
 
-// checkName fails unless a program may create an account or a guard with this name.
+// checkName fails if the name of a new account or guard is malformed, or belongs to modules or the
+// system.
 func (m *machine) checkName(pos Pos, name string) {
 	if err := juno.CheckName(name); err != nil {
 		m.fail(pos, CodeRange, "%v", err)

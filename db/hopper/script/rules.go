@@ -102,7 +102,8 @@ func (s *session) ledger() hopper.State {
 }
 
 // exec runs a command as a ledger would, which includes checking the terms of the accounts that it
-// changed. It sets s.warning if a new ledger would refuse a command that the test ledger accepts.
+// changed. If Runner.Ran is set, it also sets s.warning if the test ledger accepts a command that
+// strictLedger refuses, as a new ledger would.
 func (s *session) exec(text string) (*hopper.Outcome, error) {
 	ledger := s.ledger()
 	out, err := s.interpreter.Exec(ledger, &s.env, text)

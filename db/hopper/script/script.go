@@ -17,8 +17,8 @@
 // name, and &sign(name "text") or (sign $name "text") stands for its signature over the text, in
 // the form that check-signed expects.
 //
-// A file begins on a ledger that has a guard named "ops", which $ops satisfies, and whatever the
-// prelude creates. [Runner] in script.go is the entry point.
+// Unless Runner.Base is set, a file begins on a ledger that has a guard named "ops", which $ops
+// satisfies, and whatever the prelude creates. [Runner] in script.go is the entry point.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -56,7 +56,8 @@ type Runner struct {
 	Prelude string
 	// Load returns the text of the file that a (load …) form names.
 	Load func(name string) (string, error)
-	// Ran, if not nil, is called for each command that succeeds, except those in the prelude.
+	// Ran, if not nil, is called for each command that succeeds as expected, except those in the
+	// prelude.
 	Ran func(c *Command)
 	// Base, if not nil, is the state that a file begins on, instead of an empty test ledger. It is
 	// not modified.
@@ -125,7 +126,7 @@ func (r *Runner) begin() (*session, error) {
 	return s, nil
 }
 
-// start is the time that every script begins at: 2026-01-01.
+// start is the default of Runner.Time: 2026-01-01.
 const start = hopper.Time(1767225600_000000)
 
 // session is the state of a running script.
@@ -333,7 +334,7 @@ func (s *session) run(pos hopper.Pos, text string) (*hopper.Outcome, error) {
 	if out.Err != nil {
 		if deployed := moduleName.FindStringSubmatch(text); deployed != nil &&
 			strings.HasPrefix(out.Err.Pos.Source, deployed[1]+"@") {
-			// the source of the module is the command itself
+			// The source of the module is the command itself.
 			out.Err.Pos.Source = hopper.CommandSource
 		}
 		move(&out.Err.Pos, pos)

@@ -157,6 +157,7 @@ func (c *datedStatement) lost() (rows []StatementLine, err error) {
 		}}
 		credit := debit
 		debit.Side, debit.Amount, credit.Side, credit.Amount = 'D', s.Debits, 'C', s.Credits
+		// If both sums are zero, a debit of zero stands for the postings.
 		if s.Debits.Sign() != 0 || s.Credits.Sign() == 0 {
 			rows = append(rows, debit)
 		}

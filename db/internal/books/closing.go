@@ -89,13 +89,13 @@ func (l *reportLedger) heldClosing() ([]*closingEntry, error) {
 
 func (s *closingSearch) find() error {
 	err := s.addTagged()
-	// the loop also visits the reversals that it appends
+	// The loop also visits the reversals that it appends.
 	for i := 0; i < len(s.all) && err == nil; i++ {
 		err = s.addReversals(s.all[i])
 	}
 	inOrder := func(a, b *closingEntry) int { return a.Compare(b.Position) }
 	slices.SortFunc(s.all, inOrder)
-	// backwards: what is left of an entry depends on later ones
+	// Go backwards, because the part of an entry that is not reversed yet depends on later entries.
 	for _, c := range slices.Backward(s.all) {
 		if err == nil {
 			err = s.addGroupReversals(c)

@@ -43,7 +43,7 @@ func (l *reportLedger) checkLostClosing(p Period) error {
 func (l *reportLedger) hasLostResults(p Period) (found bool, _ error) {
 	sums, err := l.Source.LostAfter(BalanceScan{Date: DayBefore(p.From)})
 	if query.IsMissing(err, query.MissingForReport) {
-		return true, nil // the balances of the period come from the index
+		return true, nil // the sums are unknown, so the period may have such postings
 	}
 	err = ForEach(sums, err, func(s *Sums) error {
 		if found || !p.Covers(s.Date) {

@@ -72,12 +72,15 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.firstCurrency = cmp.Or(p.firstCurrency, c.Currency)
 	p.exchanges = p.exchanges || c.Currency != p.firstCurrency
 	s := &side{Movement: c.Movement, value: value}
+	// A Complete or Closing entry is no side, so its whole value belongs to the margin.
 	if c.Role < OneSide {
 		p.margin.Add(&p.margin, value)
 		return
 	}
 	from, to := p.otherSides(s)
 	p.all = append(p.all, s)
+	// An adjustment writes off a gain or loss if it brings the margin closer to zero. It is then
+	// settled at once, even without another side.
 	writesOff := c.Role == Adjustment && gap(&p.margin, value).Cmp(new(big.Rat).Abs(&p.margin)) < 0
 	if from == to && !writesOff {
 		p.open = append(p.open, s)
@@ -94,8 +97,10 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.margin.Add(&p.margin, value)
 }
 
-// otherSides returns the range of p.open whose sides together cancel the new side s best, or an
-// empty range if none does.
+// otherSides returns the range of p.open whose sides together cancel the new side s, or an empty
+// range if none does. It tries, in this order: all open sides, if they cancel s exactly; one side
+// with the opposite amount; and the consecutive sides that leave the smallest remainder which
+// isMargin accepts.
 func (p *pairing) otherSides(s *side) (from, to int) {
 	if gap(&p.transit, s.value).Sign() == 0 {
 		return 0, len(p.open)

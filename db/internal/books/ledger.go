@@ -8,8 +8,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// reportLedger supplies the data for the financial statements of one report, and caches it, so that
-// nothing is read twice unless forget is called. Callers must not modify what it returns.
+// reportLedger supplies the data for the financial statements of one report, and caches what
+// several statements or periods need. Callers must not modify what it returns.
 type reportLedger struct {
 	*Reader
 	currency string // the reporting currency
@@ -173,8 +173,8 @@ func (l *reportLedger) eachHeld(accounts []string, use func(*Posting) error) (er
 	return err
 }
 
-// Foreign returns the postings of a period that are not in the reporting currency, in order of
-// date.
+// Foreign returns the postings of a period that are not in the reporting currency, summed by
+// balance and date, in order of date.
 func (l *reportLedger) Foreign(p Period) ([]Movement, error) {
 	if l.foreign == nil {
 		all, err := l.readForeign()

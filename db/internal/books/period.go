@@ -40,7 +40,8 @@ func DayBefore(day journal.Date) journal.Date {
 	return 0
 }
 
-// YearTo returns the period from 1 January of a day's year to that day.
+// YearTo returns the period from 1 January of a day's year to that day. A journal.Date is the
+// number YYYYMMDD.
 func YearTo(day journal.Date) Period { return Period{day/1_00_00*1_00_00 + 1_01, day} }
 
 // Column is a period with its heading.
@@ -53,8 +54,8 @@ type Column struct {
 const Units = "'month', 'quarter', 'year' or 'prior year'"
 
 // Divide splits a period into calendar months, quarters or years, of which the first and the last
-// may be cut short. For the unit "prior year" it returns the same days of the year before, and then
-// the period itself. For an unknown unit it returns nothing.
+// may be cut short. For the unit "prior year" it returns the same days of the year before, if those
+// are valid dates, and then the period itself. For an unknown unit it returns nothing.
 func (p Period) Divide(unit string) (all []Column) {
 	if unit == "prior year" {
 		if prior := (Period{yearBefore(p.From), yearBefore(p.To)}); prior.From.Valid() {

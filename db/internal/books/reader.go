@@ -91,7 +91,7 @@ func (r *Reader) Rates(currency string, places int) (*Rates, error) {
 	})
 }
 
-// Converted returns the value of each account of a scan at the rates of its date.
+// Converted returns the value of each account of a scan at the rates of the scan's date.
 func (r *Reader) Converted(s BalanceScan, rates *Rates) ([]Balance, error) {
 	all, err := r.readBalances(s, anyKind)
 	if err != nil {

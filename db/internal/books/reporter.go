@@ -70,6 +70,8 @@ func (r *Reporter) IncomeStatement(p Period) ([]Line, error) {
 	return t.lines, t.err
 }
 
+// sheet returns the balances of a balance sheet without conversion. It moves the result of the year
+// from the retained earnings to kindYear.
 func (r *Reporter) sheet(year Period) ([]Balance, error) {
 	all, err := r.ledger.Balances(year.To)
 	if year.From == 0 || err != nil {
@@ -84,6 +86,8 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 	return all, err
 }
 
+// income returns amounts that add up to the income and the expenses of a period, without closing
+// entries and without conversion.
 func (r *Reporter) income(p Period) ([]Balance, error) {
 	all, errChanges := r.ledger.resultChanges(p)
 	closing, err := r.reopened(p, isResult)

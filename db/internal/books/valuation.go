@@ -147,6 +147,8 @@ func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
 	for _, b := range after {
 		add(b, p.To, b.Stored.Neg())
 	}
+	// Stored amounts are credits less debits, so the opening value plus the movements less the
+	// closing value is positive for a gain.
 	gain := new(big.Rat)
 	for _, at := range slices.SortedFunc(maps.Keys(net), compareDays) {
 		value, err := r.Rates.value(net[at], at.Currency, at.Date)
@@ -184,6 +186,7 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	if err != nil {
 		return nil, err
 	}
+	// An open side keeps its value on the conversion account, and is not part of the earnings yet.
 	for _, m := range open {
 		accounts.add(m.Balance, m.Date)
 		m.Stored = m.Stored.Neg()
@@ -208,6 +211,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	earlier.Add(earlier, earned.total())
 	// total is zero, unless the reader is limited to some accounts.
 	total := gain.Add(gain.Add(gain, earlier), accounts.total())
+	// The retained earnings are all earnings and the revaluation of earlier years, less the margin
+	// and the result of this year.
 	earlier.Sub(earlier, margin)
 	retained, errRetained := r.Rates.round(earlier.Sub(earlier, current.total()))
 	difference, err := r.Rates.round(total)

@@ -44,6 +44,8 @@ func decimalOf(a juno.Amount) decimal {
 	if places = max(twos, fives); den != 1 || places > juno.MinorScaleMax {
 		return noDecimal
 	}
+	// factor is 10^places divided by the denominator, that is, 5^(places-fives) * 2^(places-twos).
+	// Shifting 10^n right by n bits gives 5^n.
 	factor := powersOfTen[places-fives] >> (places - fives) << (places - twos)
 	hi, lo := bits.Mul64(uint64(max(num, -num)), uint64(factor))
 	spare := unitBitsMax - bits.Len64(lo)
@@ -93,6 +95,7 @@ func (l *amountList) reset() { *l = amountList{decimals: l.decimals[:0]} }
 // bestScale returns the scale at which most amounts fit in minor units, and the lowest such scale
 // if there are several.
 func bestScale(lists ...*amountList) (best int) {
+	// change has, for each scale, how many more amounts fit it than fit the scale below.
 	var change [juno.MinorScaleMax + 2]int
 	for _, l := range lists {
 		for _, d := range l.decimals {

@@ -89,6 +89,8 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 	}
 	var blocks []*block
 	var hashes []juno.Hash // after each block
+	// follows adds a block to blocks, unless it lies beyond the log, is in the wrong file, or does
+	// not continue the previous block.
 	follows := func(b *block, c *chain) bool {
 		n := len(blocks)
 		switch {

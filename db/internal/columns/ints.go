@@ -76,6 +76,7 @@ func (e *intEncoder) append(b []byte, values []int64) []byte {
 	for i := range e.values {
 		d := values[i+1] - values[i]
 		e.values[i] = d
+		// The top bit of d|-d is set unless d is 0, so this counts the runs without a branch.
 		runs += int(uint64(d|-d) >> 63)
 	}
 	stepLo, stepHi := bounds(e.values)

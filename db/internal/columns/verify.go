@@ -34,7 +34,7 @@ func (s *Store) End(ctx context.Context) (juno.Index, error) {
 	return s.stored(first), err
 }
 
-// Damaged returns the names of the files in which Verify, or opening them, met wrong checksums.
+// Damaged returns the names of the files in which the store has found damage so far.
 func (s *Store) Damaged() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -157,6 +157,7 @@ type comparison struct {
 }
 
 func (c *comparison) run(o *Options) (err error) {
+	// hidden is the first error of store.CheckLookups. It is reported only if the contents agree.
 	var hidden error
 	for _, dir := range o.Copies {
 		errLookups := store.CheckLookups(c.ctx, dir) // before a compaction replaces the tables

@@ -5,7 +5,7 @@
 // It works on copies of the store, and drives each copy, and the replay, as a [Ledger]. The base of
 // a store is the log entry at which its history begins. A sync point is an entry up to which the
 // store was made durable; its records hold the state hash and the log position. The log does not
-// determine everything in a store, for example where sync points lie or which changes are spilled.
-// Such records are checked for their content, and not for their location. The first difference ends
-// a comparison.
+// determine everything in a store, for example where sync points lie or which changes of an element
+// are stored under keys of their own (see store.Spiller). Such records are checked for their
+// content, and not for their location. A comparison reports at most one difference.
 package compare

@@ -10,7 +10,7 @@ import (
 )
 
 // Records holds the journal entries of consecutive log entries, encoded without pointers. The
-// encoding is never stored or sent. A log entry that has moved no money has no record. Any other
+// encoding is never stored or sent. A log entry that has moved no money needs no record. A record
 // has: index (8), length of the rest (4), time (8), actor (text), and the output of AppendEntry. A
 // record with an empty rest means that the entry must be read from the log.
 type Records []byte
