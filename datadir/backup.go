@@ -53,8 +53,8 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
 	last, err := d.fill(source, counted)
-	// Mark the copy as a backup. The exception is a cluster's voter that has never run: its copy
-	// has forgotten no vote, and may run.
+	// Mark the copy as a backup. The exceptions are a clients' directory, and a cluster's node
+	// whose log is empty: its copy has forgotten no vote, and may run.
 	_, errLog := fsys.Stat(d.LogPath())
 	singleNode := errLog == nil && recovery.Alone(d.Genesis)
 	if err == nil && (last > 0 || singleNode) {
@@ -91,8 +91,8 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	if err := d.copyAll(d.fsys, source, keysName); err != nil {
 		return 0, err
 	}
-	// Read the held position before the log is copied. A running node advances both, so a later
-	// reading could be beyond the copy's end.
+	// The file "held" records how far the log has reached. Read it before the log is copied. A
+	// running node advances both, so a later reading could be beyond the copy's end.
 	known := held.Read(d.fsys, source.Path, d.Genesis.ID())
 	if _, err := d.fsys.Stat(source.LogPath()); errors.Is(err, fs.ErrNotExist) {
 		return 0, checkReaches(0, known)

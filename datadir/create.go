@@ -72,11 +72,12 @@ func Create(path string, o Options) (*Directory, error) {
 }
 
 // CreateCluster makes one directory for each node of a new ledger. Each path must be empty or
-// absent. The nodes get the ids 1, 2, … in the order of places. Each directory can be moved to
-// its machine; none needs another one's files.
+// absent. The nodes get the ids 1, 2, … in the order of places. Each directory can be moved to its
+// machine; none needs another one's files.
 //
 // The directories are locked meanwhile. After a crash, the same call makes them again, or finishes
-// the remaining ones if some were already finished. An error before that last step leaves nothing.
+// the remaining ones if some were already finished. If the call fails before it has begun to finish
+// the directories, it removes what it has written.
 func CreateCluster(places []Place, o Options) ([]*Directory, error) {
 	return createOn(vfs.OS{}, places, o)
 }
@@ -175,6 +176,7 @@ func (c *creation) resume() (all []*Directory) {
 // asksFor reports whether a genesis has the rules version and the members' addresses that this
 // creation asks for.
 func (c *creation) asksFor(g *juno.Genesis) bool {
+	// The field Contracts holds the rules version.
 	if g.Contracts != c.options.Rules {
 		return false
 	}

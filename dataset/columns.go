@@ -25,7 +25,7 @@ const (
 	// footerItemsMax bounds the total number of list items in the metadata. An item may take one
 	// byte in the file, and several hundred in memory.
 	footerItemsMax = 1 << 16
-	// columnsMax is three times what the widest table has.
+	// columnsMax bounds the columns of a file. It is well above what the widest table has.
 	columnsMax = 100
 	// pageHeaderBytesMax bounds the header of a page, which normally has about 30 bytes.
 	pageHeaderBytesMax = 4 << 10

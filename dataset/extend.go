@@ -44,6 +44,8 @@ func (g grouping) rangeOf(index int64) int64 {
 // appendOnly reports whether later entries leave the rows of a file as they are.
 func (f *File) appendOnly() bool { return f.From > 0 && slices.Contains(Tables, f.Table) }
 
+// groupingOf returns the grouping of a file. It is 0 for a file that is never extended: a full one,
+// or one that is not append-only. The file is full if f.To begins the next file.
 func (m *Manifest) groupingOf(f *File) grouping {
 	if full := m.fileOf(f.To) == f.To; full || !f.appendOnly() {
 		return 0
@@ -59,8 +61,8 @@ type earlier struct {
 }
 
 // earlierOf returns the previous version of a file, whose rows can be reused. It returns nil if all
-// rows must be queried again: the file is new or damaged, a kill has left it ahead of the manifest,
-// or another release may have written different rows.
+// rows must be queried again: the file is new, damaged, too large or not append-only, a kill has
+// left it ahead of the manifest, or another release may have written different rows.
 func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 	at := u.manifest.find(f.Path)
 	if at < 0 || !f.appendOnly() || u.manifest.Software != u.Software {

@@ -137,7 +137,7 @@ func (m *Manifest) format() ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// ErrManifest is wrapped by every error about an invalid manifest.
+// ErrManifest is wrapped by the error of Read for a manifest that is malformed or too long.
 var ErrManifest = errors.New(ManifestName)
 
 // Read returns the manifest of a dataset. The error is fs.ErrNotExist if there is none.

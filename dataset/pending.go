@@ -8,7 +8,7 @@ import (
 )
 
 // pendingTables are state tables that a dataset has from the first pending entry on. Their rows
-// change until an entry ends, so they cannot be in files that are never written again.
+// change until the pending entry ends, so they cannot be in files that are never written again.
 var pendingTables = []string{"pending_entries", "pending_postings"}
 
 // stateTablesAt returns the state tables of a dataset that ends with an entry.

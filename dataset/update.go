@@ -89,7 +89,7 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	}
 	u.AsOf = slices.Clone(o.AsOf)
 	for i, at := range u.AsOf {
-		// an error recurs when the file is written
+		// An error is ignored here, because writing the file meets it again.
 		if last, err := wholeAt(ctx, o.Ledger, at); err == nil {
 			u.AsOf[i] = last
 		}

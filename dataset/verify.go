@@ -108,8 +108,8 @@ func (r *Report) Record() Record {
 // readsMax bounds how often Verify reads a dataset that is being updated meanwhile.
 const readsMax = 10
 
-// Verify checks everything in a dataset. An error means that something could not be read. Anything
-// that is wrong is reported as a finding.
+// Verify checks everything in a dataset. An error means that the manifest is malformed, or that
+// something could not be read or compared. Anything else that is wrong is reported as a finding.
 func Verify(ctx context.Context, from objects.Store, c Checks) (*Report, error) {
 	for reads := 1; ; reads++ {
 		v := &verifier{Checks: c, from: from}
@@ -118,6 +118,8 @@ func Verify(ctx context.Context, from objects.Store, c Checks) (*Report, error) 
 		if err == nil && v.report.Verified() || reads == readsMax {
 			return v.report, err
 		}
+		// The failure may come from an update during the check. Try again if the manifest has
+		// changed.
 		now, again := Read(ctx, from)
 		if again != nil || v.report == nil || now.Signature == v.report.Manifest.Signature &&
 			now.Head == v.report.Manifest.Head {

@@ -51,7 +51,7 @@
 //
 // The comments use these further terms. An image has the values of all balances at one entry
 // (package internal/history). A pending entry is a journal entry that reserves money until its
-// deadline, and a capture pays that money. A daily sum is an element with the total postings of one
+// deadline, and a capture pays that money. A daily sum is an element with the net change of one
 // balance on one accounting date. Moves are the journal entries of an executed command, in the
 // encoding of decoded.Records. A limited client or reader may see only the accounts in its scope. A
 // reader's store is the temporary store of a program that reads a directory without writing to it
