@@ -129,7 +129,8 @@ func (d *Directory) noteArchiveOf(source *Directory) error {
 	}
 	known, err := lineage.ReadKnown(d.fsys, d.Path)
 	if err != nil {
-		// The file was damaged in the source. It stays so in the copy, which may be fenced too.
+		// The file was damaged in the source. It stays so in the copy, which may be fenced too,
+		// that is, kept from writing because another directory has replaced it.
 		return nil
 	}
 	known.Original = folder

@@ -52,7 +52,8 @@ func (d *Directory) archiveFolder(value string) string {
 	if len(folders) == 1 {
 		return folders[0]
 	}
-	// An archive that is not mounted must keep its name, or the directory would forget its fence.
+	// An archive that is not mounted must keep its name, or the directory would forget its fence:
+	// the record that another directory has replaced it as the writer.
 	known, _ := lineage.ReadKnown(d.fsys, d.Path) // a damaged file fences under every name
 	chosen := folders[0]
 	for _, folder := range folders {

@@ -56,7 +56,7 @@ func refuseWithBooks(set *flag.FlagSet, names ...string) error {
 
 // eachBook calls do for every book, with a console that begins each line with the book's name. It
 // prints the error of a book, and goes on with the next one. The result is a *booksError if any
-// book has failed.
+// book has failed, unless the command was interrupted.
 func eachBook(
 	ctx context.Context, c cli.Console, books []bookroot.Book,
 	do func(c cli.Console, b bookroot.Book) error,

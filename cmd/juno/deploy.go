@@ -189,8 +189,8 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	}
 	// The form (use NAME :hash H) pins the command to the module's current version. From
 	// juno.RulesJournal on, the ledger refuses to upgrade another client's version unless the
-	// command pins it, so a pin would weaken the check. Under earlier rules the pin is the only
-	// check.
+	// command pins it, so a pin would weaken the check, and is sent only with --adopt. Under
+	// earlier rules the pin is the only check.
 	text := m.text
 	if len(before) > 0 && (m.adopt || !journal) {
 		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)

@@ -160,6 +160,7 @@ func (e *exportCall) warnOfExtension(w io.Writer, file string) {
 func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	head := rows.Head()
 	fmt.Fprintf(w, "%s as of entry %d (%s) in %s\n", e.table, head.Index, head.Time, file)
+	// lacks is the number of early entries that the ledger no longer has.
 	if lacks := query.Wrap(rows).Lacks(); lacks > 0 && e.format == "ledger" {
 		fmt.Fprintf(w, "note: opening balances stand for entries 1 to %d\n", lacks)
 	} else {

@@ -23,9 +23,9 @@ func checkFollow(set *flag.FlagSet, follow bool) error {
 }
 
 // repeat calls do once if follow is false. Otherwise it calls do at the interval every until ctx
-// ends, and then a final time. It calls refresh between these rounds. Only the final round's error
-// is returned. The error of an earlier round is a warning, because the storage may be unavailable
-// for a while.
+// ends, and then a final time. It calls refresh between these rounds, and stops if that fails. Of
+// the rounds' errors, only the final one is returned. The error of an earlier round is a warning,
+// because the storage may be unavailable for a while.
 func repeat(
 	ctx context.Context, c cli.Console, follow bool, every time.Duration, refresh func() error,
 	do func(context.Context) error,

@@ -58,8 +58,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// changeMode signs a mode change. If it then has enough approvals, changeMode connects to the
-// cluster and calls submit.
+// changeMode signs a mode change. If it then has enough approvals, and --sign-only is not given,
+// changeMode connects to the cluster and calls submit.
 func changeMode(
 	ctx context.Context, c cli.Console, path string, s *signing, asked *juno.ModeChange,
 	submit func(context.Context, cli.Console, *backend.Remote, *juno.ModeChange) error,

@@ -284,7 +284,8 @@ func (k *keyOpCall) newestKey(ctx context.Context, column, value string) (*juno.
 	return &juno.KeyRecord{ID: id, Subject: row[1].Text, Role: role}, errors.Join(badID, badRole)
 }
 
-// reader opens the ledger for a query. It connects with an administrator's key if the call has one.
+// reader opens the ledger for a query. It connects to a cluster with an administrator's key if the
+// command line asks for approvals, and otherwise as the sender.
 func (k *keyOpCall) reader(ctx context.Context) (_ backend.Queried, done func(), err error) {
 	o := backendOptions(k.c)
 	if !k.cluster && !backend.IsClientDirectory(k.path) {

@@ -108,6 +108,8 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 		}
 		return printEntry(out, e)
 	}
+	// A part of the log is found through its index. The whole log, or the rest of a range in which
+	// seek has met damage, is read by scan.
 	whole := r == logRange{}
 	if !whole {
 		err = r.seek(c, dir, printed)

@@ -9,8 +9,8 @@
 //
 // The comments use these terms, which docs/GLOSSARY.md explains in full:
 //
-//   - A ledger's directory has its genesis, keys, log and state. A clients' directory has only the
-//     genesis and keys, and serves to reach a cluster. The flag --connect names one. In the code,
+//   - A ledger's directory has its genesis, keys, log and state. A clients' directory has no log or
+//     state, and serves to reach a cluster. The flag --connect names one. In the code,
 //     that flag is often called far, and the connection k.
 //   - The head is the last committed entry. An entry is certified once a quorum has signed for it.
 //   - An export is one file with a ledger's history. An archive is a copy of the log in a folder or
@@ -23,7 +23,8 @@
 //     signatures is passed between parties in a file, with --sign-only and --with.
 //   - A mode change halts or resumes a ledger, holds its deadlines, upgrades its rules, or switches
 //     client protection. While deadlines are held, no pending entry ends at its deadline.
-//   - A deal is a command that several clients sign.
+//   - A deal is a command that several clients sign, and that can wait for their signatures while
+//     its sender sends other commands.
 //   - A recovery continues a ledger, the predecessor, as a successor with new nodes and a new hash.
 //   - A verification is pinned to a ledger by --ledger. A known entry is an index and a hash, from
 //     --known, that the verified history must contain.

@@ -90,6 +90,8 @@ func resumeDirectory(
 	// A takeover needs only the node's key, and a standby seldom has an administrator's.
 	admins, _ := party.Dir.AdminNames()
 	approved := party.Members().AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
+	// No mode change is logged if there is no hold to begin or end, no halt to end, and no approval
+	// to record. The directory then only takes over.
 	if !holds && !o.held && !halted && !approved {
 		change = nil
 	} else if change, err = approveEmbedded(ctx, c, party, s, change); change == nil {

@@ -8,7 +8,7 @@ import (
 	"juno/internal/serve/service"
 )
 
-// services are the subcommands that run until they are stopped.
+// services are the long-running subcommands whose messages go through service.Logged.
 var services = []string{
 	"juno server", "juno gateway", "juno feed", "juno archive", "juno witness serve",
 }
