@@ -13,6 +13,9 @@
 // since the last one have imageChanges changes for each of its keys. The state at any index, the
 // present included, is therefore one image and a bounded number of changes after it.
 //
+// A source is a segment, an image or a buffer that changes are read from. The layers are the list
+// of all of them at one time.
+//
 // Segments and images are tables: pages of changes, an index block for every few pages, and a root
 // that lists the index blocks. An index block of a segment has a Bloom filter of its accounts. Each
 // page, index block and root is one record of a [Store], written once and never changed. A table

@@ -11,7 +11,9 @@ import (
 // chunkChanges is about how many changes of a key a Timeline reads at a time.
 const chunkChanges = 256
 
-// Timeline reads the changes of one key, in the order of the log or in reverse.
+// Timeline reads the changes of one key, in the order of the log or in reverse. It reads a chunk of
+// them at a time from one source, which is a segment or a buffer, and narrows [from, to) as it
+// goes.
 type Timeline struct {
 	h          *History
 	key        []byte
@@ -46,13 +48,17 @@ func (t *Timeline) Next() (Change, error) {
 	return t.chunk[t.used-1], nil
 }
 
-// loadNewest reads the last changes that are left, or skips entries that have none.
+// loadNewest fills t.chunk with the newest changes in [from, to), or skips entries that have none.
 func (t *Timeline) loadNewest(l *layers) error {
 	s := l.sources[l.sourceAt(t.to-1)]
+	// The call appends the key's newest change up to and including t.to-1 to the chunk, preceded by
+	// some of the changes directly before it.
 	if _, err := s.before(t.key, t.to-1, &t.chunk); err != nil {
 		return err
 	}
 	if len(t.chunk) == 0 {
+		// This source has no change left. Continue at the newest change before it. If there is
+		// none, c.Index is 0 and the range becomes empty.
 		c, err := l.latest(t.key, s.begin()-1)
 		t.to = min(c.Index+1, s.begin())
 		return err
@@ -63,7 +69,7 @@ func (t *Timeline) loadNewest(l *layers) error {
 	return nil
 }
 
-// loadOldest reads the first changes that are left, or skips entries that have none.
+// loadOldest fills t.chunk with the oldest changes in [from, to), or skips entries that have none.
 func (t *Timeline) loadOldest(l *layers) error {
 	i := l.sourceAt(t.from)
 	changes := l.sources[i].cursor(&scan{
@@ -91,10 +97,13 @@ func (t *Timeline) leave(l *layers, source int) (err error) {
 		return nil
 	}
 	t.from = l.sources[source+1].begin()
+	// later has the images at the entries [t.from, t.to).
 	later := l.images[l.imagesUpto(t.from-1):max(l.imagesUpto(t.to-1), l.imagesUpto(t.from-1))]
 	if len(t.chunk) > 0 || l.imageAt(t.from-1).last != t.from-1 {
 		return nil
 	}
+	// An image has the key's newest change so far. That change is before t.from in the first
+	// images, and not in any image after them. The search counts those first images.
 	unchanged := sort.Search(len(later), func(i int) bool {
 		var c Change
 		if err == nil {

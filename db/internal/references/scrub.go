@@ -47,6 +47,7 @@ func (s *Set) Scrub(p *Place) (read int64, err error) {
 	for to < len(r.partitions) && r.partitions[to].offset-r.partitions[from].offset < scrubBytes {
 		to++
 	}
+	// After the last partition, the place names only the first entry of the next run.
 	if p.Partition = uint64(to); to == len(r.partitions) {
 		p.First, p.Last, p.Partition = r.last.Index+1, 0, 0
 	}
@@ -72,6 +73,7 @@ func (s *Set) runAt(p *Place) *run {
 			continue
 		}
 		if first != p.First || r.last.Index != p.Last || p.Partition >= uint64(len(r.partitions)) {
+			// The run that was being read has been merged with later ones, which has verified it.
 			if first == p.First && p.Last != 0 {
 				continue
 			}

@@ -48,8 +48,9 @@ type Options struct {
 	CheckDir func() error
 	// SpareBytes returns how much of the disk a merge may take.
 	SpareBytes func() int64
-	// Failed is called with the error if a run cannot be written. The existing files are intact
-	// unless the error is ErrCorrupt.
+	// Failed is called with the error if a run cannot be written, except for a merge that was
+	// abandoned or has run out of disk space. The existing files are intact unless the error is
+	// ErrCorrupt.
 	Failed func(error)
 }
 
@@ -197,8 +198,9 @@ func (s *Set) Stored() (bytes int64, last juno.Index) {
 // AwaitIdle waits until no run is being written. Add and Save must not run meanwhile.
 func (s *Set) AwaitIdle() { s.workers.Wait() }
 
-// Close lets short merges end, gives up the others, and closes the files. What was not saved is
-// lost. Add and Save must not run meanwhile; Close may be called again.
+// Close lets short merges end, abandons the others, and closes the files. With more than
+// runsTolerated runs it waits for all merges. Changes that were not saved may be lost. Add and Save
+// must not run meanwhile; Close may be called again.
 func (s *Set) Close() {
 	s.mu.Lock()
 	if len(s.runs) <= runsTolerated {

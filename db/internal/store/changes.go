@@ -14,16 +14,19 @@ import (
 )
 
 // indirectSpaces are the first bytes of the keys that Changes skips, because they are read only
-// through other records or through the history of balances. The secondary indexes share the byte of
-// spilled changes, but are not skipped.
+// through other records or through the history of balances. The keys of the secondary indexes also
+// begin with spaceSpill, but are not skipped.
 var indirectSpaces = []byte{
 	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
 	spaceLastChunk,
 }
 
 // Changes iterates over all changes in a store except the changes of balances, by key and then
-// newest first. It returns spilled changes under the key of their element, so the result does not
-// depend on which changes were spilled.
+// newest first.
+//
+// A change of an element that is overwritten often may be spilled: it is stored under a key of its
+// own, and not as a version of the element's key (spill.go). Changes returns it under the key of
+// its element, so the result does not depend on which changes were spilled.
 type Changes struct {
 	s  *Store
 	it *iterator
@@ -109,9 +112,11 @@ func (c *Changes) Next() bool {
 	return true
 }
 
-// nextFiled goes to the next change in the sorted files. It reports false if badger still has
-// smaller keys, or if the files have no more changes.
+// nextFiled goes to the next change that is stored in the sorted files. It reports false if badger
+// still has smaller keys, if the files have no more changes, or after an error.
 func (c *Changes) nextFiled() bool {
+	// The sets of files are in key order, and badger has no key between them. So all their changes
+	// are due once badger has passed the keys before the first set.
 	if c.it.Valid() && c.it.Item().Key()[0] < fileSets[0].prefix[0] {
 		return false
 	}
@@ -143,6 +148,8 @@ func (c *Changes) load(item item) error {
 		c.record.Value = nil
 		return nil
 	}
+	// A tagged record has the byte spillTag in front of its value, which says that the changes
+	// between it and the next newer record may be spilled.
 	if tagsSpill(c.Key, value) {
 		c.record.Value = value[1:]
 		c.later.seek(c.Key, c.record.Index, c.newer-1)

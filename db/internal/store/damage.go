@@ -25,13 +25,15 @@ import (
 
 // StartsName is a file that makes the next start verify all tables before badger runs. It exists
 // while some are unverified, because a compaction that meets a damaged block can end the process.
-// Earlier releases count their starts in it, and verify likewise from startsText on.
+// Earlier releases count their starts in this file, and verify all tables once the count has
+// reached startsText.
 const (
 	StartsName = "STARTS"
 	startsText = "3\n"
 )
 
-// verifiedAtOnce is up to how many memtables' size the tables are verified while opening.
+// verifiedAtOnce is a size, in memtables. Tables of at most that total size are verified while the
+// store is opened.
 const verifiedAtOnce = 2
 
 // storeFileName matches the names that the store and badger use, such as MANIFEST and 000012.sst.
@@ -58,7 +60,8 @@ func checkFiles(dir string) error {
 	return nil
 }
 
-// verifier is the first verification of all tables, and the damage that anything has found.
+// verifier holds the state of the first verification of all tables, and the first damage that any
+// part of the store has found.
 type verifier struct {
 	first  sync.Mutex  // held during that verification
 	done   atomic.Bool // it has found nothing
@@ -129,7 +132,7 @@ func forgetStarts(dir string) error {
 	return nil
 }
 
-// err returns the damage that was found.
+// err returns the first damage that was found, or nil.
 func (v *verifier) err() error {
 	if e := v.damage.Load(); e != nil {
 		return *e
@@ -137,7 +140,7 @@ func (v *verifier) err() error {
 	return nil
 }
 
-// stop ends the background verification. Nothing reads the store after it.
+// stop ends the background verification. The store must not be read afterwards.
 func (v *verifier) stop() {
 	v.closeOnce.Do(func() { close(v.closing) })
 	v.background.Wait()
@@ -151,8 +154,9 @@ func (s *Store) FailDamaged(cause error) error {
 	return err
 }
 
-// failIfDamaged returns nil for what a tableCheck has found in a table that badger has deleted,
-// which no read uses any more. Anything else fails the store.
+// failIfDamaged takes the result of a verification, and fails the store if it is an error. It
+// ignores an error in a table that badger has deleted, because no read uses that table any more.
+// Once badger is closed, it returns ErrClosed or the earlier damage instead.
 func (s *Store) failIfDamaged(found error) error {
 	if found == nil {
 		return nil
@@ -172,8 +176,8 @@ func (s *Store) failIfDamaged(found error) error {
 	return s.FailDamaged(found)
 }
 
-// failIfPanicked fails the store for a panic of badger's, which may be nil, and names the table if
-// it can.
+// failIfPanicked fails the store if panicked, a panic of badger's, is not nil. It first verifies
+// all tables, so that the error can name the damaged one.
 func (s *Store) failIfPanicked(panicked error) error {
 	if panicked == nil {
 		return nil
@@ -184,7 +188,8 @@ func (s *Store) failIfPanicked(panicked error) error {
 	return s.failIfDamaged(panicked)
 }
 
-// verifyTables verifies whole tables, unless quit is closed before.
+// verifyTables verifies whole tables. If quit is closed, it returns ErrClosed before the next
+// table.
 func (s *Store) verifyTables(tables []*tableCheck, quit <-chan struct{}) error {
 	for _, t := range tables {
 		select {
@@ -249,8 +254,9 @@ func (s *Store) VerifyInBackground() {
 	})
 }
 
-// awaitVerified is called by a compaction before its tables replace those that it has read. If one
-// is damaged it does not return until nobody reads the store and nobody will open it again.
+// awaitVerified verifies all tables, unless that has been done. A compaction calls it before its
+// outputs replace its inputs. If a table is damaged, the call blocks until the store is being
+// closed and is durably marked as failed, so that nobody reads what the compaction has left.
 func (s *Store) awaitVerified() {
 	if s.verifyOnce(nil) == nil {
 		return
@@ -265,6 +271,6 @@ func (s *Store) awaitVerified() {
 // Verified reports whether all tables were verified since the store was opened.
 func (s *Store) Verified() bool { return s.verifier.done.Load() }
 
-// StopVerifying ends the background verification, and lets a compaction go on that damage has held
-// back. Nothing reads the store after it.
+// StopVerifying ends the background verification, and lets a compaction continue that damage has
+// held back. The store must not be read afterwards.
 func (s *Store) StopVerifying() { s.verifier.stop() }

@@ -14,6 +14,10 @@
 // history packs their changes into pages. References and pending entries are in sorted files beside
 // badger's files, which package references maintains.
 //
+// Two more forms keep badger's tables small. Once an element has been overwritten often, its
+// changes are spilled: each gets a key of its own (spill.go). A long value is cut into chunks
+// (chunk.go). Reads hide both forms.
+//
 // A sync point ([Point]) is an index whose whole state is durable. The base is the oldest index
 // whose state is stored. The lanes are the internal state of the state hash (state.SetHash).
 //
@@ -77,11 +81,12 @@
 //
 // # Guarantees
 //
-// A failed write, or any error that badger logs, fails the store for good, and the next [Open]
-// returns ErrDamaged. Every read verifies the parts of tables that decide its result (damage.go).
-// No read returns what it saw while a compaction had lost records (audit.go). A table that is not
-// the one that was written counts as damage too (fingerprints.go). The package changes none of
-// badger's global variables, because the application may use badger too.
+// A failed sync, a damaged table, or an error that badger logs (log.go has the exceptions) fails
+// the store for good, and the next [Open] returns ErrDamaged. Every read verifies the parts of
+// tables that decide its result (damage.go). No read returns what it saw while a compaction had
+// lost records (audit.go). A table that is not the one that was written counts as damage too
+// (fingerprints.go). The package changes none of badger's global variables, because the application
+// may use badger too.
 //
 // # What it does not do
 //

@@ -50,7 +50,7 @@ type Walk struct {
 	at    juno.Index
 	it    *iterator
 	later spills
-	// At most one of these three is set, and the field it is then nil.
+	// At most one of the next three fields is set. The iterator w.it is then nil.
 	merge      *mergeWalk // for a store with an overlay
 	balances   *balanceCursor
 	references *references.Cursor

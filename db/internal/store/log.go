@@ -36,8 +36,8 @@ const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v fo
 
 var errFlush = errors.New("badger: " + flushFailed)
 
-// Errorf fails the store. A shortage of descriptors does not, because it passes and badger tries
-// again.
+// Errorf fails the store, with two exceptions. A shortage of descriptors passes, and badger tries
+// again. A failure to open may say nothing about the store's contents (see isRefusedOpen).
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
 	switch {

@@ -62,9 +62,9 @@ var KeyComplete = IndexPrefix(indexComplete)
 
 const completeVersion = 1
 
-// CompleteRecord returns the record that calls the secondary indexes complete up to the sync point
-// at. The indexes that are computed from commands are complete only from the entry first on. The
-// bytes are the version (1) and first (8).
+// CompleteRecord returns the record which says that the secondary indexes are complete up to the
+// sync point at. The indexes that are computed from commands are complete only from the entry first
+// on. The bytes are the version (1) and first (8).
 func CompleteRecord(first, at juno.Index) Record {
 	return RecordAt(KeyComplete, juno.AppendU64([]byte{completeVersion}, uint64(first)), at)
 }

@@ -154,8 +154,8 @@ func (s *Store) options() badger.Options {
 	o = o.WithMetricsEnabled(false).WithCompression(options.None)
 	o = o.WithChecksumVerificationMode(options.OnBlockRead)
 	o = o.WithMemTableSize(s.memTable).WithNumMemtables(memTables)
-	// Blocks and indexes are read in place. The cache of blocks would count each with the rest of
-	// its file, and so hold next to none.
+	// Blocks and indexes are read in place. Badger's cache would count the rest of a block's file
+	// as part of the block's size, and so hold almost no blocks.
 	o = o.WithBlockCacheSize(0).WithIndexCacheSize(0)
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
 	o = o.WithNumLevelZeroTables(LevelZeroTables).WithNumLevelZeroTablesStall(levelZeroStall)
@@ -356,7 +356,8 @@ func (s *Store) Err() error { return s.log.err() }
 // OnFailure registers a function that is called with every later failure, from any goroutine.
 func (s *Store) OnFailure(failed func(error)) { s.log.failed.Store(&failed) }
 
-// Again closes the store, deletes its directory, and returns a new empty store there.
+// Again closes the store, deletes its directory, and returns a new empty store there. It returns a
+// store in memory unchanged.
 func (s *Store) Again() (*Store, error) {
 	// A store in memory has no files of an earlier process.
 	if s.memory != nil {
