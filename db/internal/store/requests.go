@@ -36,8 +36,8 @@ func (s *Store) RequestRange(
 	}
 	if err != nil || from == 0 {
 		return 0, 0, err
-		// closed is the first anchor whose ids are all more than a window above id.
 	}
+	// closed is the first anchor whose ids are all more than a window above id.
 	closed := (uint64(id)+state.WindowRequests)/AnchorRequests + 1
 	ok, err = w.Seek(AppendRequestKey(nil, client, closed))
 	if err != nil || !ok {

@@ -14,7 +14,8 @@ import (
 )
 
 // Accounts returns the accounts in byte order of name and currency. An account that never held
-// anything has one row, without a currency, with version 0.
+// anything has one row, without a currency and with version 0. That row may be left out if the scan
+// names a currency or sets NoEmpty, and rows of pending sums replace it (see heldRows).
 func (v *View) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
 	rows, err := v.storedAccounts(scan)
 	if err != nil || !scan.Pending || !v.l.features.held.Load() {

@@ -31,6 +31,8 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
+	// The log is cheaper if the wanted rows are a small share of one block, or if looking up the
+	// candidates costs less than reading the blocks of the whole range.
 	if wanted*blockShareMin < size || p.candidates()*blockPointCost < entries+size ||
 		!v.hasMemoryForBlocks() {
 		return nil, nil
@@ -133,6 +135,7 @@ func (b *blockRows) only(account string, in columns.Set) {
 		return
 	}
 	code, ok := b.names[columns.Account].Code(account)
+	// If the dictionary lacks the account, no row has it, and the scan is at its end.
 	if b.account, b.accountIn = code, in; !ok {
 		b.read = b.scan.Blocks()
 	}

@@ -16,7 +16,7 @@ type balanceOf struct{ account, currency string }
 const carriedMax = 100_000
 
 // carried holds the running balances that a scan carries from entry to entry, so that it reads each
-// balance from the store only once. A scan that does not meet every entry in ascending order has
+// balance from the store only once. A scan that cannot follow every change of those balances has
 // ordered false, and forgets them before each entry.
 type carried struct {
 	v       *View

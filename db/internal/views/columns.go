@@ -40,6 +40,8 @@ func (v *View) columns(
 	stored, err := v.l.columns.Scan(v.ctx, first, from, to, extra+2*columns.BlockEntriesMax)
 	v.firstEntry(from) // reports to onSkip the entries that the log has dropped meanwhile
 	scan := stored
+	// Transfers and postings are stored as they are read. The rows of commands and of tags are
+	// derived from the stored blocks of the table journal.
 	switch {
 	case stored == nil || table < columns.Journal:
 	case table == columns.Commands:

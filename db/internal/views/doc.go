@@ -10,7 +10,11 @@
 // scans read (package columns). The history of an account's balances serves as the index of its
 // transfers. A transfer is identified by its log entry and its position in that entry, "4711.0".
 //
-// The package writes nothing to the store. It computes the records of the indexes for the writer.
+// Views write nothing to the store. The package computes the records of the indexes for the writer,
+// and writes them itself only in [Ledger.BuildSecondary].
+//
+// A reference is the name that a client gives to a journal entry or to a group, a command with
+// several statements. The state records each use of a reference (journal.Reference).
 //
 // The package uses these terms:
 //   - An element is one key of the state with its value. An entry is projected once the store has

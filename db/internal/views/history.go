@@ -306,6 +306,8 @@ func (c *changeRows) ofEntry(
 		if err != nil {
 			return nil, err
 		}
+		// Without a change of the balance, the only possible row is the opening of an account that
+		// this entry created without money.
 		if !changes && (of.currency != "" && e.verb != createVerb || a.Created != e.Index) {
 			continue
 		}

@@ -45,8 +45,8 @@ func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	return &cursor[books.ImportRecord]{ctx: v.ctx, next: next, end: w.Close}, nil
 }
 
-// importFilter applies that rule to the records of imports, which it must get in the order of their
-// keys.
+// importFilter removes from the records of imports what they say about accounts for which their
+// signer did not speak. It must get the records in the order of their keys.
 type importFilter struct {
 	v  *View
 	id string

@@ -20,7 +20,8 @@ import (
 //
 // It denies by default. It does not embed the view, so a new method of sql.View does not compile
 // without a decision here, and the engine finds no optional interface that it does not declare. It
-// copies rows field by field, so a new column is NULL until it is listed here and in permitted.
+// copies the rows of most tables field by field, so a new column is NULL until it is listed here
+// and in permitted. Records, PendingChanges and the trials pass on whole rows.
 type limitedView struct {
 	v     *View
 	scope scope.Scope
@@ -420,7 +421,7 @@ func accountOfItem(item string) string {
 	return ""
 }
 
-// Try executes a command within the scope; see view.execute.
+// Try executes a command within the scope; see View.execute.
 func (l *limitedView) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], error) {
 	if err := l.checkSigners(signers...); err != nil {
 		return nil, err
@@ -441,7 +442,7 @@ func (l *limitedView) WithDeadlines(t juno.Millis, bytesMax int) (sql.Source, bo
 	return l.v.WithDeadlines(t, bytesMax)
 }
 
-// Report tries writes, or reads the states of accounts, within the scope; see view.execute.
+// Report tries writes, or reads the states of accounts, within the scope; see View.execute.
 func (l *limitedView) Report(
 	w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error,
 ) error {
@@ -460,7 +461,7 @@ func (l *limitedView) checkSigners(signers ...string) error {
 	return nil
 }
 
-// Call executes a function within the scope; see view.execute.
+// Call executes a function within the scope; see View.execute.
 func (l *limitedView) Call(function string, args []juno.Value) (juno.Value, error) {
 	return l.v.Call(function, args)
 }

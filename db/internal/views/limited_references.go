@@ -9,9 +9,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// reversedReference returns the reference that an entry reverses, or "" if that names another
-// client's group. Any other reversed entry has the same accounts as its reversal, so the reader
-// sees it too.
+// reversedReference returns the reference that an entry reverses, or "" if the reader may not learn
+// it. A single reversed entry has the same accounts as its reversal, so the reader sees it too. A
+// whole group (ReversesEntry is 0) may have entries outside the scope. Its reference is shown only
+// if the reader's client sent the reversal or the group.
 func (l *limitedView) reversedReference(r *books.Entry) string {
 	if r.ReversesEntry == 0 && !l.scope.Owns(r.Actor) && !l.scope.Owns(r.ReversesActor) {
 		return ""
@@ -28,8 +29,8 @@ func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Referen
 const plainPostsMax = 1 << 14
 
 // maskedDigests clears the digests of other clients' statements, except for a Post that lists its
-// postings. Other statements can name a group or a client, or hold a program, and their digest
-// would confirm a guess of that text.
+// postings. A digest is the hash of the statement that used a reference. Other statements can name
+// a group or a client, or hold a program, and their digest would confirm a guess of that text.
 type maskedDigests struct {
 	sql.Cursor[books.Reference]
 	l *limitedView
@@ -46,8 +47,11 @@ type referenceUse struct {
 // Next implements sql.Cursor.
 func (c *maskedDigests) Next() (*books.Reference, error) {
 	row, err := c.Cursor.Next()
-	// Only the log says which verb used a reference. If the entry is not held, the digest stays,
-	// because it is then the only way for an import to recognize a row.
+	// limitedView.References has cleared the names of other clients, so a row with an Actor is the
+	// reader's own.
+	//
+	// Only the log says which verb used a reference. If the entry is not held, the digest stays.
+	// The importer of files then has no other way to recognize a row that is already posted.
 	if row == nil || row.Actor != "" || row.LogIndex < c.l.v.l.options.Source.FirstEntry() {
 		return row, err
 	}
@@ -63,6 +67,7 @@ func (c *maskedDigests) Next() (*books.Reference, error) {
 	return row, nil
 }
 
+// read decodes the log entry at index, and adds the references of its plain Posts to c.plain.
 func (c *maskedDigests) read(index juno.Index) error {
 	if c.plain == nil || len(c.plain) > plainPostsMax {
 		c.plain = map[referenceUse]bool{}

@@ -113,7 +113,8 @@ func (v *View) Nodes() (sql.Cursor[sql.NodeRow], error) {
 	return rowsOf(v, rows, nil)
 }
 
-// Settings returns what the genesis and the membership fix, in byte order of name.
+// Settings returns the rows of the table settings, in byte order of name. They come from the
+// genesis, the membership and the state.
 func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	ledger, _, err := store.Parsed(v.l.store, state.LedgerKey(), v.at, state.ParseLedger)
 	if err != nil {

@@ -67,7 +67,7 @@ func (p *pendingLog) entry(step int) (juno.Entry, juno.Command) {
 	return e, c
 }
 
-// LastIndex implements Log.
+// LastIndex returns the last uncommitted entry, or head if there are no steps.
 func (p *pendingLog) LastIndex() juno.Index { return p.head + juno.Index(len(p.steps)) }
 
 // Entry implements Log.

@@ -17,8 +17,8 @@ import (
 )
 
 // A restatement is a change that alters reports of days that were already closed. Restatements are
-// found from the versions of prices and accounts in the store, and from the index of tags. No range
-// of the log is read (ADR 0092).
+// found from the versions of prices and accounts in the store, and from the index of tags, so the
+// log need not be searched for them (ADR 0092).
 
 // restatementBytes is about what a restatement takes in memory.
 const restatementBytes = 512

@@ -105,6 +105,8 @@ func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 			l = sums.lane(laneKey{currencies[i], b.Amounts.Scale})
 			recent[currencies[i]%8] = l
 		}
+		// A debit lowers a balance. The correction undoes a posting that the stored balance counts,
+		// and applies one that it does not count.
 		if counted != (sides[i] == debit) {
 			units = -units // amounts are not negative, so this is exact
 		}
@@ -182,6 +184,7 @@ func (s *unitSums) add(l *lane, account uint32, units int64) {
 	} else {
 		before = l.sparse[account]
 	}
+	// If the sum overflows an int64, the amount is added to the exact sums instead.
 	switch sum := before + units; {
 	case (sum < before) != (units < 0):
 		s.addExact(codedBalance{account, l.currency}, l.amount(units))
