@@ -28,17 +28,17 @@
 //
 // # Time
 //
-// Every table has a hidden column as_of, the log index at which it is read. "FROM accounts AS OF
-// 1200" and "FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59'" set it. Without AS OF a table is
-// read at the newest entry that existed when the statement began. An index may be any integer
-// expression, also over tables further left in the FROM clause, so moments can be joined. A moment
-// that does not exist yet, or whose history is not held, is an error that names the range that is
-// held, never an empty answer.
+// Every table of the ledger has a hidden column as_of, the log index at which it is read. "FROM
+// accounts AS OF 1200" and "FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59'" set it. Without AS
+// OF a table is read at the statement's head, which is usually the newest entry that existed when
+// the statement began. An index may be any integer expression, also over tables further left in the
+// FROM clause, so moments can be joined. A moment that does not exist yet, or whose history is not
+// held, is an error that names the range that is held, never an empty answer.
 //
 // A time names the last entry that was committed at or before it, and its answer stays the same for
 // ever. An entry gets its time before it is final, so the present moment can still get entries: the
-// engine waits for them, or says that it cannot (moment.go). Every clock of a statement, now(),
-// CURRENT_DATE and the like, shows one time.
+// engine waits for them, or says that it cannot (moment.go). The clocks of a statement, such as
+// now() and CURRENT_DATE, stand still while it runs.
 //
 // A result has times in UTC, as 2026-03-31T23:59:59.000Z, and accounting dates as the text
 // 2026-03-31. The reports by date are functions whose column as_of follows their arguments
@@ -49,8 +49,7 @@
 // A statement has parameters of one style, ? or ?1 and $1 or :name, @name and $name, wherever an
 // expression may stand, after AS OF too. Each parameter needs an argument ([juno.Arg]) and each
 // argument a parameter; the error names the one that is missing or left over. A value never becomes
-// a part of the text, of a plan or of a message, except for the first bytes of a value that is not
-// a valid amount or time.
+// a part of the text or of a plan, but an error or a warning may quote it.
 //
 // An argument has a kind and keeps it. A plan is made, and cached, for a text and the kinds of its
 // arguments; values are bound per execution. Like a literal, a text or an integer that meets an
@@ -98,10 +97,10 @@
 //
 // # Safety
 //
-// Queries only read. The parser refuses statements other than SELECT, WITH, VALUES and EXPLAIN
-// QUERY PLAN, and the resolver refuses unknown tables and functions. The length of texts, the depth
-// of expressions, rows, run time, memory, disk and the number of running statements are limited
-// (see [Options]). A panic inside the engine becomes an error of the statement.
+// Queries only read. The parser refuses statements that are not queries, and the resolver refuses
+// unknown tables and functions. The length of texts, the depth of expressions, rows, run time,
+// memory, disk and the number of running statements are limited (see [Options]). A panic inside the
+// engine becomes an error of the statement.
 //
 // # Memory and disk
 //

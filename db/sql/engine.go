@@ -169,10 +169,10 @@ func (e *Engine) Close() error {
 	return nil
 }
 
-// Query runs one statement, pinned to the newest entry that the source shows, and returns its
-// answer, which the caller closes. The first row is computed before Query returns, so that most
-// errors come from here: a *juno.QueryError, or the error of ctx. Cancelling ctx ends the
-// statement at any time.
+// Query runs one statement and returns its answer, which the caller closes. The statement is pinned
+// to the entry q.At, or else to the newest entry that the source shows. The first row is computed
+// before Query returns, so that most errors come from here. Among them are a *juno.QueryError, the
+// error of ctx, juno.ErrBusy and ErrClosed. Cancelling ctx ends the statement at any time.
 func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err

@@ -70,7 +70,7 @@ type domainChecker struct {
 	run        *run
 	env        types.Env // the statement's, but with a checkBudget
 	sentinels  []string
-	currencies *currencyList // at the statement's head; nil until it is needed
+	currencies *currencyList // as the statement sees them; nil until it is needed
 }
 
 // check returns a warning for the first value of a condition that its column never has, or "".

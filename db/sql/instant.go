@@ -9,9 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Times are shown as juno.Millis prints them, 2026-03-31T23:59:59.000Z. All have the same length,
-// so that their byte order is their order in time. A value that is compared with a time is brought
-// into the same form first.
+// The times of entries are shown as juno.Millis prints them, 2026-03-31T23:59:59.000Z. All have the
+// same length, so that their byte order is their order in time. A value that is compared with a
+// time is brought into the same form first.
 
 // instantLayouts are the spellings that are understood. Go reads a fraction of a second after the
 // seconds by itself.

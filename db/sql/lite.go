@@ -13,8 +13,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// This file is the only place that knows how Go talks to SQLite, whose C is translated to Go: its
-// memory is not Go's, its pointers are uintptr, and its callbacks are words that hold a func.
+// This file and lite_clock.go call SQLite, whose C is translated to Go: its memory is not Go's, its
+// pointers are uintptr, and its callbacks are words that hold a func.
 
 // funcWord returns the word by which SQLite calls f, which must be a func declared at top level.
 // A func value is one pointer, and an interface keeps such a value in its second word.

@@ -78,11 +78,11 @@ type openView struct {
 	View
 	at   juno.Index
 	uses int
-	last int // how many calls of run.view ago it was last used
+	last int // about how many calls of run.view ago it was last used
 }
 
-// viewsMax is how many moments a statement keeps open at once; a join over many moments closes
-// those it used least recently.
+// viewsMax is how many moments a statement keeps open, unless more are in use at once. A join over
+// many moments closes the ones that it used least recently.
 const viewsMax = 16
 
 // held describes, for a message, which log indexes can be read.

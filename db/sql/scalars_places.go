@@ -67,7 +67,7 @@ func (r *run) readScales() error {
 	return r.eachCurrency(func(row *CurrencyRow) { r.scales[strings.Clone(row.Name)] = row.Scale })
 }
 
-// eachCurrency visits the currencies at the statement's head.
+// eachCurrency visits the currencies at the statement's present, which includes uncommitted writes.
 func (r *run) eachCurrency(visit func(*CurrencyRow)) error {
 	view, err := r.view(r.present().Index)
 	if err != nil {

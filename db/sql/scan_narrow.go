@@ -74,6 +74,8 @@ func (s *scan) setMoment(r *run, v types.Value) error {
 
 // narrow applies one bound to the scan. In op, 'l' stands for <= and 'g' for >=.
 func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
+	// Two cases do nothing. scanOf has already applied AS OF, and the last three cases can use only
+	// an integer that is not negative.
 	switch {
 	case c.push == pushAsOf:
 	case c.push == pushArg:
@@ -226,6 +228,7 @@ func (s *scan) narrowTime(r *run, op byte, v types.Value) error {
 
 // narrowText sets an equality, or a bound on the name.
 func (s *scan) narrowText(by push, op byte, text string) {
+	// The first switch handles dates and ranges. An equality goes on to the second.
 	switch {
 	case by == pushDate:
 		s.narrowDate(op, text)

@@ -113,6 +113,8 @@ func (c *orderedRows) next() (bool, error) {
 // goOn opens the reader of the next rows. It reports false if no more are needed.
 func (c *orderedRows) goOn() (more bool, err error) {
 	c.left--
+	// Once the page has enough rows, only witnesses are still read (see skipToWitness), and only as
+	// long as c.left allows.
 	switch enough := c.page.Found >= c.page.Wanted; {
 	case enough && c.left < 0:
 	case enough && c.page.Descending:

@@ -9,12 +9,12 @@ import (
 // Source is the ledger as the tables read it; package db implements it. All methods may be called
 // from many goroutines at once. None of them ever writes.
 //
-// The engine pins one log index per statement: it calls Head once, opens a View there, and one
-// more View for every other instant that the statement names. A View must stay readable and
+// The engine pins one log index per statement: it takes the index from Head, opens a View there,
+// and one more View for every other instant that the statement names. A View must stay readable and
 // unchanged, whatever is committed meanwhile, until it is closed.
 type Source interface {
-	// Head returns the newest entry that every table already shows. It is cheap: it runs once
-	// per statement. A ledger without entries has Head().Index == 0.
+	// Head returns the newest entry that every table already shows. It must be cheap, because a
+	// statement may call it many times. A ledger without entries has Head().Index == 0.
 	Head() juno.Head
 
 	// HeadAt returns the head as it was when the entry at was the newest. That entry is held and
@@ -73,7 +73,7 @@ type View interface {
 	// set a source may walk that account's history instead of the log.
 	Transfers(scan TransferScan) (Cursor[TransferRow], error)
 	// Postings returns the postings in order of (log index, op); of one op the debit comes first.
-	// With Account set a source walks that account's history instead of the log.
+	// With Account set a source may walk that account's history instead of the log.
 	Postings(scan PostingScan) (Cursor[PostingRow], error)
 	// Commands returns the commands in order of log index.
 	Commands(scan CommandScan) (Cursor[CommandRow], error)

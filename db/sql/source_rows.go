@@ -6,9 +6,9 @@ import (
 	"juno"
 )
 
-// The rows of the tables, as a Source hands them over. Empty text, zero indexes, zero times and
-// zero hashes are shown as NULL; amounts always have a value. Scale is the number of decimal places
-// that the currency fixes, ScaleNone if it fixes none; the *_minor columns come from it.
+// The rows of the tables, as a Source hands them over. Most columns show empty text, zero indexes,
+// zero times and zero hashes as NULL; amounts always have a value. Scale is the number of decimal
+// places that the currency fixes, ScaleNone if it fixes none; the *_minor columns come from it.
 
 // ScaleNone says that a currency fixes no number of decimal places.
 const ScaleNone int8 = -1
@@ -28,7 +28,7 @@ type AccountRow struct {
 	OpenedAt     juno.Millis
 	UpdatedIndex juno.Index
 	UpdatedAt    juno.Millis
-	Version      uint64      // how many changes the account has seen; 1 after its creation
+	Version      uint64      // how many changes the balance has seen; 0 without a balance
 	Kind         string      // "asset", "liability", "equity", "income", "expense"; empty: none
 	Ceiling      juno.Amount // the balance must not go above it
 	HasCeiling   bool

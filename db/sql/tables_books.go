@@ -7,8 +7,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The reports by accounting date. They are functions that take AS OF. All but balances and
-// account_statement are computed in memory, within the budget of the statement.
+// The reports by accounting date. They are functions that take AS OF. Most of them are computed in
+// memory, within the budget of the statement.
 
 func balancesTable() *tableInfo {
 	type row = books.Balance

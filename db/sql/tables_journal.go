@@ -15,7 +15,8 @@ type bookView interface {
 	Journal(r Range, scan books.EntryScan) (Cursor[books.Entry], error)
 	// References returns a range of references in byte order of reference and client.
 	References(names books.Keys) (Cursor[books.Reference], error)
-	// PendingEntries returns the pending entries of a range in byte order of reference.
+	// PendingEntries returns the pending entries of a range in byte order of reference, unless
+	// scan.Page allows log order.
 	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
 	// PendingChanges returns the changes of the pending entries with a reference and an account, in
 	// log order. Either may be empty.

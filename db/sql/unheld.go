@@ -14,8 +14,8 @@ import (
 // rows.
 
 // changeColumns lists the columns that name the entry that last changed a row of the state. The
-// like columns of the table modules are left out, so that they never cause a refusal: juno deploy
-// of every release computes with them.
+// corresponding columns of the table modules are left out, so that they never cause a refusal: juno
+// deploy of every release computes with them.
 var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.
