@@ -33,7 +33,8 @@ type Options struct {
 	// Timeout ends a statement that runs longer. Default: 60 seconds.
 	Timeout time.Duration
 	// MemoryBytesMax caps the memory of all statements and engines of the process, in SQLite and in
-	// Go; the first engine decides. Default: 256 MiB.
+	// Go; the first engine decides. Default: 256 MiB, or half of that if the process's heap is
+	// limited to less than 1 GiB.
 	MemoryBytesMax int64
 	// Disk takes the temporary files of statements that sort or group more than fits into a part of
 	// their memory. Default: everything stays in memory, and a statement that needs more is

@@ -177,6 +177,7 @@ func (c *compiler) hashRows(
 ) step {
 	seen := newKeySet(&memory{m: c.machine}, by)
 	return c.inner(q, row, func() bool {
+		// A row that was seen before is dropped.
 		switch n, added := seen.find(row, int64(seen.memory.used) < c.WorkBytes/leastShare); {
 		case n >= 0 && !added:
 		case slices.Contains(row, value{}):
@@ -216,6 +217,8 @@ func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
 	return func() value {
 		v := *operand
 		decode(summary().text(), slots)
+		// Without a value other than NULL in the subquery, there is nothing to compare with.
+		// Otherwise one comparison that fails decides ALL, and one that holds decides ANY.
 		switch {
 		case least.isNull():
 		case v.isNull():

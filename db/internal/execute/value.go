@@ -143,7 +143,7 @@ func parseDate(s string) value {
 	return value{&tags[tagDate], n}
 }
 
-// export is the inverse of valueOf.
+// export is the inverse of valueOf, except that it drops the mark types.JSONText.
 func (v value) export() types.Value {
 	switch tag := v.tag(); {
 	case v.p == nil:

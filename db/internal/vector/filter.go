@@ -50,6 +50,8 @@ func (w *worker) compileConditions() []condition {
 
 // filter compiles a condition.
 func (w *worker) filter(e *tree.Expr) filter {
+	// A comparison of a column with a fixed value has a loop of its own. A condition with few
+	// distinct values is cached as a whole below, even if it is an AND or an OR.
 	switch b := w.boundOf(e); {
 	case b != nil && counted.Has(b.column):
 		return b.byRange()

@@ -8,13 +8,12 @@
 //
 // A column is coded if it holds the codes of a dictionary, textual if it holds texts, and counted
 // if it holds integers that are ordered like their values. An expression is fixed if it reads no
-// column.
+// column. A block's summary has bounds of its counted columns, by which the block may be skipped.
 //
 // A statement must return the same rows in the same order with and without this package. So it
-// calls the functions that the executor would call, on at least the same rows, and reports no SQL
-// error itself. If a function fails, currencies are mixed, or the result would depend on the order
-// in which rows are read, Run gives up and the executor reads rows. A worker gives up by calling
-// check with an error.
+// calls the same functions as the executor, and reports no SQL error itself. If a function fails,
+// currencies are mixed, or the result would depend on the order in which rows are read, Run gives
+// up and the executor reads rows. A worker gives up by calling check with an error.
 package vector
 
 import (

@@ -38,6 +38,8 @@ func (w *worker) factorOf(e *tree.Expr) int64 {
 // It moves a cast, a negation, or a product with amount into the branches of a CASE.
 func branches(e *tree.Expr) (condition, a, b *tree.Expr) {
 	at := 0
+	// The last cases select the operand at, in which a CASE may be. It is the first operand, except
+	// in amount * CASE ….
 	switch {
 	case e.Op == tree.OpSwitch:
 		return branches(asCase(e))

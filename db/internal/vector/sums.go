@@ -140,6 +140,9 @@ func (s *sums) amounts(factor int64) func([]row, *ids) {
 				t.scale = scale
 			}
 			sum := t.units + u
+			// Take the slow path if the scales differ or the sum overflows. u equals -u for the
+			// least int64, whose negation overflows, and for 0, which may stand for an amount in
+			// w.exact.
 			if t.scale != scale || (sum^t.units)&(sum^u) < 0 || u == -u && (u != 0 || !plain) {
 				s.addAmount(r, groups[r], factor)
 				continue

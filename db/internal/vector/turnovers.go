@@ -7,8 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Turnovers describes the sums of postings that a report needs. Its functions are called once for
-// each distinct value.
+// Turnovers describes the sums of postings that a report needs. The results of its functions are
+// cached by their argument.
 type Turnovers struct {
 	// From and To are the first and the last accounting date; either may be empty.
 	From, To string
