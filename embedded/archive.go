@@ -32,11 +32,16 @@ func (l *Ledger) openArchive() {
 		Warn: l.warn, FS: l.fsys, AnchorsPath: filepath.Join(l.dir.Path, anchorsName),
 		CacheDir:   filepath.Join(l.dir.Path, archiveCacheName),
 		CacheBytes: l.settings.ArchiveCacheBytes, KeepsAll: l.settings.LogKept == datadir.KeepAll,
+		// A promotion begins a timeline: a branch of the history with its own folder in the
+		// archive. The names of the archive's files then do not follow from their entries.
 		Branched: takeover.HasSeenTimeline(l.fsys, l.dir.Path),
 	}
+	// A ledger without a node may be a copy whose setting names a folder without this ledger. It
+	// then reads the archive of the original directory.
 	if l.readOnly {
 		o.Address = lineage.HistoryArchive(l.fsys, l.dir.Path, o.Address, l.dir.Genesis)
 	}
+	// A ledger from OpenReader writes nothing to the directory, so its cache is temporary.
 	if l.reader != nil {
 		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.Path, archiveCacheName), true
 	}
@@ -87,12 +92,13 @@ func (l *clusterLog) anchor(last juno.Index) {
 
 var _ optional.ContinuableLog = (*clusterLog)(nil)
 
-// ReadArchive implements optional.ContinuableLog. It does nothing for a log that may be deleted:
-// the node can vote sooner if it fetches a state instead, and the backfill reads the same entries
-// afterwards.
+// ReadArchive implements optional.ContinuableLog. It does nothing if log_kept allows the whole log
+// to be deleted: the node can vote sooner if it fetches a state instead, and the backfill reads the
+// same entries afterwards.
 func (l *clusterLog) ReadArchive(
 	ctx context.Context, after juno.Pos, adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {
+	// The archive may have the log's entries by now, which changes the result of mustRetain.
 	if l.mustRetain() {
 		l.consultArchive(ctx)
 	}

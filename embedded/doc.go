@@ -65,8 +65,13 @@
 //     state's missing history from the archive.
 //   - export*.go, import*.go and update*.go write and read copies of the ledger.
 //
-// They use three further terms. A sync point is an entry at which the state is durable, so that a
+// They use these further terms. A sync point is an entry at which the state is durable, so that a
 // snapshot can be made of it. The sources are the archive and the copies in Options.RepairFrom. The
 // guard (package takeover) compares the log with the archive, and decides whether the directory may
 // write.
+//
+// An epoch is a period with one fixed membership. A checkpoint is an entry at which the voters sign
+// the hash of the state. A node is in quarantine, and refuses requests, if the other voters
+// contradict its state or its history. A directory is fenced, and writes nothing, once it has read
+// in the archive that another directory was promoted. A scrub rereads the files to find damage.
 package embedded

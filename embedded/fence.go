@@ -32,5 +32,6 @@ func showsRaisedRules(g *juno.Genesis, e snapshot.Element) bool {
 		progress, _ := state.ParseProgress(e.Value) // the audit reports a bad one
 		return progress.Journal()
 	}
+	// A genesis without contracts has no such parameter, so a later entry has set it.
 	return g.Contracts == 0 && bytes.Equal(e.Key, state.AppendParamKey(nil, state.ParamContracts))
 }

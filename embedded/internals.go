@@ -36,7 +36,7 @@ func (i internals) Guard() *takeover.Guard { return i.l.guard }
 func (i internals) Coverage() *coverage.Tracker { return i.l.coverage }
 
 // Follow brings a reader up to a position that the directory's node has executed. The log may have
-// no certificate of it yet (N9c).
+// no certificate of it yet.
 func (i internals) Follow(executed juno.Pos) error { return i.l.followNode(executed) }
 
 // Export is like Ledger.Export, and reports progress: snapshotting counts the elements of a new

@@ -197,10 +197,10 @@ type Ledger struct {
 
 // Open opens the ledger in a directory, replays the entries that the stored state lacks, and starts
 // the node. The directory is locked until Close, so a second Open, in this or another process,
-// returns datadir.ErrLocked. OpenReader needs no lock.
+// returns datadir.ErrLocked. OpenReader needs no lock. An Open that fails may already have done
+// some steps of a start, such as rebuilding the state or repairing the log.
 //
-// An Open that fails changes only files that can be rebuilt from the log, or that were damaged. If
-// the start needs entries that are damaged, Open waits until the other nodes have supplied them.
+// If the start needs entries that are damaged, Open waits until the other nodes have supplied them.
 // Without a Transport it then fails with wal.ErrCorrupt, unless an archive or Options.RepairFrom
 // has them.
 //

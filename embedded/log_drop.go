@@ -121,6 +121,8 @@ func (l *clusterLog) drop() error {
 	if index = min(index, held); index <= db.LogBehind {
 		return nil
 	}
+	// The last db.LogBehind entries stay in the log, so they need no confirmation. A result of 0
+	// means that nothing is confirmed yet.
 	if index = l.confirmed(index-db.LogBehind) + db.LogBehind; index == db.LogBehind {
 		return nil
 	}

@@ -35,8 +35,8 @@ func toInfo(l snapshot.Listed) juno.SnapshotInfo {
 }
 
 // Snapshot writes a signed snapshot of the current state, while commands go on. It then removes the
-// oldest snapshots beyond the setting snapshots_kept. progress, if not nil, counts the elements;
-// their total is not known, and is reported as 0.
+// oldest snapshots beyond the setting snapshots_kept, except the ones that a shortened log needs.
+// progress, if not nil, counts the elements; their total is not known, and is reported as 0.
 func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err

@@ -143,6 +143,7 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	case m.run.restated != nil:
 		t.restates = true
 	case !replayed:
+		// A command that changes an element moves Progress.quiet past its own entry.
 		t.changed = t.changed || m.run.progress.quiet == e.Index+1
 	case t.first.entry == 0:
 		t.first = repetition{entry: e.Index, of: first.Index, time: first.Time}

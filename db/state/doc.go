@@ -33,10 +33,15 @@
 //     as an error. An error that Apply itself returns stops the ledger.
 //   - A reference is a name that a client gives to a payment. A command that repeats an applied one
 //     under the same reference is a replay: it gets the first result, and moves no money.
+//   - An idempotency key names a whole group. Unlike a reference, it also remembers a refusal.
 //   - A pending entry is a hold or a scheduled payment. It reserves money until it is captured, is
 //     voided or expires. Its holder is the client who may capture it.
 //   - The signers of a command are its sender and its cosigners. A guard is a condition on the
 //     signers, such as who may debit an account.
+//   - A deal is a command with a reference and a deadline, which other clients cosign before its
+//     sender submits it (cosigners.go).
+//   - A program is a command in Hopper, the language of contracts, or in Hoplite, the language of
+//     Juno's prototype. A module is a deployed contract, and a vault is an account for its money.
 //   - A limited client has a scope: the accounts that it may see and debit. The results of its
 //     commands must reveal nothing about other accounts (scope.go).
 //   - The terms of an account are its kind, status, limits and tags. Its floor is the lowest
@@ -110,9 +115,10 @@
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a payment
 // names it, anyone may debit it without limit, and anyone may adjust balances and create
-// currencies. In all other ledgers an account belongs to the client that created it. Only that
-// client may debit it, and never below zero; operators adjust balances and create currencies.
-// With client protection (Mode.Protected) they cannot debit the accounts of others; see protect.go.
+// currencies. In all other ledgers an account belongs to the client that created it. By default
+// only that client may debit it, and not below zero; operators adjust balances and create
+// currencies. With client protection (Mode.Protected) they cannot debit the accounts of others; see
+// protect.go.
 //
 // # What holds after every entry
 //

@@ -28,7 +28,8 @@ type Effects struct {
 	// Writes has every changed element once, in the order of their first change. The session
 	// elements come last.
 	Writes []Write
-	// Ops has the movements of money in order, as Operations returns them.
+	// Ops has the movements of money in order, as Operations returns them. It stays empty for a
+	// journal command that the view has parsed ahead (decoded.go).
 	Ops []Op
 
 	// statements are the executed statements of a journal command, or of an entry that ended

@@ -167,6 +167,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	if err := j.claimID(i, st); err != nil {
 		return err
 	}
+	// run.dated is 0 for the commit day, whether or not the statement names that day.
 	if j.dated = st.Entry.Date; j.dated != 0 && (j.dated == j.today() || !j.unified()) {
 		j.dated = 0
 	}

@@ -103,6 +103,7 @@ func (j *journalRun) closeBooks(i int, st *journal.Statement) error {
 	} else if !ok {
 		return refuse(juno.CodeAuth, "only an operator may close the books")
 	}
+	// A statement without a date is "CloseBooks ahead N days".
 	if st.Through == 0 {
 		return j.closeAhead(st.Limit)
 	}

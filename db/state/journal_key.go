@@ -40,14 +40,16 @@ func (r *run) recordKey(result *juno.Result) {
 		return
 	}
 	first := juno.Outcome{Index: r.entry.Index, Time: r.entry.Time, Result: *result}
-	// If the command is a replay by its reference, the key stands for the original entry.
+	// If the command has repeated an earlier one under the same reference, the key stands for that
+	// earlier entry.
 	if earlier, ok := journal.Replayed(result); ok {
 		first = earlier
 	}
 	ref := journal.Reference{
 		Index: first.Index, Time: first.Time, Content: r.key.content, Code: result.Code,
 	}
-	// A longer value is not stored here, and remains only in the result of its entry.
+	// A longer value is not stored here, so a retry gets the first result without its value. The
+	// value remains in the result of its entry.
 	if len(first.Result.Value) <= journal.ValueBytesMax {
 		ref.Value = first.Result.Value
 	}

@@ -131,6 +131,7 @@ func (d *keyDigest) addRows(module, row string) {
 		if value := d.get(append(slices.Clip(from), row...)); value != nil {
 			d.add(append(juno.AppendText(nil, table), value...))
 		}
+		// The byte after the separator makes the next scan begin after all rows of this table.
 		from = append(slices.Clone(from[:len(from)-1]), separator+1)
 	}
 }

@@ -79,7 +79,7 @@ func (r *run) perform(st *Statement) (value string, err error) {
 }
 
 // refused handles the error of a command. For a *Refusal it discards the effects, and returns the
-// refusal as the result. Any other error comes from the view, and is returned as it is.
+// refusal as the result. Any other error is returned as it is.
 func (r *run) refused(err error) (juno.Result, error) {
 	refusal, ok := errors.AsType[*Refusal](err)
 	if !ok {

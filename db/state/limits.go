@@ -20,9 +20,8 @@ type balanceChange struct {
 	held              *journal.Held  // may be nil
 }
 
-// checkChange refuses a change that the status or the limits of the account forbid. Every way to
-// move money ends with this check. A balance that is already beyond a limit may move towards that
-// limit.
+// checkChange refuses a change that the status or the limits of the account forbid. A balance that
+// is already beyond a limit may move towards that limit.
 func (r *run) checkChange(c *balanceChange) error { return r.conceal(c.account, r.checkTerms(c)) }
 
 // conceal replaces a refusal about an account outside the scope by one that has only its code. It

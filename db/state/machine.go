@@ -130,13 +130,14 @@ func NewMachine() *Machine {
 // a function of the view and the entry: every node gets the same result and the same writes. Before
 // the head of an atomic batch, the caller must call Decide.
 //
-// Any payload gives a result. A refused command changes only the session elements, its sender's
-// quota and the record of its idempotency key. A log that Prefix has validated has no malformed
-// payload, unknown key or repeated request id. If Apply meets one all the same, it refuses the
-// entry.
+// A refused command changes only the session elements, its sender's quota and the record of its
+// idempotency key. A log that Prefix has validated has no malformed payload, unknown key or
+// repeated request id. If Apply meets one all the same, it refuses the entry.
 //
-// An error means that the view cannot be read, has malformed elements, or is not the state right
-// before the entry. The caller must then stop, and must ignore fx.
+// Apply returns an error if it cannot execute the entry at all. For example, the view cannot be
+// read, has malformed elements or is not the state right before the entry, the entry raises the
+// rules to a version that this release does not know, or Decide was not called. The caller must
+// then stop, and must ignore fx.
 func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, error) {
 	fx.Reset()
 	before, err := view.Get(keyProgress)

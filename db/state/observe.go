@@ -45,7 +45,7 @@ func (r *run) observe(name string) (string, error) {
 }
 
 // observeAll returns the value of ObserveAccounts: the lines of all accounts in the scope, in byte
-// order, truncated at observeLinesMax.
+// order, truncated at observeLinesMax or observeBytesMax.
 func (r *run) observeAll() (string, error) {
 	ranges := r.scope.Ranges()
 	names, cut, err := firstAccounts(r.view, ranges)

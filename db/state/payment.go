@@ -11,9 +11,10 @@ import (
 	"juno/internal/command/payment"
 )
 
-// Since juno.RulesAtomic, every command that is not a program moves money through pay and
+// Since juno.RulesAtomic, a transfer, a Post and a Reverse move money through pay and
 // checkPayments, which make their checks in the order that package payment defines. A program gets
-// the same checks through paymentView.
+// the same checks through paymentView. An AdjustAccount (ledger.go) and the capture of a pending
+// entry (pending_capture.go) have code of their own.
 
 // unified reports whether the ledger follows juno.RulesAtomic or later rules. Every way to write a
 // payment then follows the rules of this file.

@@ -89,8 +89,9 @@ func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 }
 
 // payPending books the postings lines, whose sums by side are part, and takes them off the pending
-// entry. The entry has reserved the funds and the space below the ceilings. So only the status of
-// an account or an unfunded debit can forbid the payment. After a refusal nothing has been written.
+// entry. The entry has reserved the funds and the space below the ceilings, so they are not checked
+// again, except for an unfunded debit (see reserve). The status of each account is checked. These
+// checks precede the first write.
 func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 	left := slices.Clone(p.Postings)
 	if err := r.deductPending(p, left, part); err != nil {

@@ -65,6 +65,8 @@ func (r *run) walkQueue() error {
 	var next []deadline
 	for read, bytes := 0, 0; ; read, next = read+1, next[1:] {
 		if len(next) == 0 {
+			// The first scan reads dueReadFirst deadlines. A later one reads as many as the step
+			// may still take, and one more, at which the next step begins.
 			var err error
 			next, err = r.readQueue(min(dueReadFirst+read*dueReadMax, dueReadMax+1-read))
 			if len(next) == 0 || err != nil {

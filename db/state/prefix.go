@@ -9,8 +9,9 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// These errors are the reasons for which Prefix refuses an entry. Such an entry must not get into
-// the log. Prefix also passes on the errors of the keyring and of the decoders.
+// These errors are reasons for which Prefix refuses an entry. Such an entry must not get into the
+// log. Prefix also returns other errors, such as juno.ErrHalted and the errors of the keyring and
+// of the decoders.
 var (
 	// ErrUsed means that the client has used the request id before, or that the id has left its
 	// window.

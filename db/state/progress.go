@@ -101,7 +101,7 @@ func (p *Progress) knownRules() uint8 {
 	return 0
 }
 
-// Journal reports whether the ledger follows juno.RulesJournal.
+// Journal reports whether the ledger follows juno.RulesJournal or later rules.
 func (p *Progress) Journal() bool { return p.quiet != 0 }
 
 // AppendProgress appends the canonical bytes of p: version (1), index (uvarint), time (uvarint),

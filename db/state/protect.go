@@ -9,10 +9,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file has every rule that client protection adds to commands (docs/CONCEPTS.md). Under client
-// protection, an operator alone can neither debit another client's account nor gain the right to do
-// so. The rules for keys are in juno.KeyOp.VerifyUnder. An operator can enrol new clients, so no
-// rule may rely on a signer not being an operator.
+// This file has the checks that client protection adds to commands (docs/CONCEPTS.md), except for
+// the reservation of names in claims.go. Under client protection, an operator alone can neither
+// debit another client's account nor gain the right to do so. The rules for keys are in
+// juno.KeyOp.VerifyUnder. An operator can enrol new clients, so no rule may rely on a signer not
+// being an operator.
 
 // protected reports whether the ledger protects its clients.
 func (r *run) protected() (bool, error) {

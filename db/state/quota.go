@@ -82,8 +82,8 @@ func (r *run) chargeStorage(result *juno.Result) error {
 	need := logged + uint64(written+r.resultBytes(result))
 	_, repeated := replay.First(result)
 	// Three kinds of commands keep their result. The sender of a replay must learn that its command
-	// was applied. Without SetQuota, operators could lock themselves out. And a command of a
-	// refused atomic batch already has the result that the verdict gives it.
+	// was applied. If a SetQuota were refused, operators could lock themselves out. And a command
+	// of a refused atomic batch already has the result that the verdict gives it.
 	if exempt := repeated || r.setsQuota || r.aborts(); !exempt && q.Used+need > q.Limit {
 		r.fx.Reset()
 		*result = refuse(juno.CodeQuota, "%s has used %d bytes of a storage quota of %d, and "+

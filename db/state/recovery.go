@@ -97,6 +97,7 @@ func (r *run) recover(c *juno.ConfigChange) error {
 // sandboxKeys returns the keys after the entry that begins a sandbox. First come the earlier keys
 // in their order, all of them ended. The sandbox's own keys follow.
 func sandboxKeys(before []juno.KeyRecord, c *juno.ConfigChange) (all []juno.KeyRecord) {
+	// The recovery is the entry after the head, and the keys change from the entry after that.
 	from := c.Head.Index + 2
 	for _, k := range before {
 		k.Until = cmp.Or(k.Until, from)

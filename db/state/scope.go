@@ -15,9 +15,9 @@ import (
 )
 
 // A command of a limited sender may credit any account, and may debit the accounts of its
-// cosigners. Anything else that it does with an account or a module outside its scope is refused
-// before the state is read. Its result must reveal nothing about the accounts outside the scope
-// (docs/PRIVACY.md).
+// cosigners. It may not otherwise read or change an account or a module outside its scope. Its
+// result may show whether such an account exists and takes a payment, but must not reveal its
+// balance or its terms (docs/PRIVACY.md).
 
 func appendScopeKey(b []byte, client string) []byte {
 	return append(append(b, journal.ScopePrefix...), client...)

@@ -34,7 +34,7 @@ func (v Verb) String() string {
 	return "unknown"
 }
 
-// Statement is the parsed text of a built-in command. Its strings point into that text.
+// Statement is the parsed text of a built-in command. Its strings may point into that text.
 type Statement struct {
 	Verb Verb
 	// Accounts is the route of a transfer, or the one account that the command names, if any.

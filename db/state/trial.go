@@ -22,8 +22,9 @@ type Trial struct {
 }
 
 // Try executes a command right after the state in the view, as if it were in entry e and the given
-// keys had signed it. The first signer is the sender. Try changes nothing. It makes every check
-// that Apply would make, except the checks of the request id and of the signatures.
+// keys had signed it. The first signer is the sender. Try changes nothing. It makes the checks of
+// the command's execution, but not the checks that Apply makes before it: the request id, the
+// command's expiry, the validity of the keys, and the cosigners' signatures.
 //
 // If the view belongs to a limited reader, the command also runs within that reader's scope.
 func (m *Machine) Try(

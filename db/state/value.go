@@ -10,9 +10,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// valueVersion is the first byte of the values of elements. Only a Balance has no version, because
-// it is written twice per transfer and must be short. Each value has exactly one encoding, and its
-// parser accepts no other.
+// valueVersion is the first byte of most values that this package encodes. A Balance has no
+// version, because it is written twice per transfer and must be short. Each value has exactly one
+// encoding, and its parser accepts no other.
 const valueVersion = 1
 
 // Account is the value of an account's element.
@@ -252,10 +252,10 @@ func ParseConfig(value []byte) (*juno.EpochConfig, error) {
 // deadlines are held.
 type Mode struct {
 	Halted bool
-	// Nonce is the nonce of the newest order to halt, resume or upgrade. The next order must have a
-	// higher one.
+	// Nonce is the nonce of the newest order to halt, resume or upgrade, unless a recovery has
+	// changed it since (see Mode.recovered). The next order must have a higher one.
 	Nonce uint64
-	// Set is the entry of that order, or 0 if there was none.
+	// Set is the entry of that order or recovery, or 0 if there was none.
 	Set juno.Index
 
 	// These three fields are the counterparts of Halted, Nonce and Set for client protection

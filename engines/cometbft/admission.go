@@ -206,6 +206,7 @@ func (a *admission) admits(peer p2p.ID, who introduction) bool {
 	n := a.node
 	present, turn := newestOf(n.options, n.status.Load().Config), n.turn.Load()
 	_, pinned := a.pinned[peer]
+	// After a change, the previous members stay admitted until their last block is decided.
 	if who.isMember(present) || n.done.Load()+1 < turn.from && who.isMember(turn.before) {
 		if m, _, member := present.Member(who.node); member && pinned {
 			a.remember(peer, m, who.keys)

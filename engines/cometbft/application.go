@@ -62,9 +62,11 @@ func (a *application) Info(
 		return nil, err
 	}
 	r := &abci.ResponseInfo{Data: "juno " + a.options.Cluster.String()}
+	// Report the block before the log's newest one, so that CometBFT delivers that one again.
 	if held > a.chain.document.InitialHeight {
 		r.LastBlockHeight = held - 1
 	}
+	// If the file of heights shows that CometBFT has committed the block, there is no need.
 	if noted := a.committed.read(); noted >= held && noted > 0 {
 		_, state, err := a.options.StateHash(ctx)
 		if err != nil {

@@ -5,7 +5,7 @@ import (
 	"juno/internal/command/cost"
 )
 
-// budgets is the gas that each client has in a proposed block. It stays within cost.Budget, which
+// budgets is the gas that each client has in a proposed block. It stays near cost.Budget, which
 // bounds the delay for the others. That is the proposer's choice: a block with more is valid.
 type budgets map[string]int64
 

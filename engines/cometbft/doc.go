@@ -46,6 +46,9 @@
 // and the port on which its CometBFT listens. A *legacy* member runs release 0.6.0 or an earlier
 // one, and sends none. An observer that lags fetches many blocks at once (follow.go).
 //
+// The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
+// against which new entries are validated before they are written.
+//
 // # Guarantees
 //
 // Two nodes that have executed the same blocks have the same log and the same state, as Juno's own

@@ -19,7 +19,8 @@ type block struct {
 	taken   []taken // one for each transaction
 	entries []juno.Entry
 	results []juno.Result // one for each entry
-	before  *juno.EpochConfig
+	// before is the membership in force before the block.
+	before *juno.EpochConfig
 }
 
 // taken locates a transaction in its block: at is the position of its first entry, and count the
@@ -67,6 +68,7 @@ func (a *application) finalize(
 	if err != nil {
 		return nil, err
 	}
+	// The block has ended, so the cache of one large parsed transaction is emptied.
 	a.finalized, a.large = r.Height, nil
 	response := &abci.ResponseFinalizeBlock{
 		AppHash: state[:], ValidatorUpdates: b.updates(a.prefix.Config(), a.prefix.Rules()),
@@ -88,6 +90,7 @@ func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
 		if errs[i] != nil {
 			continue
 		}
+		// An empty log first gets an entry that belongs to no transaction; see txChecker.begin.
 		if a.prefix.Last() == 0 {
 			first, err := a.begin(r.Height, r.Hash, now)
 			if err != nil {
@@ -117,7 +120,7 @@ func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
 	return a.apply(b)
 }
 
-// commit makes entries durable that the prefix has accepted.
+// commit writes and syncs entries that the prefix has accepted. They are then never rolled back.
 func (a *application) commit(g cluster.Group) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()

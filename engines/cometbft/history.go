@@ -46,7 +46,8 @@ func (s *historySource) Newest(context.Context) (juno.Head, error) {
 }
 
 // installHistory installs a checkpoint by fetching and executing all entries up to it. It reports
-// false if the node wants only the state, or if no member sends the entries.
+// false if the node wants only the state, if its log is shortened or goes beyond the checkpoint, or
+// if no member sends the entries.
 func (n *Node) installHistory(b *bootstrap) (bool, error) {
 	at := b.checkpoint.Pos()
 	if _, err := os.Stat(historyPath(n.home)); err != nil || n.options.Log.First() > 1 ||

@@ -23,8 +23,8 @@ import (
 	"juno/internal/health"
 )
 
-// Node is a node that runs CometBFT. Its methods are safe for concurrent use, and behave as package
-// cluster documents them for its Node.
+// Node is a node that runs CometBFT. Its methods are safe for concurrent use. They behave as
+// package cluster documents them for its Node, unless their comments say otherwise.
 type Node struct {
 	application
 	comet  *comet.Node
@@ -235,7 +235,8 @@ func (n *Node) Halt(change *juno.ModeChange) error {
 	return err
 }
 
-// Revolution implements embedded.Node.
+// Revolution implements embedded.Node. It always returns an error, because CometBFT has no lasting
+// leader.
 func (n *Node) Revolution(*consensus.Revolution) error {
 	return errors.New("ask for another leader: CometBFT gives each block another proposer by " +
 		"itself")

@@ -52,6 +52,9 @@ func (p *progress) markLegacy(id juno.NodeID) {
 	p.members[id] = member{legacy: true}
 }
 
+// hear records the heartbeat of a member. If this node has reached the target and a quorum of
+// voters has been heard recently, it sets the next target: the highest entry that more voters claim
+// to have executed than may be faulty.
 func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

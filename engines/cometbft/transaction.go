@@ -12,8 +12,8 @@ import (
 
 const (
 	transactionVersion = 1
-	// transactionBytesMax lets several transactions fit in a block. Clients sign batches of less
-	// than a megabyte.
+	// transactionBytesMax lets several transactions fit in a block. It limits all transactions but
+	// atomic batches.
 	transactionBytesMax = 4 << 20
 	// atomicBytesMax is the limit for an atomic batch, with the type and length of each entry. A
 	// block holds 53 MiB.

@@ -21,6 +21,8 @@ func (b *block) updates(after *juno.EpochConfig, rules uint8) []abci.ValidatorUp
 	power, raising := int64(firstPower), false
 	if rules >= juno.RulesAtomic {
 		power = evenPower
+		// A change of the mode may have raised the rules, and the genesis has given firstPower. In
+		// both cases every voter gets its power again.
 		raising = b.height == 1 || slices.ContainsFunc(b.entries, func(e juno.Entry) bool {
 			return e.Type == juno.EntryMode
 		})
