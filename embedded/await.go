@@ -17,8 +17,8 @@ const (
 // ledger is halted, has ended the pending entries that were due at the time of the newest entry.
 // After that, the ledger changes by itself only when another deadline passes.
 //
-// It does not wait if the ledger began with several voters or the node's status is Superseded, and
-// it gives up after leadWithin. It returns an error only if the node has stopped.
+// It does not wait if the ledger began with several voters or is halted permanently, and it gives
+// up after leadWithin. It returns an error only if the node has stopped.
 func (l *Ledger) awaitLead() error {
 	if len(l.dir.Genesis.FirstConfig().Voters) > 1 || l.node.Status().Superseded {
 		return nil

@@ -40,8 +40,9 @@ func (c *Client) RotateTo(ctx context.Context, file string) (juno.Outcome, error
 	})
 }
 
-// Revoke ends a key permanently. A client may revoke its own keys, and an operator the keys of any
-// client.
+// Revoke ends a key permanently. A client may revoke its own keys, and an operator the keys of
+// other clients. Under client protection, revoking another operator's key needs the approval of
+// administrators; see SendKeyOp.
 func (c *Client) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return c.changeKeys(ctx, "", func(k *submit.Keys) (juno.Outcome, error) {
 		return k.Revoke(ctx, id)

@@ -7,8 +7,9 @@
 // # What it reads and sends
 //
 // It reads /v1/entries of a gateway (package gateway), and checks that every entry follows the one
-// before it in the hash chain. A message holds one or more entries, one line of JSON each, as the
-// gateway writes them. While a receiver is slow the entries wait in the log, and nowhere else.
+// before it in the hash chain. A token with a scope gets no hashes, so only the indexes are checked
+// then. A message holds one or more entries, one line of JSON each, as the gateway writes them.
+// While a receiver is slow the entries wait in the log, and nowhere else.
 //
 // # The cursor
 //

@@ -28,7 +28,8 @@ type Options struct {
 	EntriesMax int
 	// Once ends the feed when it has delivered all entries that existed at its start.
 	Once bool
-	// Warn receives the failures that the feed retries. It may be nil.
+	// Warn receives warnings, such as the first, second, fourth and eighth failure of an operation
+	// that the feed retries. It may be nil.
 	Warn func(string)
 	// PauseMin and PauseMax are the first and the longest pause before a retry.
 	// Jitter shortens each pause by up to half. Defaults: 100 ms and a minute. A server's
@@ -38,7 +39,8 @@ type Options struct {
 
 // Sink is a receiver of entries, such as a webhook.
 type Sink interface {
-	// Send returns nil once the receiver has confirmed the message. The caller owns it.
+	// Send returns nil once the receiver has confirmed the message. The message still belongs to
+	// the caller, who may send it again.
 	Send(ctx context.Context, m *Message) error
 	// Close ends the connection. A message that was sent and not confirmed may have arrived.
 	Close() error

@@ -32,7 +32,8 @@ const (
 	refusalBytesMax = 4096
 )
 
-// ErrOther means that the cursor comes from another ledger than the source serves.
+// ErrOther means that the cursor comes from another ledger, or another history, than the source
+// serves.
 var ErrOther = errors.New("this is not the log that the cursor comes from")
 
 // permanentError is an error that a retry cannot fix.

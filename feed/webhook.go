@@ -101,6 +101,7 @@ func standardSigner(secret []byte) (*standardwebhooks.Webhook, error) {
 	if !ok {
 		return nil, nil
 	}
+	// The library wants base64 that is padded to a multiple of four characters.
 	signer, err := standardwebhooks.NewWebhook(key + strings.Repeat("=", -len(key)&3))
 	if err != nil {
 		return nil, errors.New("the secret begins with whsec_ but the rest is not base64: its " +

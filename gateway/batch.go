@@ -21,7 +21,8 @@ import (
 
 const (
 	// largeBatchesMax is how many batches with more than largeBatchBytes of text are in memory at
-	// once. The ledger executes them one after the other anyway.
+	// once, apart from the shares of further tokens (see queryPlaces). The ledger executes them one
+	// after the other anyway.
 	largeBatchesMax = 2
 	largeBatchBytes = 1 << 20
 )

@@ -33,7 +33,8 @@ func (g *Gateway) credentialOf(r *http.Request) credential {
 	return credential{}
 }
 
-// lookup returns the credential's line, or one that allows nothing. An expired line keeps its name.
+// lookup returns the credential's line, or one that allows nothing. The line of an expired secret
+// keeps its name, so that the refusal can say that it has expired.
 func (c credential) lookup(all []token) token {
 	switch {
 	case c == credential{}:

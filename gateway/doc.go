@@ -32,8 +32,8 @@
 // cannot change or forge them. It signs commands itself only if an operator has given it the key of
 // a client (Options.Sign), and then it reports that client in its status.
 //
-// Without Options.Tokens every caller may read, and relay signed commands, but pages of other sites
-// may not. With tokens, a caller's role and scope decide.
+// Without Options.Tokens every caller may read and submit commands, but pages of other sites may
+// not. With tokens, a caller's role and scope decide.
 //
 // # Responses
 //

@@ -55,7 +55,8 @@ type subject struct {
 }
 
 // isJournal reports whether the entry is an applied journal command that can move money. Under
-// earlier rules a memo may begin with a word that is a verb since.
+// earlier rules a memo may begin with a word that later rules have made a verb. So a text with such
+// a word counts only if the ledger has executed it as a Capture.
 func (s *subject) isJournal() bool {
 	return s.kind != "" && juno.CommandLanguage(s.text) == juno.LanguageJournal &&
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())

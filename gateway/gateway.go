@@ -25,7 +25,8 @@ import (
 type Options struct {
 	// Version is the program's version.
 	Version string
-	// Tokens say who may do what. If it is nil, everybody may read, and relay signed commands.
+	// Tokens say who may do what. If it is nil, everybody may read, relay signed commands and, with
+	// Sign, have commands signed.
 	Tokens *Tokens
 	// Sign, if not nil, signs the commands that callers send as text. Every caller who may submit
 	// them acts as this client.
@@ -45,10 +46,12 @@ type Options struct {
 	NumbersSpread juno.RequestID
 	// Postgres, if not nil, returns the statistics of the PostgreSQL port for /metrics.
 	Postgres func() juno.PostgresReport
-	// QueriesMax is how many statements run at once; more are refused, unless their token has
-	// less than an equal share of that number. Default: 64.
+	// QueriesMax is how many statements of readers run at once; more are refused, unless their
+	// token has less than an equal share of that number. The lookups that writes make have the same
+	// limit, counted separately. Default: 64.
 	QueriesMax int
-	// FollowersMax is how many callers follow the log at once. Default: 256.
+	// FollowersMax is how many callers follow the log at once, with the same exception for an equal
+	// share. Default: 256.
 	FollowersMax int
 	// StuckAfter is how long a write to a caller that has stopped reading may block. Default: 30
 	// seconds.

@@ -201,5 +201,7 @@ func (g *Gateway) endOfHistoryPage(r *http.Request, name, first juno.Value, at j
 		found = append(found, juno.Index(row[0].Integer))
 	}
 	read = rows.Head().Index
+	// found has the entries of the page's last row and of the row after it. If it is empty, the
+	// history is shorter than a page, which then ends at the entry that was read.
 	return append(found, read)[0], len(found) > 1, read, rows.Err()
 }

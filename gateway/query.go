@@ -219,8 +219,9 @@ func readArgs(text json.RawMessage) ([]juno.Arg, error) {
 	return args, nil
 }
 
-// readValue reads an argument: a string, a whole number, true, false, null, or an object with a
-// type and the text of a value, {"type":"amount","value":"12.50"}.
+// readValue reads an argument: a string, a number, true, false, null, or an object with a type and
+// the text of a value, {"type":"amount","value":"12.50"}. A number that is no 64-bit integer
+// becomes an exact amount.
 func readValue(text json.RawMessage) (juno.Value, error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber() // a number is never taken for a floating-point one

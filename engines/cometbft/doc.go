@@ -59,6 +59,6 @@
 //
 // # What it does not do
 //
-// No block is ever removed. CometBFT's files keep growing, even if the log drops its certified
-// entries.
+// A running node never removes a block. CometBFT's files keep growing, even if the log drops its
+// certified entries.
 package cometbft
