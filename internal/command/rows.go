@@ -9,35 +9,39 @@ import (
 // Row is a row of an INSERT.
 type Row = written.Row[juno.Amount]
 
-// Call sets c as the only command of a write, and returns the write.
+// Call sets c as the only command of a write, and returns the write. A write is a parsed INSERT or
+// CALL. Besides its Texts, it has the fields of each row, which written.Of gives access to.
 func Call(w *juno.Write, c Parsed) *juno.Write {
 	w.Texts, *written.Of[juno.Amount](w) = []string{c.Text}, []Row{{Text: c.Text, Called: &c}}
 	return w
 }
 
-// At returns the command of row i of a write, from 0. If that is a Post of transfers or postings,
-// it returns its entry instead, which the caller may complete before it calls Of. The command then
-// has no Journal, and a Text only if that is known to be the canonical one of the entry.
+// At returns the command of row i of a write, from 0. If the row is a Post that an INSERT into
+// transfers or postings has made, At returns its journal entry instead, and c.Journal is nil. The
+// caller may change the entry, for example to add a date, and then makes the command with [Of]. If
+// it changes nothing and c.Text is not empty, it can use that text.
 func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	var r *Row
 	if rows := *written.Of[juno.Amount](w); i < len(rows) && rows[i].Text == w.Texts[i] {
 		r = &rows[i]
 	}
 	switch {
-	// parse the text below; a caller may have set Texts
+	// The fields do not describe the row, so its text is parsed below: a caller has set Texts
+	// itself, or the row has tags or opens an account, for which Row has no fields.
 	case r == nil || r.Tagged || w.Into == "accounts":
 	case r.Called != nil:
 		return *r.Called.(*Parsed), nil, nil
 	case r.Post:
 		return Parsed{Text: r.Text, Language: juno.LanguageJournal}, entryOf(r), nil
 	default:
+		// The row is a plain transfer(…), which is in the language Hoplite.
 		return Parsed{Text: r.Text, Language: juno.LanguageHoplite}, nil, nil
 	}
 	c, err = Read(w.Texts[i])
 	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
 		return Parsed{}, &c.Journal.Statements[0].Entry, nil
 	}
-	if r != nil && r.Tagged { // the row's tags may exceed a limit
+	if r != nil && r.Tagged { // the Post is invalid if its tags exceed a limit
 		if _, invalid := journal.Parse(r.Text); invalid != nil {
 			err = &juno.QueryError{Message: "tags: " + invalid.Cause, Code: "22023", Offset: -1}
 		}

@@ -27,7 +27,7 @@ type aloneRun struct {
 	ledger  *embedded.Ledger
 	client  *embedded.Client
 	session *backend.Session
-	early   juno.Index // three moments for the audit
+	early   juno.Index // early and middle are the past entries that the audit reads
 	middle  juno.Index
 }
 

@@ -24,7 +24,8 @@ const (
 	clusterNodes = 4
 	// checkpointEvery is small enough for the prototype's payments alone to reach a snapshot.
 	checkpointEvery = 2 * commands
-	// waitTimeout limits every wait for the cluster. Only a broken cluster takes so long.
+	// waitTimeout limits a wait for a status, a payment or a query. Only a broken cluster takes so
+	// long.
 	waitTimeout = time.Minute
 	// lookWithin is how long nodes have to report their status, and lookEvery how often they are
 	// asked.

@@ -4,7 +4,8 @@
 //
 // Whether a node votes and whether it answers are separate questions. A node that rebuilds its
 // state votes and does not answer, and an observer answers and does not vote. A write needs a
-// quorum of voters that vote, and f+1 that answer.
+// quorum of voters that vote, and f+1 that answer, where f is the number of voters that may be
+// faulty. The engine of a node is its consensus protocol: Juno's own, or CometBFT.
 //
 // A node supplies the evidence (juno.NodeReport.Stalled, see cluster/progress.go). Nodes of earlier
 // releases do not, so only the other fields of their reports count.
@@ -96,7 +97,8 @@ type Cluster struct {
 	// Down reports whether so many voters say that they hear no quorum that the remaining ones
 	// cannot have one. If it is false, a stall may be due to the network of whoever has asked.
 	Down bool
-	// DeadlinesHeld reports whether more voters say that deadlines are held than may be faulty.
+	// DeadlinesHeld reports whether so many voters say that deadlines are held that the remaining
+	// ones are no quorum.
 	DeadlinesHeld bool
 }
 
@@ -175,7 +177,7 @@ func LagMax(r *juno.NodeReport) uint64 {
 }
 
 // Lag returns how many entries are committed and not executed by a node. Of the commit indexes that
-// its peers claim, as many of the highest are ignored as voters may be faulty.
+// its peers claim, the highest may be lies: as many are ignored as a quorum can do without voters.
 func Lag(r *juno.NodeReport) uint64 {
 	claims := make([]juno.Index, len(r.Peers))
 	for i := range r.Peers {

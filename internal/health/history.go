@@ -31,8 +31,9 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 	return all
 }
 
-// SharedArchive returns an archive that more voters have in their settings than may be faulty;
-// empty if there is none. Nodes before 0.7.0 report S3 without the prefix, and do not count.
+// SharedArchive returns an archive that so many voters have in their settings that the remaining
+// ones are no quorum; empty if there is none. Nodes before 0.7.0 report S3 without the prefix, and
+// do not count.
 func SharedArchive(config *juno.EpochConfig, voters []*juno.NodeReport) string {
 	named := map[string]int{}
 	for _, r := range voters {

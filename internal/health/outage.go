@@ -38,8 +38,8 @@ func SharesOutage(r *juno.NodeReport, config *juno.EpochConfig) bool {
 	return silent < Quorum(config, onOtherEngine(r))
 }
 
-// Outage measures for how long the cluster may have been committing without a node or a gateway. It
-// is safe for concurrent use.
+// Outage measures for how long a server, which is a node or a gateway, may have been missing the
+// entries that the cluster commits. It is safe for concurrent use.
 type Outage struct{ began atomic.Pointer[time.Time] }
 
 // Observe records the result of a check. It has passed if the server is ready, or if no other

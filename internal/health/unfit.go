@@ -29,14 +29,15 @@ const (
 // node may serve. The ports report it as 503 and 57P03, on which clients try their next address.
 var ErrUnfit = errors.New("this node cannot serve the request")
 
-// The errors of a Verdict. Each is an ErrUnfit, and also the error of package juno by which Go
-// programs and the client protocol recognize it.
+// The errors of a Verdict. Each is an ErrUnfit. All but ErrStopped also wrap the error of package
+// juno by which Go programs and the client protocol recognize it.
 var (
 	// ErrRemoved refuses what a removed node would need the others for.
 	ErrRemoved = unfit(Removed+": use another node", juno.ErrNoQuorum)
 	// ErrKeyRefused is the ErrRemoved of a node that reports KeyRefused.
 	ErrKeyRefused = unfit(KeyRefused+": use another node", ErrRemoved)
-	// ErrQuarantined refuses every request to a node that the other voters contradict.
+	// ErrQuarantined refuses requests to a node that the other voters contradict; readRefusal has
+	// the exception.
 	ErrQuarantined = unfit(statecheck.ErrDiffers.Error()+"; use another node", juno.ErrBusy,
 		statecheck.ErrDiffers)
 	// ErrRebuilding refuses requests to a node that reports Rebuilding.

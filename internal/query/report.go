@@ -79,7 +79,7 @@ func Continues(code juno.Code) bool {
 }
 
 // Tried is the report on a step that was refused, was a replay, has a value, or ran a program or a
-// reversal. Other steps have none.
+// reversal. Other steps have one only with Report.Keys.
 type Tried struct {
 	Step   int
 	Result juno.Result // with Status, Code, Message, Value and Gas

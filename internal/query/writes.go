@@ -50,8 +50,8 @@ type Writes struct {
 	// must be empty if there are Steps.
 	Client, Command string
 	// Time is the commit time with which the writes are executed, if it is later than the time of
-	// the preceding entry. It decides default dates, so a transaction passes the time at which it
-	// began.
+	// the preceding entry. It decides default dates, so a transaction passes the time of its newest
+	// write.
 	Time juno.Millis
 	// Steps would be an atomic batch. Nodes of earlier releases refuse them.
 	Steps []Step

@@ -7,7 +7,8 @@
 // and not yet executed stays within the same budget. Together they bound how long one client can
 // delay another. Clients use the estimates to cut batches that the ledger will not refuse.
 //
-// The package is pure. Budget is part of juno.RulesJournal; the estimates are not.
+// A guard is the condition that the signers of a command must meet to debit an account. The package
+// is pure. Budget is part of juno.RulesJournal; the estimates are not.
 package cost
 
 import (
@@ -189,7 +190,8 @@ func Likely(c *juno.Command) int {
 }
 
 // Estimate adds up the most that the commands under one signature can cost. The zero value has no
-// commands.
+// commands. It keeps three sums: the gas of variable commands, the cost that follows from the
+// texts, and the gas of guards.
 type Estimate struct{ variable, text, guards int64 }
 
 // Add adds a command.

@@ -2,8 +2,8 @@ package cost
 
 import "time"
 
-// A step is a noop entry, which expires or captures pending entries that are due. Steps are
-// appended in rounds, and commands wait for at most one round.
+// A step is a log entry that expires or captures the pending entries that are due: a noop, or the
+// start of a term (IsStep). Steps are appended in rounds, and commands wait for at most one round.
 const (
 	// StepsMax bounds a round. Cheap steps can be followed by expensive ones at any time.
 	StepsMax = 64

@@ -11,8 +11,8 @@ import (
 )
 
 // OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
-// result. The postings of other statements follow from the text, so a command that has only such
-// statements has no effects.
+// result. It also precedes the facts of Resolved. All else follows from the text, so a command
+// without any of these has no effects.
 //
 // Its Version is the place of the statement in the command. Its Name and Value are the reference
 // and the client of Applied.Refunded, if that is set. For a Capture, its Name is Resolved.Stored.

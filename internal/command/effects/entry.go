@@ -121,8 +121,9 @@ func kindOf(source, target string) uint8 {
 }
 
 // AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
-// only if all payments that the entry makes on that side of the account are. Matched payments do
-// not count, because their kind would reveal the order and the amounts of other postings.
+// if the account is hopper.Issuance, or if all payments that the entry makes on that side of the
+// account are. Matched payments do not count, because their kind would reveal the order and the
+// amounts of other postings.
 func (e *Entry) AsPayment(l *Line) Payment {
 	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
 	if l.Debit {

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// BooksKind is the first byte of the keys of the elements that hold a date of the whole ledger,
-// a quota or a scope.
+// BooksKind is the first byte of the keys of several small kinds of elements, such as the dates of
+// the whole ledger, quotas, scopes, prices, assertions and daily sums.
 const BooksKind = 'l'
 
 // These are the keys of the dates. Each element is absent until it has a date.

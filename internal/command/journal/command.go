@@ -52,7 +52,7 @@ type Expectation struct {
 // those verbs.
 type Statement struct {
 	Verb    Verb
-	Entry   Entry       // Post, Reverse, and the verbs with a reference
+	Entry   Entry       // Post, Reverse, the verbs with a reference, and the id of a Do
 	Target  *Target     // Capture, Adjust, Void, Annotate, Expire
 	Account Settings    // Open, SetAccount
 	Through Date        // CloseBooks; 0 if it is "ahead", with the days in Limit
@@ -62,8 +62,8 @@ type Statement struct {
 	Batch   bool        // SetQuota
 	Text    string      // Do: a command that is no journal command
 
-	Price     *Price     // SetPrice; its Entry has a reference and a memo at most
-	Assertion *Assertion // Assert; its Entry has a reference and a memo at most
+	Price     *Price     // SetPrice; its Entry has at most a reference, a memo and a nonce
+	Assertion *Assertion // Assert; its Entry is as for SetPrice
 }
 
 // Verb says what a statement does.
@@ -125,7 +125,7 @@ type Entry struct {
 	// Nonce makes the texts of equal entries differ. It is not part of the entry's content.
 	Nonce string
 
-	// Exactly one of Postings, Program, Reverses and ReversesID determines the postings.
+	// A Post has either Postings or a Program. A Reverse has either Reverses or ReversesID.
 	Postings   []Posting
 	Program    string // Hopper
 	Reverses   string // reference of an earlier entry

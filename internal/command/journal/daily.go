@@ -104,6 +104,7 @@ type Scan func(prefix, from []byte, yield func(key, value []byte) bool) error
 func (u *Undated) BalanceOn(
 	of BalanceDay, present juno.Amount, scan Scan, read func() error,
 ) (balance juno.Amount, failed error) {
+	// If all undated postings are later than the day, they are taken out as a whole.
 	if balance = present; of.Date < u.First {
 		if balance, failed = balance.Sub(u.Sum); failed != nil {
 			return balance, failed

@@ -9,6 +9,8 @@
 // canonical text without ids and nonces; it decides whether the reuse of a reference is a retry. A
 // stored balance is credits less debits. A part is an amount or a list of postings that selects
 // some of another entry. A method of scanner "takes" a piece of syntax: it parses it and advances.
+// The rules versions 3 to 6 are named juno.RulesJournal, juno.RulesAtomic, juno.RulesHold and
+// juno.RulesParties.
 //
 // # Syntax
 //
@@ -50,8 +52,9 @@
 // one that may have a zero byte. A group without an expect or a ref has at least one member.
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
-// "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
-// "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert. Version 5 adds
-// "force", "cleared", and to Reverse "of" and the id in place of the reference. Version 6 adds
-// "index", "if not exists", and to Reverse "force".
+// "id", "batch", "expect moves", "state", groups with an expect and no members, holds, parts,
+// "currencies", "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
+// Version 5 adds "force", "cleared", and to Reverse "of" and the id in place of the reference.
+// Version 6 adds "index", "if not exists", groups with only a ref and no members, and to Reverse
+// "force".
 package journal

@@ -57,6 +57,8 @@ func partiesIn(all []parties, currency string) *parties {
 	return nil
 }
 
+// add notes the account of a posting as a payer or a payee. Postings of zero count only while the
+// currency has no others.
 func (c *parties) add(p *Posting) {
 	if moves := p.Amount.Sign() != 0; moves && !c.moves {
 		*c = parties{currency: c.currency, moves: true}

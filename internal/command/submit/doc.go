@@ -14,5 +14,6 @@
 //
 // # What it does not do
 //
-// It knows neither nodes nor networks, and repeats no command whose outcome is unknown.
+// It knows neither nodes nor networks, and never gives a new request number to a command whose
+// outcome is unknown.
 package submit

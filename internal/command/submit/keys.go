@@ -371,9 +371,9 @@ func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 }
 
 // Settle cleans up after an earlier change of the key of name. If the log has the next key for that
-// name, the key becomes the present one, and its record is returned. If the next key can never get
-// into the log, it is removed. Otherwise nothing changes, and record is nil. Settle needs no
-// passphrase and no agent.
+// name, the key becomes the present one, and its record is returned. But it is removed if it has
+// ended while the present key is valid, or if it can never get into the log. Otherwise nothing
+// changes, and record is nil. Settle needs no passphrase and no agent.
 func Settle(ctx context.Context, dir *datadir.Directory, r Records, name string) (
 	record *juno.KeyRecord, err error,
 ) {

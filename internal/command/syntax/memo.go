@@ -48,12 +48,12 @@ func Scan(text string, comments int) (s Scanned) {
 	return s
 }
 
-// clauses lists the words that can follow the verb of a journal command. A quote or a brace can
-// too.
+// clauses lists the usual words after the verb of a journal command. A quote or a brace can follow
+// the verb too.
 var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect pending")
 
-// BeginsProse takes the text after a verb, and reports whether it begins with a word that no
-// journal command has there.
+// BeginsProse takes the text after a verb, and reports whether it begins with a word that is not in
+// clauses, as prose does.
 func BeginsProse(text string) bool {
 	text = SkipBlanks(text)
 	n := 0

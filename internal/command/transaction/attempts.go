@@ -31,8 +31,9 @@ func (a *attempts) add(checked, refused juno.Index) {
 	a.overtaken += int(refused) - int(checked) - 1
 }
 
-// hopeless reports whether the ledger is too busy to stay unchanged during an attempt. Within one
-// site attempts are cheap and their times vary widely, so all are made.
+// hopeless reports whether the ledger is too busy to stay unchanged during an attempt: on average,
+// at least two other entries have got between a check and its command. Within one site attempts are
+// cheap and their times vary widely, so all are made.
 func (a *attempts) hopeless() bool {
 	return a.hint.Distant.Load() && a.count >= attemptsDistant && a.overtaken >= 2*a.count &&
 		time.Since(a.began) >= holdMax

@@ -143,6 +143,8 @@ func (b *buffer) join(row *item) (*item, error) {
 		}
 	}
 	to := b.entries[row.joinedBy()]
+	// Without a reference, a row joins the entry of an earlier statement only while that entry does
+	// not balance.
 	if to == nil || to.dropped != 0 ||
 		to.unnamed && to.statement != row.statement && !to.incomplete() {
 		b.entries[row.joinedBy()] = row

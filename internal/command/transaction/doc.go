@@ -15,11 +15,11 @@
 //
 // # Blocks
 //
-// The writes of a block are buffered. Each is first tried after the writes before it: a payment
-// needs only their net changes of its own accounts, and for other commands the nodes keep the
-// writes of a long block. Queries read a snapshot plus the buffered writes (package query). COMMIT
-// sends them as one Group if they fit, and otherwise as an atomic batch. [Mode] says which writes
-// are not buffered. Each rules version has a protocol for these steps; rules.go chooses it.
+// The writes of a block are buffered. Each is normally tried first, after the writes before it: a
+// payment needs only their net changes of its own accounts, and for other commands the nodes keep
+// the writes of a long block. Queries read a snapshot plus the buffered writes (package query).
+// COMMIT sends them as one Group if they fit, and otherwise as an atomic batch. [Mode] says which
+// writes are not buffered. Each rules version has a protocol for these steps; rules.go chooses it.
 //
 // # Isolation
 //

@@ -10,8 +10,9 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// writerWaitMax is how long a write waits for the locks of others. Then it goes ahead, and their
-// COMMIT fails: a program that has not asked for a lock never hangs.
+// writerWaitMax is how long a write waits for the locks of others, unless the session has a lock
+// timeout. Then it goes ahead, and their COMMIT fails: a program that has not asked for a lock
+// never hangs.
 const writerWaitMax = 10 * time.Second
 
 var (
@@ -44,7 +45,7 @@ func (s *Session) unlock(n int) { s.coordinator.locks.release(&s.locker, n) }
 
 // lockWritten locks the written keys in the given mode, the read keys in share mode, and keys that
 // are both exclusively. It goes on without a lock that would deadlock, or that it does not get in
-// time.
+// time (writerWaitMax). The session's own lock timeout is an error.
 func (s *Session) lockWritten(
 	ctx context.Context, written, read []statekey.Key, mode lockMode,
 ) error {

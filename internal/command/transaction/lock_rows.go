@@ -48,6 +48,8 @@ func (s *Session) lockRows(
 		return q, "", err
 	}
 	clause, _ := rows.Lock()
+	// skips says that the clause has SKIP LOCKED. named has the keys that the query's conditions
+	// name, and all says that there is nothing else to lock.
 	skips := clause.Skip != [2]int{}
 	named, all := namedWithin(scope.From(ctx), rows)
 	if skips && rows.Listed() {

@@ -7,7 +7,8 @@ import (
 )
 
 // A lock delays the payments of others, and a conflict reveals that they use a key. So a session
-// that cannot write takes no lock, and a limited one locks only the keys that it can see.
+// that cannot write takes no lock, and a limited one (a session with a scope of accounts) locks
+// only the keys that it can see.
 
 // ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
 func (s *Session) ForbidLocks() { s.locksForbidden = true }

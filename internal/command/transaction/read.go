@@ -172,7 +172,8 @@ func (r *readSet) rebase(at juno.Index) {
 }
 
 // validate returns the newest entry, and a serialization failure if a read would have another
-// result there.
+// result there. If the reads were too many to keep, it checks nothing and returns the entry of the
+// first read, after which the ledger must be unchanged.
 func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 	if s.reads.dropped {
 		return s.reads.oldest, nil

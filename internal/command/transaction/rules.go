@@ -65,7 +65,8 @@ func (s *Session) Batches(ctx context.Context) (bool, error) {
 	return s.rules >= juno.RulesAtomic, err
 }
 
-// checkWords refuses items that the rules of the ledger would log as a syntax error.
+// checkWords refuses items that need juno.RulesAtomic on a ledger with earlier rules, which would
+// log them as a syntax error.
 func (s *Session) checkWords(ctx context.Context, items []*item) error {
 	for _, it := range items {
 		what := it.Needs()

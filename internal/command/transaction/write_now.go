@@ -29,8 +29,9 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	byRows := b.count == 1 || st.Mode == Immediate ||
 		st.Mode == Atomic && (!s.batches() || st.returnsStatus)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
-	// In the mode Atomic each row has its own request number, as it would if it were sent by
-	// itself.
+	// byRows says that the mode lets the rows apply one by one, and checked that the write depends
+	// on what the block has read. separate says that each row has its own request number. In the
+	// mode Atomic it does, as it would if it were sent by itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
 	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
 		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).

@@ -21,7 +21,8 @@ type Batch struct {
 	rules  uint8          // that version
 }
 
-// Add appends a write, unless it is invalid or the batch is full.
+// Add appends a write, unless it is invalid. It also returns an error if the batch has become too
+// large to be atomic; the batch must then not be sent.
 func (b *Batch) Add(w Write) error {
 	if w.err != nil {
 		return AtEntry(len(b.Texts), w.err)

@@ -120,7 +120,7 @@ func (s *Cluster) Committed() (newest juno.Index) {
 }
 
 // Transient reports whether a problem may resolve itself soon, such as a node that has not executed
-// what was committed when the wait began.
+// the entry final, the newest committed one when the caller began to wait.
 func (s *Cluster) Transient(final juno.Index) bool {
 	for _, n := range s.answering() {
 		if n.Report.Executed < final || slices.ContainsFunc(n.CannotReach, s.answers) {

@@ -21,7 +21,7 @@ import (
 
 // Compare returns one sentence for each key file in keys that cannot sign at the end of the log in
 // ledger, which may be the same directory. after is as in [Read]. Without a readable log it finds
-// only damaged files.
+// only damaged and missing files.
 func Compare(
 	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
 ) (problems []string) {

@@ -110,6 +110,7 @@ func containment(outer int, all bool) types.Scalar {
 			}
 			return c.Compare(t, a.Value, b.Value)
 		}
+		// Sorting pays off if there are more searches than one binary search has steps.
 		sorted := len(wanted.Items) > bits.Len(uint(len(has.Items)))
 		if sorted {
 			slices.SortFunc(has.Items, order)

@@ -1,9 +1,9 @@
 // Package builtin is the one list of SQL types, casts and function signatures.
 //
-// It joins the families, and answers which of their entries a profile has. The resolver refuses
-// whatever is not listed here. The list is built when it is first used, and never changes
-// afterwards, so all its functions are safe for concurrent use and their results must not be
-// modified.
+// It joins the families, which are the lists of packages such as numbers and arrays. It answers
+// which of their entries a profile (the rules of one dialect) has. The resolver refuses whatever is
+// not listed here. The list is built when it is first used, and never changes afterwards, so all
+// its functions are safe for concurrent use and their results must not be modified.
 package builtin
 
 import (
