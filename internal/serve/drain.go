@@ -138,8 +138,8 @@ func (l *Callers) expectsRequest() bool {
 	return time.Since(l.accepted) < lull
 }
 
-// guard refuses the HTTP requests that come during a drain. It counts a write from its first byte,
-// because it may read the ledger for long before it submits a command.
+// guard refuses the HTTP requests that come during a drain, except for /livez. It counts a write
+// from its first byte, because it may read the ledger for long before it submits a command.
 func (d *drain) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		d.requests.Add(1)

@@ -9,6 +9,7 @@ import (
 // stopHandshakes makes a listener ignore new connections, whose next attempt finds it closed.
 // Closing it at once would reset those in its backlog, which have sent their requests already.
 func stopHandshakes(l net.Listener) {
+	// The filter drops the TCP segments whose flags have SYN, and keeps all others.
 	const flagsAt, syn, keep, drop = 13, 0x02, 1<<32 - 1, 0
 	filter := []unix.SockFilter{
 		{Code: unix.BPF_LD | unix.BPF_B | unix.BPF_ABS, K: flagsAt},

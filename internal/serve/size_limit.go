@@ -53,8 +53,9 @@ type sizeLimit struct {
 	retriesUntil time.Time
 }
 
-// checkSize refuses a write if the book is full, unless the write repeats an earlier one. The
-// sender of a retry must be able to learn that the first attempt has paid.
+// checkSize refuses a write if the book is full, unless the write repeats an earlier one and
+// admitRetry lets it pass. The sender of a retry must be able to learn that the first attempt has
+// paid.
 func (b *book) checkSize(ctx context.Context, sent submission) error {
 	bytesMax, full := b.isFull()
 	if !full {

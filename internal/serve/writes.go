@@ -152,8 +152,9 @@ func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
 	return loggedLedger{l.cluster.Reading(how), l.book}
 }
 
-// write calls submit unless the caller has been revoked, and logs one line for the call. The line
-// has no command text and no message of a refusal: the ledger has those, under the index. The
+// write calls submit unless the write must be refused, for example because the node is unfit or
+// stopping, the book is full, or the caller has been revoked. It logs one line for the call. The
+// line has no command text and no message of a refusal: the ledger has those, under the index. The
 // call waits for as much working memory as it needs.
 func (b *book) write(
 	ctx context.Context, sent submission, submit func(context.Context) ([]juno.Outcome, error),

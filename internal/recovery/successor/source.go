@@ -90,7 +90,8 @@ func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 }
 
 // Best returns the source with the highest head, of at least one. It reads that source again, to
-// check that it holds what each of the others has committed, and that its head cuts no batch.
+// compare its entries with the last committed position of each other source, and to check that its
+// head cuts no batch.
 func Best(ctx context.Context, all []*Source) (*Source, error) {
 	heads := make([]*recovery.Head, len(all))
 	for i, s := range all {

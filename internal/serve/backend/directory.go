@@ -128,6 +128,7 @@ func (s *Session) signer() (Signer, error) {
 		return nil, s.unsigned
 	}
 	d := s.dir
+	// A service has asked for the lock (AskForLock), so the session writes through that service.
 	yields := d != nil && isWanted(d.path)
 	if yields {
 		if err := s.ReleaseLock(); err != nil {

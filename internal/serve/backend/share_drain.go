@@ -40,7 +40,8 @@ func (d *socketDrain) leave() {
 	d.underWay.Add(-1)
 }
 
-// wait refuses further submissions, and returns when the accepted ones are answered.
+// wait refuses further submissions, and returns when the accepted ones are answered, or after
+// DrainWithin.
 func (d *socketDrain) wait() {
 	d.begun.Store(true)
 	for began := time.Now(); d.underWay.Load() > 0 && time.Since(began) < DrainWithin; {

@@ -18,8 +18,8 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// Logged adds --log-format to an action, and runs it so that no state of standard error can
-// block or end it.
+// Logged adds --log-format to an action, and runs it so that no state of standard error can block
+// or end it. A single round of an action that has --follow runs as it is, if the format is text.
 func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
 	format := set.String("log-format", "text", "log format: `text` or json")
 	return func(ctx context.Context, c cli.Console, words []string) error {
