@@ -49,6 +49,7 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 			r.outerAggregates[v.Expr] = true
 		}
 		r.admit(owner, calls{aggregates: 1}, at, s.Name)
+		// These calls can choose the row that supplies the ungrouped columns; see chooseRow.
 		if s.Name == "min" || s.Name == "max" {
 			owner.extrema = append(owner.extrema, v.Expr)
 		}
@@ -61,6 +62,7 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 // result a currency. owner is the scope to which the aggregate belongs.
 func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	s, keeps := v.Func, v.Func.Flags&types.KeepsCurrency != 0
+	// A call such as count(*) has no aggregated argument.
 	if v.currency, v.former = nil, (former{}); len(args) <= s.Direct {
 		return v
 	}
@@ -68,26 +70,37 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	if !keeps && either(arg) == nil {
 		arg = args[len(args)-1] // the value of json_object_agg
 	}
+	// adds is true for a function such as sum, which needs one currency, and ranks for one such as
+	// max, which compares amounts.
 	adds, ranks := s.Flags&types.OneCurrency != 0, isRanking(s, arg)
+	// sure is true if the argument has a certain currency, or is such an amount times a fixed
+	// factor. amount is the argument with its certain currency, or else its former one.
 	sure, amount := ofKey(arg) != nil, arg.in(either)
+	// The first switch chooses the check.
 	switch {
 	case !hasCurrency(amount):
 		return v
 	case sure && adds:
+		// The sum fails on different currencies; see addCurrencies.
 		sc.sums = append(sc.sums, sum{v.Expr, amount.currency})
 	case owner != sc:
+		// An aggregate that belongs to an outer query gets neither of the checks below.
 	case sure && ranks:
 		sc.rankings = append(sc.rankings, ranking{v.Expr, call, amount})
 	case adds, ranks, sure && v.Aggregate != nil && v.Aggregate.Distinct:
+		// These calls only warn of different currencies; see watchAggregate.
 		r.aggregates[v.Expr] = meeting{amounts: []value{amount}, scope: sc}
 	}
+	// The second switch gives the result its currency.
 	switch {
 	case s.Direct > 0:
+		// The result of a percentile gets none.
 	case keeps && hasCurrency(arg):
 		v.currency = r.aggregateCurrency(call, amount, owner)
 	case keeps:
 		v.former = former{r.aggregateCurrency(call, amount, owner), arg.former.scaled}
 	case holdsText(v.Type) && owner == sc:
+		// A text, an array or a JSON value that is made of amounts keeps a former currency.
 		v.former.of = once(func() *tree.Expr { return r.currencyOfAll(call, amount) })
 	}
 	return v
@@ -114,6 +127,7 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 	for i, t := range c.Order {
 		var key value
 		if c.Within {
+			// The terms of WITHIN GROUP are already resolved, as the last arguments of the call.
 			key = plain(r.repeat(v.Args[s.Direct+i]))
 		} else {
 			key = r.typed(r.expr(t.Expr, sc))
@@ -124,6 +138,7 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 		}
 		a.Order = append(a.Order, r.direction(t, key))
 	}
+	// watchAmounts checks later whether the array is sorted by amounts in different currencies.
 	if s.Name == "array_agg" && !c.Distinct {
 		r.arrays = append(r.arrays, sortedArray{a, sc})
 	}

@@ -103,7 +103,7 @@ func (b *budget) checkWidth(at, n int) {
 	}
 }
 
-// repeat pays for another use of an expression, and returns it.
+// repeat charges the budget for another use of an expression, and returns the expression.
 func (r *resolver) repeat(e *tree.Expr) *tree.Expr {
 	r.walk(e, func(part *tree.Expr) bool {
 		r.expand(e.Offset, 1)

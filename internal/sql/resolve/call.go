@@ -179,6 +179,7 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	case name == "pg_typeof" && len(args) == 1 && args[0].unknown() && args[0].Op == tree.OpConst:
 		return constant(types.Regtype, types.Int(int64(types.Unknown)), at)
 	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
+		// A call such as int4('1') is a cast. s stays nil, and the cast is made below.
 	case c.Keywords && r.LooseTypes && len(sharedOverloads(name, len(args))) > 0:
 		s = r.cheapest(sharedOverloads(name, len(args)), args)
 	case name == "format" && r.LooseTypes && len(args) > 0 && args[0].isLiteral() &&
@@ -247,6 +248,7 @@ var intervalArguments = []string{"years", "months", "weeks", "days", "hours", "m
 // callArguments resolves the arguments of a call, by position.
 func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value {
 	c, list := e.Call, e.Args
+	// In a function that PostgreSQL lacks, X'…' is a bytea and not a bit string.
 	if len(c.ArgNames) == 0 && !isPostgresFunction(name, len(list)) &&
 		len(r.overloads(name, len(list))) > 0 && !isPostgresFunction(name, 1) {
 		return r.blobs(list, sc)

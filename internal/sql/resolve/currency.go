@@ -90,6 +90,8 @@ func (r *resolver) caseCurrency(choice *tree.Expr, branches []value) currency {
 			} else {
 				same = same && r.equal(c, only)
 			}
+			// The arguments of a CASE end with a condition and a result for each WHEN, and then the
+			// ELSE. The currency replaces the result of branch i.
 			last := len(e.Args) - 1
 			e.Args[min(last, last+1-2*(len(branches)-1-i))] = c
 		}

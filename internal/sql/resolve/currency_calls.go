@@ -10,7 +10,7 @@ import (
 
 // callCurrency returns the currency of the result of a call, and notes an addition of two amounts
 // for watchAmounts. A multiplication or division may be a currency exchange, so its result has no
-// certain currency unless the factor is a sign.
+// certain currency unless the factor is a sign (see isSign) other than the constant 1.
 func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	switch name := call.Func.Name; {
 	case name == "balance" && len(args) == 3:

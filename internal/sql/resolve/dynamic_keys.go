@@ -82,12 +82,15 @@ func (r *resolver) wrapExtreme(e *tree.Expr) {
 	}
 }
 
+// wrapQueryOrder watches the terms of a query's ORDER BY that may hold numbers. A term that is also
+// a result is wrapped among the results.
 func (r *resolver) wrapQueryOrder(q *tree.Query) {
 	for i, o := range q.Order {
 		e := o.Expr
 		if e.Op == tree.OpCollate {
 			e = e.Args[0]
 		}
+		// at is the position of the term among the results, or -1.
 		at := e.Index
 		if e.Op != tree.OpOutput && q.Select != nil {
 			at = slices.Index(q.Select.Results, o.Expr)
@@ -170,6 +173,8 @@ func SortKeyOf(e *tree.Expr) *tree.Expr {
 
 func (r *resolver) ordering() keyWrapper { return r.keyWrapper(sortKeyName, sortKey) }
 
+// keyWrapper returns the wrapper of a new place, which calls f with the key and the number of the
+// place. To remember a second value, f uses the negated number as another place.
 func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
 	r.places++
 	place := constant(types.Int8, types.Int(r.places), -1)
@@ -190,6 +195,7 @@ func warnOfClasses(c *types.Call, place int64, v types.Value, warning string) {
 	}
 }
 
+// sortKey returns a key unchanged, and warns if the keys of its place may not be sorted by value.
 func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
 	v, place := args[0], args[1].Int
 	if v.Class != types.Blob {

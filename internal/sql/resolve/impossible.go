@@ -87,7 +87,8 @@ func (r *resolver) watchDomain(subject value, values []value, test tree.DomainTe
 	}
 }
 
-// isGiven reports whether an expression consists of literals, parameters and calls.
+// isGiven reports whether an expression consists of literals, parameters, and calls that read
+// neither the ledger nor the catalog.
 func isGiven(e *tree.Expr) bool {
 	if e.Op == tree.OpConst || e.Op == tree.OpParam {
 		return true

@@ -163,6 +163,7 @@ func warnOfSerials(c *types.Call, place int64, v types.Value) {
 	if v.Class != types.String || prefix == v.Text || len(v.Text) > spellingBytesMax {
 		return
 	}
+	// The prefix is hashed to a slot, which is a place of its own that remembers its first text.
 	slot := int64(crc32.ChecksumIEEE([]byte(prefix))%serialPlaces) + 1
 	first, _ := c.First(-place-slot<<32, v)
 	if len(first.Text) != len(v.Text) && trimDigits(first.Text) == prefix {

@@ -157,7 +157,8 @@ func isAsOf(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && e.Source.Columns[e.Index].Name == schema.AsOfColumn
 }
 
-// joined returns a AND b, or a OR b. If a is already such a list, b is appended to a copy of it.
+// joined returns a AND b, or a OR b. If a is already such a list, and shorter than junctionMax, b
+// is appended to a copy of it.
 func joined(op tree.Op, at int, a, b value) value {
 	v := junction(op, at, a, b)
 	if a.Op == op && len(a.Args) < junctionMax {

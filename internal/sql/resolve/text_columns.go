@@ -34,6 +34,7 @@ func isStoredAs(e *tree.Expr, table, column string) bool {
 }
 
 // origin returns the expression that subqueries pass on as a column, or else the expression itself.
+// It looks through COLLATE, and follows the left operand of a set operation.
 func origin(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpCollate {
 		e = e.Args[0]

@@ -25,8 +25,8 @@ func (r *resolver) isPlainText(v value, others []value) bool {
 	return !r.canRead(v, types.Numeric) || hasType(others, types.Bool)
 }
 
-// secondsMax is more than any time in seconds since 1970, and less than any in milliseconds since
-// 1974.
+// secondsMax separates two units of a time since 1970. As seconds it is in the year 5138, and as
+// milliseconds in March 1973.
 const secondsMax = 100_000_000_000
 
 // mayBeMillis reports whether a value can be meant as a time in milliseconds.

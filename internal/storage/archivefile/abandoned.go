@@ -32,7 +32,8 @@ func (a Abandoned) WriterName() string {
 	return a.Writer.String()
 }
 
-// LateError is files of a timeline that overlap others, and differ from a directory's log.
+// LateError is an error that names late files: files of a timeline that overlap others, and differ
+// from a directory's log.
 type LateError struct {
 	error
 	Parts []Part

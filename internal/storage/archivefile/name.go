@@ -4,7 +4,7 @@
 // indexes of the first and the last entry in at least twelve digits. The name of a part that begins
 // with a snapshot ends in .state.juno. A name is only a claim about the contents. A marker is any
 // other small object, such as the record of a writer or a halt. A file is cold if it must be
-// restored from its storage class before it can be read.
+// restored from its storage class before it can be read. A round is one run of the archiver.
 //
 // Read name.go first, then list.go, timeline.go and view.go.
 //

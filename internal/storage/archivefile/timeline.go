@@ -48,7 +48,7 @@ var errOverruled = errors.New("it lacks a change of membership")
 // Writer returns the writer that has begun the timeline; zero for the first.
 func (t *Timeline) Writer() lineage.Writer { return t.rank().writer }
 
-// Name returns the id of Writer; nothing for the first timeline.
+// Name returns Writer as a text, or "" for the first timeline.
 func (t *Timeline) Name() string { return ancestorText(t.Writer()) }
 
 func (t *Timeline) rank() rank {

@@ -52,7 +52,8 @@ func Pin(at objects.Store, t *Timeline) objects.Store {
 	return view{Store: unwrap(at), ledger: t.ledger, pinned: t}
 }
 
-// IsPinned reports whether a store comes from Pin.
+// IsPinned reports whether a store comes from Pin. It is false for a store from Listed, which Pin
+// may return unchanged.
 func IsPinned(at objects.Store, ledger juno.ClusterID) bool {
 	return viewOf(at, ledger).pinned != nil
 }

@@ -24,7 +24,8 @@ type Checkpoints struct {
 	reached map[juno.Index]juno.Hash
 }
 
-// Add notes an unverified certificate, before its entry is executed. The first of an entry counts.
+// Add notes an unverified certificate, before its entry is executed. Of several certificates for
+// one entry, the first is kept.
 func (c *Checkpoints) Add(k *juno.CheckpointCertificate) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

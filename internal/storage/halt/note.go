@@ -34,8 +34,9 @@ func loadNote(fsys vfs.FS, dir string) (note, error) {
 	return controlfile.ReadJSON[note](fsys, filepath.Join(dir, copymark.HaltName), 2*orderBytesMax)
 }
 
-// Note durably records a halt in a directory, unless the directory has a newer halt, or the same
-// one and order adds nothing. order may be nil.
+// Note durably records the halt with the given number in a directory. order is the signed
+// juno.ModeChange, or nil. Nothing is written if the directory has a newer halt. If it has the same
+// halt, Note only adds a signed order that was missing.
 func Note(fsys vfs.FS, dir string, number uint64, order []byte) error {
 	old := readNote(fsys, dir)
 	if number < old.Number || number == old.Number && (old.Order != nil || order == nil) {
@@ -44,7 +45,8 @@ func Note(fsys vfs.FS, dir string, number uint64, order []byte) error {
 	return controlfile.WriteJSON(fsys, filepath.Join(dir, copymark.HaltName), note{number, order})
 }
 
-// Order returns the signed order of a halt, if a directory has it, and otherwise nil.
+// Order returns the signed order of a halt, if a directory has it, and otherwise nil. The number of
+// a halt is the Nonce of its order.
 func Order(fsys vfs.FS, dir string, number uint64) *juno.ModeChange {
 	m, err := juno.ParseModeChange(readNote(fsys, dir).Order)
 	if err != nil || m.Nonce != number {

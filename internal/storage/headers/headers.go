@@ -13,7 +13,7 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// Of yields the position and the Header of each entry.
+// Of yields the index in the slice and the Header of each entry.
 func Of(entries []juno.Entry) iter.Seq2[int, juno.EntryHeader] {
 	return func(yield func(int, juno.EntryHeader) bool) {
 		for i, hash := range shabatch.Each(entries, payloadOf) {

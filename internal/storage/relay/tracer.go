@@ -24,7 +24,8 @@ type Tracer struct {
 	// Proven the position in its newest commit certificate.
 	At, State, Proven juno.Pos
 	Proof             *juno.QuorumCertificate // of Proven; nil until one has come
-	// Failed is the error of the receiver, which says nothing about the source.
+	// Failed is the receiver's error from Manifest, ManifestEnd, Entries or Record. Such an error
+	// says nothing about the source.
 	Failed error
 }
 

@@ -42,7 +42,7 @@ type Options struct {
 	FS     vfs.FS
 	File   string        // records the progress
 	Period time.Duration // 0: passes run only on request
-	Delay  time.Duration // before the first pass that nobody has requested
+	Delay  time.Duration // before the first pass that nobody has requested; at most Period
 	Parts  []Part
 	Warn   func(string)
 }

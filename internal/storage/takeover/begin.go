@@ -28,14 +28,15 @@ const (
 	Force                      // it goes on despite an invalid record, or without the archive
 )
 
-// Has reports whether an intent includes another.
+// Has reports whether an intent includes any of the intents that are combined in other.
 func (i Intent) Has(other Intent) bool { return i&other != 0 }
 
 // ErrBehind says that the log must first get the later entries of the archive.
 var ErrBehind = errors.New("the archive has later entries")
 
 // Admit compares the log of the only voter with the archive. It returns nil if the directory may
-// write, ErrBehind, or a refusal that wraps juno.ErrReadOnly.
+// write, ErrBehind if it must first catch up, and a refusal that wraps juno.ErrReadOnly if it must
+// not write. Any other error is a failure to decide, such as the end of ctx.
 func (g *Guard) Admit(ctx context.Context) error {
 	c := g.Check(ctx)
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive

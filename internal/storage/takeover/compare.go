@@ -149,7 +149,7 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 }
 
 // findRelatives looks for the predecessors that a shortened log needs, and for the successor that
-// makes the directory obsolete. An ordinary start does without that search.
+// makes the directory obsolete. An ordinary start does not look for a successor.
 func (s *search) findRelatives(ctx context.Context) {
 	g := s.guard.Genesis
 	if s.start > 0 && len(g.Recoveries) > 0 {

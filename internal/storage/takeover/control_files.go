@@ -20,7 +20,8 @@ type ControlFile struct {
 	Damage string
 }
 
-// ControlFiles reads all control files of a directory.
+// ControlFiles reads the control files in which a directory records takeovers, halts and its
+// archive.
 func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	add := func(name string, err error, advice string) {
 		file := ControlFile{Path: filepath.Join(dir, name)}
@@ -50,7 +51,7 @@ func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	return all
 }
 
-// DamagedFiles returns the Damage of each damaged control file of a directory.
+// DamagedFiles returns the Damage of each of the ControlFiles that is damaged.
 func DamagedFiles(fsys vfs.FS, dir string) (all []string) {
 	for _, file := range ControlFiles(fsys, dir) {
 		if file.Damage != "" {

@@ -8,10 +8,10 @@ type facts struct {
 	several bool // other nodes vote too, so consensus decides who writes
 	ordered bool // an operator resumes it
 	copied  bool // it is a backup or a restored ledger, and has not written yet
-	fenced  bool // the archive has entries of a writer that an operator has resumed in its place
+	fenced  bool // an operator has chosen another writer in its place
 	forked  bool // the archive is proven to have other entries at its indexes
 
-	confirmed   bool // an operator has resumed its original since it was copied
+	confirmed   bool // an operator has resumed another directory since it was copied
 	listed      bool // the archive has files that are named for later entries
 	behind      bool // a certificate proves a later entry
 	otherWriter bool // another directory has written some of the later entries

@@ -42,7 +42,7 @@ func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string
 }
 
 // NeedsCertificate reports whether a round should sign a certificate for the log's entries up to
-// one. It should not if the archive has them already, or if another copy may have taken over,
+// last. It should not if the archive has them already, or if another copy may have taken over,
 // because a fenced directory signs nothing.
 func (g *Guard) NeedsCertificate(ctx context.Context, address string, last juno.Index) bool {
 	c := g.compareAgain(ctx, address)

@@ -9,10 +9,10 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// decidePromotion is decide for juno promote. No fence stops it, because the operator replaces
-// whoever is the primary now. It refuses if archived entries would be given up without --abandon or
-// --force. tried says that the directory has tried to catch up, and failure is the error of that
-// attempt.
+// decidePromotion is decide for juno promote. A fence alone does not stop it, because the operator
+// replaces whoever is the primary now. Among other cases, it refuses if archived entries would be
+// given up without --abandon or --force. tried says that the directory has tried to catch up, and
+// failure is the error of that attempt.
 func (g *Guard) decidePromotion(
 	c *Comparison, intent Intent, tried bool, failure error,
 ) (step, error) {

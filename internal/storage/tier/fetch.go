@@ -115,7 +115,8 @@ func (f *fetcher) locate(index juno.Index) (s span, err error) {
 }
 
 // openUnlisted opens the file that has exactly the entries of a span, if both anchors look like
-// ends of files. That spares a listing, which takes a request for every 1,000 files.
+// ends of files, because neither is a multiple of spanEntries. That spares a listing, which takes a
+// request for every 1,000 files.
 func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	step := f.o.spanEntries
 	p := &file{Part: archivefile.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}

@@ -18,8 +18,9 @@
 //
 // No entry is returned before it is proven, and no certificate before its signatures and its
 // position are verified. A file that is damaged, cold or of another history is named, and another
-// file with the same entries is used in its place. A failure is a *juno.QueryError with the code
-// query.StateUnavailable, and a later read tries again.
+// file with the same entries is used in its place. A read fails with a *juno.QueryError with the
+// code query.StateUnavailable, unless its context has ended or the tier is closed. A later read
+// tries again.
 //
 // # What it does not do
 //
@@ -43,7 +44,8 @@ import (
 )
 
 const (
-	// spanEntries is the greatest distance of anchors. It bounds what is hashed to read one entry.
+	// spanEntries is the distance of the regular anchors, which are at its multiples. Where they
+	// are known, it bounds what is hashed to read one entry.
 	spanEntries = 16 << 10
 	// retryAfter is how long reads return the error of a slow fetch that could not reach the
 	// archive, without fetching again. Queries would otherwise queue up behind an archive that is
