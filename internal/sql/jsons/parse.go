@@ -72,6 +72,8 @@ const (
 	spellNumbers      // numbers are in range, and the nodes have their canonical spelling
 )
 
+// parser reads a JSON text from the offset at. It builds nodes only for the outermost levels of
+// nesting.
 type parser struct {
 	env    *types.Env
 	text   string

@@ -49,6 +49,8 @@ func (n node) nameIn(container kind) (name string, ok bool) {
 	return n.content(), n.kind() == kindString
 }
 
+// existence returns the function of ?, ?| or ?&, which tests whether a value has all of some keys
+// or, unless all is set, one of them.
 func existence(all bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		n, errValue := parse(c.Env, args[0].Text, 1, checkEscapes)
@@ -92,6 +94,8 @@ type matcher struct {
 	err error
 }
 
+// contains reports whether two values are equal scalars, or containers of one kind in which each
+// item of part is contained in an item of whole. In objects, that item must have the same key.
 func (m *matcher) contains(whole, part node) bool {
 	steps := 4 + len(part.key)/16
 	if whole.isScalar() && part.isScalar() {

@@ -145,6 +145,7 @@ func selected(c *types.Call, n node, path []types.Value) types.Value {
 	return types.Value{}
 }
 
+// step is one element of a path. An object uses key, and an array uses index if isIndex is set.
 type step struct {
 	key     string
 	index   int64

@@ -99,7 +99,8 @@ func Text(v types.Value) string {
 	return v.Text
 }
 
-// floatText returns the fewest digits that identify a float, always with a decimal point.
+// floatText returns the fewest digits that identify a float. A finite one always has a decimal
+// point.
 func floatText(x float64) string {
 	if math.IsInf(x, 0) {
 		return strings.TrimPrefix(strconv.FormatFloat(x, 'f', 0, 64), "+")

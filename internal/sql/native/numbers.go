@@ -65,6 +65,8 @@ func (l *list) dynamicArithmetic() {
 	l.keep("+ - * / add sub mul mod neg") // list.floats does this for %
 }
 
+// byClass returns a function on Dynamic values. It calls integers if all its arguments are
+// integers, and otherwise amounts.
 func byClass(integers, amounts *types.Signature) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		s := integers

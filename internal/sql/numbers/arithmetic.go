@@ -6,6 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// numericResult returns d as the result of a call, unless err is set. name is the function's name
+// for the message of an error; see named.
 func numericResult(c *types.Call, name string, d Decimal, err error) (v types.Value, _ error) {
 	if err == nil {
 		v, err = d.Value(c.Env)

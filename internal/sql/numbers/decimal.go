@@ -291,7 +291,8 @@ func (d Decimal) Int64() (n int64, ok bool) {
 	return d.small, d.large == nil
 }
 
-// Units returns d × 10^scale if that is an int64, and otherwise 0 and false.
+// Units returns d × 10^scale as an int64. It returns 0 and false if that is no whole number, or if
+// it cannot be computed without big integers.
 func (d Decimal) Units(scale int) (n int64, ok bool) {
 	if d.scale > scale && d.isSmall() {
 		d = d.Trim()

@@ -9,8 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An inexact result has at least significantDigits significant digits, and at most inexactScaleMax
-// decimal places.
+// An inexact result gets enough decimal places for about significantDigits significant digits, but
+// at most inexactScaleMax places.
 const (
 	significantDigits = 16
 	inexactScaleMax   = 1000

@@ -236,6 +236,8 @@ func (s *scanner) read(pattern string) {
 	}
 }
 
+// readDigit reads the input for a digit or the point of the template, with a sign before or after
+// it. It drops the decimal places that the template lacks, and skips any other character.
 func (s *scanner) readDigit(pattern string) {
 	s.take(" ")
 	whole, places, point := strings.Cut(s.digits, ".")

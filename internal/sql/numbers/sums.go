@@ -34,7 +34,7 @@ func sums() (list []*types.Signature) {
 		aggregate("bool_or", func() types.Aggregator { return &votes{} }, types.Bool, types.Bool))
 }
 
-// total adds up decimals, without allocation as long as each fits an int64.
+// total adds up decimals. It adds in an int64 as long as it can, which needs no allocation.
 type total struct {
 	near, far Decimal // their sum is the total; far takes what would overflow near
 	// scales counts the terms of each scale, so that terms can be removed again. The largest scale

@@ -51,7 +51,7 @@ const (
 	OpInteger     // Text: decimal digits, of any size; a hexadecimal literal may yield "-1"
 	OpDecimal     // Text: with a point or an exponent
 	OpString      // Text
-	OpBytes       // X'00ff', only with SQLiteTokens: Text has the digits
+	OpBytes       // X'00ff': Text has the digits
 	OpParam       // Text as written: $1, ?, ?1, :a, @a, $a; Number is n for $n and ?n, else 0
 	OpName        // [[schema.]table.]column: Names
 	OpStar        // * or table.*: Names

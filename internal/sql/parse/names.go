@@ -81,7 +81,7 @@ func (p *Parser) Label() *Ident {
 	return &name
 }
 
-// NameList reads names in parentheses, the first of which has been taken.
+// NameList reads names and the closing parenthesis. The caller has taken the opening one.
 func (p *Parser) NameList() []Ident {
 	names := []Ident{p.WantName("a column name")}
 	for p.Symbol(",") {

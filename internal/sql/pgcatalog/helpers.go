@@ -63,6 +63,7 @@ func prettySize(_ *types.Call, a []value) (value, error) {
 	}
 	units := strings.Fields("bytes kB MB GB TB PB")
 	size := n
+	// halves is the size in halves of the next unit, so an odd count rounds away from zero.
 	for halves := n / 512; len(units) > 1 && (size >= limit || size <= -limit); halves /= 1024 {
 		size, units = halves/2+halves%2, units[1:]
 	}

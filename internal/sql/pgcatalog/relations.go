@@ -18,7 +18,8 @@ type Relations struct {
 	bytes  int
 }
 
-// The cells that stand for the names of the session. No SQL value looks like them.
+// The cells that stand for the names of the session's user and database. No SQL value looks like
+// them.
 var (
 	UserCell     = types.Value{Int: userID}
 	DatabaseCell = types.Value{Int: databaseID}

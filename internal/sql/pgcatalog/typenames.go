@@ -38,6 +38,9 @@ func FormatType(oid int64, modifier types.Value) string {
 	return modified(name, modifier)
 }
 
+// modified returns the SQL name of a type with its modifier. A negative modifier means none.
+// PostgreSQL adds 4 to the modifier of varchar, char and numeric. For numeric, the rest has the
+// precision from bit 16 on, and the signed scale in the lowest 11 bits.
 func modified(name string, modifier value) string {
 	t, n := types.Named(name), modifier.Int
 	long := name

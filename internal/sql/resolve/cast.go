@@ -84,7 +84,8 @@ func (r *resolver) typed(v value) value {
 	return r.read(v, types.Text)
 }
 
-// force converts a value as an explicit cast does.
+// force converts a value as an explicit cast does. A context of 0 means that the types have no
+// cast, and a nil convert that they have the same representation.
 func (r *resolver) force(v value, to types.Type) value {
 	switch {
 	case v.Type == to:

@@ -156,6 +156,7 @@ func (r *resolver) choice(conditions, branches []value) value {
 // it is one. These work on every type, and so have no signatures.
 func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
 	n, before := len(e.Args), sc.calls
+	// least and most bound the number of arguments. The empty cases keep these defaults.
 	least, most := 1, n
 	switch {
 	case name == "coalesce", name == "greatest", name == "least":

@@ -114,7 +114,8 @@ func (r *resolver) define(e *cte) {
 	r.checkRecursion(e)
 }
 
-// assume sets the columns that the recursive term reads to the columns of a relation.
+// assume sets the columns that the recursive term reads to the columns of a relation. That is the
+// non-recursive term at first, and the whole query if its types have turned out wider.
 func (e *cte) assume(r *resolver, rel *relation) {
 	if rel.pending() {
 		r.unifyAll(rel)

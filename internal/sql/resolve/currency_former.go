@@ -106,6 +106,7 @@ func (r *resolver) callFormer(call *tree.Expr, args []value) former {
 
 func (r *resolver) varies(v value) bool { return !r.isFixed(v.Expr) }
 
+// productFormer returns the former currency of an amount that is multiplied or divided by a factor.
 func (r *resolver) productFormer(amount, factor value) former {
 	switch {
 	case signOf(factor.Expr) == "1": // amount * 1 turns the check off

@@ -159,6 +159,7 @@ func (r *resolver) watchAmounts(all *parts) {
 	}
 }
 
+// notePinned notes the columns that the WHERE of a SELECT equates with a constant or a parameter.
 func (r *resolver) notePinned(s *tree.Select) {
 	if s == nil {
 		return

@@ -111,7 +111,8 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 	return r.predicate(e, sc)
 }
 
-// number resolves a numeric literal.
+// number resolves a numeric literal. The empty case is for the numbers that are read as Numeric,
+// such as decimals and integers beyond 64 bits.
 func (r *resolver) number(e *parse.Expr, negated bool) value {
 	text := e.Text
 	if negated {

@@ -242,6 +242,8 @@ func (r *resolver) mayReadRow(rel *relation) bool {
 		slices.ContainsFunc(rel.query.Order, func(o tree.Order) bool { return reads(o.Expr) })
 }
 
+// checkGrouped refuses an ungrouped column in *e, and replaces its grouping expressions as keyed
+// does. It does nothing unless strict is set.
 func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 	if *e == nil || !strict {
 		return
@@ -273,6 +275,7 @@ func (r *resolver) ungrouped(sc *scope, e *tree.Expr) *tree.Expr {
 	return r.findUngrouped(sc, e, !r.LooseNames || sc.hasSets)
 }
 
+// findUngrouped is ungrouped. It looks into subqueries and windows only if everywhere is set.
 func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (found *tree.Expr) {
 	var visit func(*tree.Expr) bool
 	visit = func(part *tree.Expr) bool {

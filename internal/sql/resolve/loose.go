@@ -98,6 +98,9 @@ func (r *resolver) unifyLoosely(operator string, values []value) {
 	}
 }
 
+// comparedAmounts returns the type in which values are compared if one of them is a Numeric. That
+// is Float8 if a float only meets numbers that are written with decimals. A float beside an amount
+// is refused.
 func (r *resolver) comparedAmounts(values []value) types.Type {
 	if hasType(values, types.Timestamptz) {
 		r.fail(stateMismatch, values[1].start(), "", "cannot compare an amount with a time")
@@ -122,6 +125,8 @@ func hasAmount(values []value) bool {
 	return slices.ContainsFunc(values, func(v value) bool { return v.money && !v.isNumber() })
 }
 
+// comparedTimes returns the type in which values are compared if one of them is a date or a time.
+// It reads the literals that meet a date in place.
 func (r *resolver) comparedTimes(values []value) types.Type {
 	if !hasType(values, types.Date) || slices.ContainsFunc(values, func(v value) bool {
 		return v.Type == types.Timestamptz && !r.isFixed(v.Expr)
@@ -157,6 +162,8 @@ func (r *resolver) readDate(v value) value {
 	return r.read(v, types.Timestamptz)
 }
 
+// comparedOthers returns the type in which values are compared if none is a Numeric, a date or a
+// time. It is Dynamic if they do not fit one type.
 func (r *resolver) comparedOthers(values []value) types.Type {
 	t := types.Unknown
 	for _, v := range values {
@@ -304,6 +311,8 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 	return t
 }
 
+// loosePair returns the common type of two alternatives. Of two kinds of numbers it is the wider
+// one.
 func loosePair(a, b types.Type) types.Type {
 	ladder := []types.Type{types.Bool, types.Int8, types.Numeric, types.Float8}
 	i, j := slices.Index(ladder, a), slices.Index(ladder, b)

@@ -12,7 +12,8 @@ import (
 // ofArguments stands for the type that the arguments of a function have in common.
 const ofArguments = types.AnyElement
 
-// sameCalls are the functions that both dialects spell alike, with the types of their results.
+// sameCalls are the functions that both dialects spell alike, by the types of their results. The
+// type 0 means that it is not known in advance.
 var sameCalls = byName(map[types.Type]string{
 	types.Int8: `count row_number rank dense_rank last_index index_at unixepoch to_integer instr
 		unicode`,

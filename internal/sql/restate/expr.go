@@ -35,7 +35,7 @@ func typesOf(terms []term) (all []types.Type) {
 // textBytesMax bounds a translation, in which a template may repeat its arguments.
 const textBytesMax = 1 << 20
 
-// fill returns a template with $1, $2 … replaced.
+// fill returns a term of the type t, whose text is a template with $1, $2 … replaced by args.
 func fill(t types.Type, template string, args ...term) term {
 	var b strings.Builder
 	for i := 0; i < len(template); i++ {

@@ -40,8 +40,9 @@ func undecided(cause string) error {
 // Runner starts a query. All calls of one comparison must read the same state.
 type Runner func(juno.Query) (juno.Rows, error)
 
-// Compare runs a query, whose text has its settings, and compares the result with recorded rows.
-// The error is an ErrOrder, or the query's own error.
+// Compare runs a query, whose text has its settings, and compares the result with recorded rows. If
+// they differ, it may look for them among the candidates, which are the query's rows without its
+// LIMIT and OFFSET. The error is an ErrOrder, or the query's own error.
 func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error) {
 	rows, err := run(q)
 	if err != nil {

@@ -70,6 +70,7 @@ func clockFunctions() (all []*types.Signature) {
 	return all
 }
 
+// byName returns the function of AT TIME ZONE for a zone that is given by its name.
 func byName(
 	convert func(*time.Location, int64) int64,
 ) func(*types.Env, string, int64) (int64, error) {
@@ -82,6 +83,8 @@ func byName(
 	}
 }
 
+// byOffset returns the function of AT TIME ZONE for a zone that is given as an interval. sign is 1
+// for the conversion to local time, and -1 for the conversion from it.
 func byOffset(sign int64) func(*types.Env, Interval, int64) (int64, error) {
 	return func(_ *types.Env, v Interval, at int64) (int64, error) {
 		switch {
@@ -119,6 +122,7 @@ func truncateInZone(name string, at int64, zone string) (int64, error) {
 	return truncate(z, types.Timestamptz, name, at)
 }
 
+// truncate implements date_trunc for a timestamp, on the calendar of the zone z.
 func truncate(z *time.Location, t types.Type, name string, at int64) (int64, error) {
 	if !finite(at) {
 		return at, nil

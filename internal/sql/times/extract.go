@@ -180,6 +180,7 @@ func (v Interval) approximateSeconds() float64 {
 	return sum
 }
 
+// instantField returns a field of a date or a timestamp, and whether the type has that field.
 func instantField(
 	z *time.Location, t types.Type, u unit, v types.Value,
 ) (_ quantity, supported bool, _ error) {

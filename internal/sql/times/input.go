@@ -133,6 +133,8 @@ func parseTime(e *types.Env, text string) (int64, problem) {
 
 func (l *literal) hasDate() bool { return l.count == len(l.parts) }
 
+// read takes the tokens of a text one by one, and then checks the result. The word t is the T of
+// ISO 8601, which may only stand before the time of day.
 func (l *literal) read(tokens []token) problem {
 	for i, t := range tokens {
 		p := none
@@ -192,6 +194,8 @@ func (l *literal) finish() problem {
 	if !l.hasDate() {
 		return l.incomplete()
 	}
+	// The parts are month, day and year, unless the first is a long number, which is the year, or
+	// the second is the name of the month.
 	year, month, day := l.parts[2], l.parts[0], l.parts[1]
 	switch named := func(i int) bool { return isLetter(l.parts[i][0]) }; {
 	case named(2) || named(0) && (named(1) || len(l.parts[1]) > 2):
@@ -248,6 +252,8 @@ func (l *literal) addPart(part string) problem {
 	return none
 }
 
+// number reads a token of digits. After a date it may be a time such as 1015 or 101500. At the
+// beginning it may be a whole date such as 20260331. Otherwise it is one part of a date.
 func (l *literal) number(s string) problem {
 	whole, fraction, hasFraction := strings.Cut(s, ".")
 	switch {
@@ -269,6 +275,8 @@ func (l *literal) number(s string) problem {
 	return l.addPart(s)
 }
 
+// compound reads a token with punctuation: a zone such as europe/berlin, or a date such as
+// 2026-03-05.
 func (l *literal) compound(s string) problem {
 	if isLetter(s[0]) && (l.hasDate() || l.timeOnly) {
 		z := findZone(s)
@@ -346,6 +354,8 @@ func (l *literal) relativeDay(days int64) problem {
 	return none
 }
 
+// clock reads a time of day with colons. Two fields with a fraction, as in 10:15.5, are minutes and
+// seconds.
 func (l *literal) clock(s string) problem {
 	whole, fraction, hasFraction := strings.Cut(s, ".")
 	a, rest, _ := strings.Cut(whole, ":")

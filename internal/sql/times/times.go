@@ -1,9 +1,10 @@
 // Package times implements date, time, timestamp, timestamptz and interval as PostgreSQL 15 does,
 // with DateStyle ISO, MDY and IntervalStyle postgres.
 //
-// Dates lie in the years 1 to 9999; other years, and rare input forms, are refused with SQLSTATE
-// 0A000 (not supported). Time zones come from one embedded version of the IANA database, never from
-// the system, so that all nodes compute the same values.
+// Finite dates lie in the years 1 to 9999, except that a result may fall into 1 BC (see encode).
+// Other years, and rare input forms, are refused with SQLSTATE 0A000 (not supported). Time zones
+// come from one embedded version of the IANA database, never from the system, so that all nodes
+// compute the same values.
 //
 // A date or timestamp is stored as a text that sorts in time order, and is computed as an int64 of
 // microseconds since 1970, which the code calls an instant. instant.go converts between the two;

@@ -220,6 +220,8 @@ func (s *scanned) target(key string) (field *int, width int) {
 	return nil, 0
 }
 
+// number reads a numeric pattern. If greedy is set, it takes all digits that follow, and otherwise
+// exactly the width of the pattern.
 func (s *scanned) number(e element, greedy bool) error {
 	field, width := s.target(e.key)
 	if field == nil {
@@ -253,6 +255,7 @@ func (s *scanned) number(e element, greedy bool) error {
 	case field == &s.year && width < 4 && length < 4 && n < 100:
 		s.year = nearYear(s.year)
 	case field == &s.year && width < 4 && length < 4:
+		// A year of three digits is the one from 1520 to 2519 that ends in them.
 		s.year = 1520 + (s.year+480)%1000
 	}
 	for range len(e.ordinal) {

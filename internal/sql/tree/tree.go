@@ -47,15 +47,16 @@ type Statement struct {
 	// Sentinels are the texts that a parameter is compared with, as in $1 = 'all' OR side = $1.
 	// Such an argument gets no warning.
 	Sentinels []string
-	// Moments are the times after AS OF that consist of constants and parameters, which the
-	// executor waits for before it reads.
+	// Moments are the times that the statement converts to log indexes, as after AS OF, if they are
+	// known before it runs. The executor waits for them before it reads.
 	Moments []*Expr
 }
 
 // DomainTest is a condition on a column that has a fixed set of values, such as side = $1.
 type DomainTest struct {
 	Table, Column string
-	// Values are texts or arrays of texts, which consist of constants and parameters.
+	// Values are texts or arrays of texts, which consist of constants, parameters and calls on
+	// them.
 	Values []*Expr
 	// Matcher is the function for which the values are patterns; nil for a test of equality.
 	Matcher *types.Signature
@@ -121,9 +122,9 @@ type Select struct {
 	// Grouped says that it has GROUP BY, HAVING or an aggregate.
 	Grouped bool
 	GroupBy []*Expr
-	// Sets are the grouping sets, as positions in GroupBy; nil without ROLLUP, CUBE or GROUPING
-	// SETS.
-	// With them, every use of a grouping expression outside an aggregate is OpGroupKey.
+	// Sets are the grouping sets of ROLLUP, CUBE or GROUPING SETS, as positions in GroupBy. It is
+	// nil unless there are several. If there are, every use of a grouping expression outside an
+	// aggregate is OpGroupKey.
 	Sets       [][]int
 	Having     *Expr
 	Distinct   bool
@@ -226,7 +227,8 @@ type Expr struct {
 	Name   string
 	Source *Source
 	Query  *Query
-	// Func is a signature of the list, or one that the resolver made for a cast.
+	// Func is a signature of package builtin, or one that the resolver made, as for a cast or a
+	// check.
 	Func      *types.Signature
 	Aggregate *Aggregate // set for every call of an aggregate
 	Window    *Window    // set for a call with OVER
@@ -246,7 +248,7 @@ type Aggregate struct {
 	// argument is neither NULL nor zero have two different currencies; a NULL currency matches all.
 	Currency *Expr
 	// Compares is set if the call only checks the currencies for another call, which compares
-	// amounts.
+	// amounts. Different currencies then give a warning instead of the error.
 	Compares bool
 }
 

@@ -29,7 +29,8 @@ type Env struct {
 }
 
 // ErrNeedsClock is the error of a literal such as 'today' while Env.Now is nil. The resolver then
-// leaves it to be read at run time.
+// leaves it to be read at run time. Functions that need the session, or must warn, return it for
+// the same purpose.
 var ErrNeedsClock error = Errorf(FeatureNotSupported, "the current time is not known here")
 
 // Budget limits the time and memory of a statement.

@@ -1,7 +1,8 @@
 package types
 
 // ShownAsStored reports whether a result shows the values of a type in their internal
-// representation. A Numeric is the exception: it is rounded if the settings allow no fraction.
+// representation. It is also true for Numeric, although Show rounds a fraction if the settings
+// allow none.
 func ShownAsStored(t Type) bool {
 	switch t {
 	case Bool, Bytea, Int2, Int4, Int8, Float4, Float8, Numeric, Text, Varchar, Bpchar, Name,

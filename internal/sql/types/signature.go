@@ -109,11 +109,12 @@ const (
 	// TakesNull calls the implementation with NULL arguments. Otherwise a NULL argument makes the
 	// result NULL, or the set empty, and an aggregate skips the row.
 	TakesNull Flags = 1 << iota
-	// Volatile functions return another value each time, and on each node.
+	// Volatile functions may return another value each time, and on each node.
 	Volatile
 	// KeepsCurrency says that the result is in the currency of the arguments that have one.
 	KeepsCurrency
-	// OneCurrency aggregates refuse amounts in different currencies.
+	// OneCurrency aggregates refuse amounts in different currencies, or warn of them if the
+	// currencies are not certain.
 	OneCurrency
 	// ReadsCatalog functions need Env.Session, which only the PostgreSQL port has.
 	ReadsCatalog

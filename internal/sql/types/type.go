@@ -2,9 +2,9 @@
 //
 // Each type has one representation in the four storage classes of the executor. A Codec converts it
 // from and to PostgreSQL's text form and orders it. A family is a package that implements a group
-// of codecs, casts and functions (numbers, texts, times, jsons, arrays, native); package builtin
-// joins them into the one list that the resolver uses. A profile is the behaviour of one dialect.
-// Read type.go and value.go first, then signature.go.
+// of codecs, casts and functions (such as numbers, texts and times); package builtin joins them
+// into the one list that the resolver uses. A profile is the behaviour of one dialect. Read type.go
+// and value.go first, then signature.go.
 package types
 
 import "strconv"

@@ -126,8 +126,8 @@ var castKinds = map[types.Type]juno.ValueKind{
 	types.Timestamptz: juno.Instant, types.Timestamp: juno.Instant, types.Date: juno.Instant,
 }
 
-// cast reads a text or a number as a value of a type. It leaves everything else, and the errors, to
-// the query.
+// cast reads a text or a number as a value of a type. It refuses an invalid time, and returns false
+// for anything else that it cannot read, which is left to the query.
 func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) (juno.Value, bool) {
 	kind, loose := castKinds[to], c.Profile.LooseTypes
 	switch {

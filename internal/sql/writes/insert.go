@@ -202,7 +202,7 @@ func (p *parser) returnedColumn() {
 	})
 }
 
-// returned lists what RETURNING can show: the columns that are written, and what became of the row.
+// returned lists what RETURNING * shows: the columns that are written, and what became of the row.
 func (p *parser) returned() []juno.ColumnInfo {
 	all := slices.Clone(juno.ReturnedColumns)
 	for i, column := range p.write.Columns {

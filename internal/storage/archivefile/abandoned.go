@@ -74,7 +74,9 @@ func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Aba
 func (t *Timeline) hiddenOf(
 	ctx context.Context, at objects.Store, other *Timeline,
 ) ([]Part, error) {
-	// A late file before the branch point is among the last ones, because the next round branches.
+	// A late file is an upload of a replaced writer. One that lies before the branch point is among
+	// the last ones there, because the next round begins a timeline. So the listing need only go
+	// back by this many parts.
 	const earlierParts = 16
 	var last juno.Pos
 	for _, f := range t.folders() {

@@ -58,7 +58,9 @@ func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno
 	return nil
 }
 
-// findNewest finds the last page of a ledger's parts, by doubling and bisection.
+// findNewest finds the last page of a ledger's parts. It doubles the entry at which a listing
+// begins until one is empty, and then bisects. A page is as many parts as one request to a bucket
+// lists.
 func findNewest(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (page []Part, _ error) {

@@ -41,6 +41,8 @@ type pass struct {
 	Problem   string      `json:"problem,omitempty"`
 }
 
+// load reads the record in a file, or returns an empty one if it cannot. Request never wants more
+// than two further passes, so a higher Wanted is lowered.
 func load(fsys vfs.FS, file string) (r record) {
 	b, err := vfs.ReadFile(fsys, file, recordBytesMax)
 	if err != nil || json.Unmarshal(b, &r) != nil {

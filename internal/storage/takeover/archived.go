@@ -74,7 +74,9 @@ func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 }
 
 // lostTakeovers returns the fence files of takeovers that the archive has lost, and that are not
-// part of the directory's history. own has the directory's writers.
+// part of the directory's history. own has the directory's writers. A takeover can count as lost
+// only if the archive's files end before its first entry, or if the log has another entry at that
+// index.
 func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archivedTakeover {
 	writer, _ := own.Of(s.Tip + 1)
 	return slices.DeleteFunc(archivedTakeovers(s.guard.Ledger, markers),

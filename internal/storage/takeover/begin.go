@@ -136,8 +136,8 @@ func (c *Comparison) withTakeover(
 	return append(known.UpTo(first-1), lineage.Draw(first, resumed))
 }
 
-// forgetFence ends the warnings of a directory that may write: it has caught up, or its
-// operator has changed the setting archive.
+// forgetFence clears the stored fence of a directory that may write, and so ends its warnings. For
+// example, it has caught up, or its operator has changed the setting archive.
 func (g *Guard) forgetFence() error {
 	k, damage := lineage.ReadKnown(g.FS, g.Dir)
 	if damage != nil && g.Archive == "" {

@@ -22,6 +22,10 @@
 // or from a signed fence file. A round is one run of the archiver. Package archivefile explains
 // timelines, records and markers.
 //
+// A directory knows a writer if it continues that writer's entries, or if its order replaces that
+// writer. The names of an archive's files only claim entries. An entry is proven once a certificate
+// for it has been verified.
+//
 // See docs/adr/0099-one-writer.md, docs/adr/0120-one-takeover.md and docs/adr/0133-timelines.md.
 package takeover
 
