@@ -31,6 +31,8 @@ func aliasedTable(all juno.Schema, statement, alias string) *juno.TableInfo {
 	var before parse.Token
 	for t := l.Next(); t.Kind != parse.TokenEnd; {
 		next, top := l.Next(), len(tables)-1
+		// The item after FROM, JOIN or a comma names a table, and a later word may be its alias.
+		// Strings, and qualifiers before a dot, are neither.
 		switch {
 		case t.Is(parse.TokenSymbol, "("):
 			tables = append(tables, nil)

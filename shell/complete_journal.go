@@ -75,6 +75,8 @@ func (c *completer) journal(text string, skip int) completion {
 	verb, start := "", len(text)
 	for _, m := range journalToken.FindAllStringSubmatchIndex(text, -1) {
 		token := text[m[0]:m[1]]
+		// A quoted text is finished by its closing quote, and a delimiter always. An unfinished
+		// token at the end of the text is the word to complete.
 		closed := m[3] > m[2] || m[5] > m[4] || strings.Contains(",;{}", token)
 		if m[1] == len(text) && !closed {
 			start = m[0]
@@ -100,6 +102,8 @@ func (c *completer) journal(text string, skip int) completion {
 	word, last := text[start:], tokens[len(tokens)-1]
 	statement := tokens[lastIndex(tokens, verb):]
 	candidates, isValue := journalValues[last]
+	// If journalValues has the last token, its candidates stand, unless accounts or currencies
+	// follow that token.
 	switch {
 	case slices.Contains(beforeAccount, last) &&
 		(last != "expect" || strings.IndexAny(word, `"'`) == 0):

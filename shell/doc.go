@@ -18,9 +18,9 @@
 //   - A backslash begins a shell command; \? lists them. A dot begins a command of sqlite3.
 //   - A text that Text.Detect recognizes as a ledger command is sent to the ledger. It takes one
 //     line, or more while a program has open brackets. A semicolon at its end is dropped, since
-//     people type it out of habit. A semicolon in the middle of a one-line command is refused, so
-//     that it does not become part of a name. Keywords in any case, single quotes and bare names
-//     are respelled before the command is signed.
+//     people type it out of habit. A semicolon in the middle of a one-line command without a
+//     program is refused, so that it does not become part of a name. Keywords in any case, single
+//     quotes and bare names are respelled before the command is signed.
 //   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
 //     for each command. They send the prototype's one-dollar transfer, or the command that follows
 //     N.
@@ -39,9 +39,9 @@
 // # What is printed
 //
 // Results go to standard output, or to the file of \o. Messages, progress and everything else go to
-// standard error. A result is printed as it arrives and is never held as a whole, so a table takes
-// its column widths from the first rows. Colour, progress bars and truncation are used only on
-// terminals, and NO_COLOR is obeyed.
+// standard error. The result of a query is printed as it arrives and is never held as a whole, so a
+// table takes its column widths from the first rows. Colour, progress bars and truncation are used
+// only on terminals, and NO_COLOR is obeyed.
 //
 //	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
 //	          and ends in …; a number never is. If that is not enough the least important

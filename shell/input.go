@@ -266,6 +266,7 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 		return nil, 0, nil
 	}
 	body := trimSemicolon(line)
+	// A command with ( or # may hold a program, in which a semicolon begins a comment.
 	if i := strings.IndexByte(body, ';'); i >= 0 && !strings.ContainsAny(body, "(#") {
 		return nil, 0, fmt.Errorf("%q holds a semicolon; write one command per line", clip(body))
 	}

@@ -89,7 +89,7 @@ func (s *session) listTables(ctx context.Context, args []string) error {
 	}
 	if len(args) > 0 {
 		t.Cells = slices.DeleteFunc(t.Cells, func(row []juno.Value) bool {
-			// a bad pattern matches none
+			// A malformed pattern matches no table.
 			matches, _ := path.Match(strings.ToLower(args[0]), row[0].Text)
 			return !matches
 		})

@@ -8,8 +8,8 @@ import (
 )
 
 // Ledger is the shell's interface to a ledger, which is embedded in this process or is a remote
-// cluster. internal/serve/backend implements it for both. One goroutine calls it at a time, except
-// that the line editor may call Accounts and Head while nothing else runs.
+// cluster. internal/serve/backend implements it for both. One goroutine calls it at a time, but not
+// always the same one: the line editor calls it to complete names while nothing else runs.
 //
 // A method that takes a context returns soon after the context is done, with an error for which
 // errors.Is(err, ctx.Err()) holds. Only the commands of Submit may still take effect after that;
@@ -93,8 +93,8 @@ var _, _ = Vouched(query.Rows{}), Partial(query.Rows{})
 // Text gives the shell what it needs of the parsers of the ledger's languages. All methods are pure
 // functions of their arguments, and cheap enough to call for every keystroke.
 type Text interface {
-	// Detect distinguishes a ledger command from SQL, and reports its language. The text begins
-	// with neither a space nor a backslash.
+	// Detect distinguishes a ledger command from SQL, and reports its language. The text does not
+	// begin with a space.
 	Detect(text string) Detection
 
 	// Misread returns the refusal for a command that no ledger could parse, and nil for any other

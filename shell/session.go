@@ -49,7 +49,7 @@ type session struct {
 	assembler  assembler // for the prompt; each script has its own
 	unclosed   string    // see discardsRest
 	provable   provable  // for \receipt
-	lastQuery  string    // for \watch and \e
+	lastQuery  string    // for \g, \watch and \e
 	bindings   *bindings // from --arg and \bind
 	views      expand.Views
 	places     places

@@ -34,7 +34,7 @@ func (s *session) toggle(what string, value *bool, args []string) error {
 	return nil
 }
 
-// remark prints a note at the prompt, but not in a script.
+// remark prints a note only if the session is interactive.
 func (s *session) remark(text string) {
 	if s.interactive {
 		s.note(text)
@@ -181,7 +181,7 @@ const (
 	watchMax     = 24 * time.Hour
 )
 
-// watch runs the last SQL again and again.
+// watch repeats the last query until the context ends or the query fails.
 func (s *session) watch(ctx context.Context, args []string) error {
 	period := watchDefault
 	if len(args) > 0 {

@@ -57,7 +57,8 @@ type tableCell struct {
 //
 // If the columns do not fit, text columns are truncated, the widest first. Numbers never are, since
 // a truncated number is a different number. If that is not enough, a result of one or two rows is
-// printed vertically. A longer one loses its least important columns, and … ends each row.
+// printed vertically. A longer one loses its least important columns, and … ends each row. If not
+// even columnsKeptMin columns fit, it is printed vertically too.
 type tablePrinter struct {
 	w    io.Writer
 	look look

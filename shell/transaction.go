@@ -48,7 +48,7 @@ func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	return rows.Head(), rows.Err()
 }
 
-// Query implements transaction.Ledger.
+// Query implements transaction.Ledger. On a cluster it is a quorum read, whatever \quorum says.
 func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if cluster, ok := l.s.ledger.(Cluster); ok && !cluster.Quorum() {
 		cluster.SetQuorum(true)
@@ -213,7 +213,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	return s.tag(c.Tag)
 }
 
-// begin is BEGIN and SET TRANSACTION.
+// begin runs BEGIN, for which c.Name is empty, and SET TRANSACTION.
 func (s *session) begin(c *dialect.Statement) error {
 	switch idle := s.txn.State() == transaction.Idle; {
 	case idle && c.Name == "":

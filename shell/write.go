@@ -14,7 +14,7 @@ import (
 // refusalsShown is how many refused rows of one statement are explained.
 const refusalsShown = 10
 
-// insert runs an INSERT or a CALL: the commands that it stands for.
+// insert runs an INSERT or a CALL: the commands that it stands for. For a CALL, w.Into is empty.
 func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	if w.Into == "" {
 		u.text = w.Texts[0]

@@ -30,7 +30,7 @@ type Signer func(body []byte) (juno.KeyID, juno.Signature)
 // Create durably writes a snapshot to dir, and replaces any snapshot of the same index. m describes
 // the state; Create fills in Elements, FileBytes, FileHash, Key and Signature. elements must come
 // in key order, and the iterator may reuse their memory. If ctx ends, or anything fails, no
-// snapshot is left behind. Memory use is bounded whatever the size of the state.
+// incomplete snapshot is left behind. Memory use is bounded whatever the size of the state.
 //
 // The file has pages of 4 KiB. The exception reproduces a snapshot from a machine with another page
 // size: if m already has FileBytes and FileHash, and another usual page size gives exactly that

@@ -78,9 +78,9 @@
 // come after all entries.
 //
 // No frame is empty. Elements ascend by key, across frames too, and their number equals the
-// manifest's. Entries begin right after the position in the manifest, or with 1, without gaps.
-// Nothing follows the end. The writer chooses how it divides the contents into frames, and the
-// level of compression.
+// manifest's. Entries begin right after the position in the manifest, after the export that this
+// one continues, or with 1, and have no gaps. Nothing follows the end. The writer chooses how it
+// divides the contents into frames, and the level of compression.
 //
 // # Guarantees
 //

@@ -44,11 +44,12 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 }
 
 // InternalExport is like Export, and reports to progress how many elements and entries it has
-// written.
+// written. Only Juno's own packages can name the type inside.Key.
 func InternalExport(
 	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
 ) error {
 	magic := exportMagic
+	// Genesis.Contracts is the version of the rules with which the ledger began.
 	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {
 		magic = exportMagic3
 	}

@@ -19,7 +19,7 @@ type Receiver interface {
 	// Epoch is called for the end of every epoch, in order. Its proof is not checked. For a file of
 	// version 1 it is never called, and the ends of epochs, if any, come as records.
 	Epoch(e *juno.EpochChange) error
-	// Manifest comes next, if the entries do not begin with 1. Its signature was not checked.
+	// Manifest comes next, if the file holds a snapshot. Its signature was not checked.
 	Manifest(m *Manifest) error
 	// Element is called for every element of the state, in key order. The receiver may keep the key
 	// and the value.
@@ -42,9 +42,9 @@ type checkpointReceiver interface {
 }
 
 // Import reads an export file, and passes its contents to a Receiver. progress, unless nil,
-// receives the number of elements and entries read so far. Anything that Export would not have
-// written gives ErrCorrupt, with the offset in the uncompressed contents. Import needs memory for
-// only one frame.
+// receives the number of elements and entries read so far. A file that breaks the format gives
+// ErrCorrupt; for a faulty frame, the error has its offset in the uncompressed contents. Import
+// needs memory for only one frame.
 func Import(ctx context.Context, r io.Reader, to Receiver, progress func(n uint64)) error {
 	return Continue(ctx, r, 0, to, progress)
 }

@@ -102,9 +102,10 @@ type History interface {
 }
 
 // Prune removes all but the newest keep snapshots; keep must be at least 1. If the log begins after
-// entry 1, Prune also keeps the oldest snapshot on the log, and the oldest certified one. Snapshots
-// of entries that are not in the log are kept, and do not count toward keep. Damaged snapshots do
-// not count either. A snapshot that is open stays readable.
+// entry 1, Prune also keeps the oldest snapshot on the log, and the oldest certified one. A
+// snapshot that is not older than the log's start, but whose entry is not in the log, is kept and
+// does not count toward keep. Damaged snapshots do not count either. A snapshot that is open stays
+// readable.
 func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 	if keep < 1 {
 		return fmt.Errorf("prune snapshots: keep %d, at least 1: the log before the newest one "+

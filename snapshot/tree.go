@@ -41,14 +41,14 @@ var order = binary.NativeEndian
 // Byzantine node has made and signed could therefore crash the process, or keep it busy forever.
 //
 // This reader checks every page number and length, and reads no more pages than the file has. It
-// also requires keys to ascend, because the state hash is a sum, and would not notice an element
-// that was added 65,536 times.
+// also requires keys to ascend, because the state hash consists of 16-bit sums, and would not
+// notice an element that was added 65,536 times.
 type tree struct {
 	file      io.ReaderAt
 	pageBytes uint64
 	pages     uint64 // the number of pages in the file
 	left      uint64 // how many more pages may be read; this stops cycles
-	// one for each level, so that a child does not overwrite its parent
+	// buffers has one buffer for each level, so that a child does not overwrite its parent.
 	buffers [treeDepthMax][]byte
 	last    []byte // key of the last element
 	yield   func(Element) error
@@ -66,6 +66,7 @@ func readTree(file io.ReaderAt, length uint64, yield func(Element) error) error 
 	if err != nil {
 		return err
 	}
+	// The root page must be a leaf (flags, at byte 8) with one element (count, at byte 10).
 	if order.Uint16(b[8:]) != pageLeaf || order.Uint16(b[10:]) != 1 {
 		return fmt.Errorf("%w: page %d: want one bucket", ErrCorrupt, root)
 	}
@@ -89,7 +90,7 @@ func readTree(file io.ReaderAt, length uint64, yield func(Element) error) error 
 // newer transaction. The file is complete, so both meta pages must be valid.
 func (t *tree) root(length uint64) (root uint64, err error) {
 	newest := uint64(0)
-	// the smallest possible size, until the first meta page gives it
+	// Assume the smallest possible page size, until the first meta page gives the real one.
 	t.pageBytes = pageHeadBytes + metaBytes
 	for i := range uint64(2) {
 		b := make([]byte, metaBytes)

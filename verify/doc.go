@@ -35,6 +35,7 @@
 // of the administrators at that entry.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
+// Here and below, f is the number of Byzantine voters that an epoch tolerates.
 //
 // Everything else is a claim. It is reported with the name of the node that claims it (see
 // [ClaimError]), and never counted as proven. A [Verdict] says what is proven, up to which entry,

@@ -155,9 +155,10 @@ func (i *Inheritance) describe(line func(string, ...any), entry juno.Index) {
 }
 
 // InheritedBy requires the entry to be in the history of the ledger with that genesis, which is a
-// successor of the receipt's ledger, or that ledger itself. Otherwise it returns ErrLost or
-// ErrUndecided. pinned is the successor that the caller expects, or zero; it pins the receipt's
-// ledger too.
+// successor of the receipt's ledger, or that ledger itself. The error is ErrLost if the successor
+// lacks the entry, ErrUndecided if its genesis cannot tell, and another one if the genesis is
+// invalid or belongs to another ledger or history. pinned is the successor that the caller expects,
+// or zero; it pins the receipt's ledger too.
 func (r *Report) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
 	m, err := r.entry.inheritedBy(successor, pinned)
 	if err == nil {

@@ -105,7 +105,7 @@ type Memberships struct {
 	cluster juno.ClusterID
 	pinned  bool
 	all     []*ProvenMembership
-	members int // the number of members in all epochs together
+	members int // the number of members in all epochs after epoch 0 together
 }
 
 // FromGenesis returns the memberships that a genesis proves: epoch 0, and the epochs that its

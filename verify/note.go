@@ -223,8 +223,8 @@ func ParseTreeHash(text string) (h juno.Hash, err error) {
 // as ML-DSA's.
 const checkpointBytesMax = 64 << 10
 
-// ErrNote means that a text is not a signed note, or has an invalid signature under the name of one
-// of the caller's keys.
+// ErrNote means that a text is not a well-formed, signed checkpoint, or has an invalid signature
+// under the name of one of the caller's keys.
 var ErrNote = errors.New("no good signed note")
 
 // Checkpoint is a well-formed checkpoint, with the verified signatures of the caller's keys.

@@ -94,6 +94,7 @@ func (r *QueryReport) describeRows(line func(string, ...any)) {
 	for _, row := range r.Rows {
 		cells := make([]string, len(row))
 		for k, v := range row {
+			// In a Boolean column, show the integers 0 and 1 as false and true.
 			if r.Columns[k].Kind == juno.Boolean && v.Kind == juno.Integer && v.Integer>>1 == 0 {
 				v.Kind = juno.Boolean
 			}

@@ -92,7 +92,8 @@ func (r *Report) Problem() string {
 		"needs; the entry itself is proven", len(r.Answered), r.AnswerFaulty+1)
 }
 
-// ErrReceipt is what every error about a receipt begins with.
+// ErrReceipt is wrapped by the errors of Receipt and QueryReceipt, and of their reports' methods
+// Known and Witness.
 var ErrReceipt = errors.New("receipt")
 
 // Receipt checks everything in a receipt, offline, and reports what it proves. pinned is the ledger

@@ -135,7 +135,8 @@ func names(ids []juno.NodeID) []string {
 	return all
 }
 
-// ReportRecord is the JSON form of a report. Every text in it has passed through juno.Clean.
+// ReportRecord is the JSON form of a report. The names of clients, witnesses and administrators,
+// the command and its value have passed through juno.Clean.
 type ReportRecord struct {
 	Verified     bool         `json:"verified"`
 	Ledger       string       `json:"ledger"`

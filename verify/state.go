@@ -58,7 +58,8 @@ func (e *ClaimError) Error() string {
 }
 
 // State proves a state by its checkpoint certificate, or, if the entry's epoch has a single voter,
-// by that voter's signature. If the claim has neither, the error is a *ClaimError.
+// by that voter's signature. The error is a *ClaimError if the evidence is only insufficient, and
+// another one if it is wrong.
 func (m *Memberships) State(s *StateClaim) (*ProvenState, error) {
 	if s.Checkpoint == nil {
 		return m.bySingleVoter(s)
@@ -100,7 +101,7 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 }
 
 // bySingleVoter proves a state by the signature of the only voter. It returns a *ClaimError if the
-// epoch has several voters, or if another node may have had reason to sign.
+// epoch has several voters or is not proven, or if another node may have had reason to sign.
 func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
 	// A sandbox's own voters vouch for the states that it has copied. That proves nothing about its

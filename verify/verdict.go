@@ -178,7 +178,8 @@ type PosRecord struct {
 
 func posRecord(p juno.Pos) PosRecord { return PosRecord{p.Index, p.Hash.String()} }
 
-// VerdictRecord is the JSON form of a verdict. Every text in it has passed through juno.Clean.
+// VerdictRecord is the JSON form of a verdict. Problem, and the Expected, Actual and Detail of each
+// check, have passed through juno.Clean.
 type VerdictRecord struct {
 	Verified bool      `json:"verified"`
 	Problem  string    `json:"problem,omitempty"`

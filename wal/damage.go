@@ -20,7 +20,7 @@ type Damage struct {
 	// entries. The range shrinks as Offer proves entries, and as the log is truncated.
 	First, Last juno.Index
 	// Proof is the nearest position at or after Last whose chain hash the log knows. The entries
-	// after Last can be read, but Pos and Chain fail for the indexes in [First, Proof.Index).
+	// after Last can be read, but Pos and Chain may fail for the indexes in [First, Proof.Index).
 	Proof juno.Pos
 	// History says which history records may have been lost.
 	History []HistoryGap
@@ -75,7 +75,8 @@ func (l *Log) Damage() []Damage { return l.view.Load().damage() }
 // after Repair.
 //
 // Offer returns the sources that turned out to have sent wrong entries, in this call or an earlier
-// one. Any goroutine may call it, concurrently with the writer. An error leaves the log as it was.
+// one. Any goroutine may call it, concurrently with the writer. After an error, part of the patch
+// may have been taken.
 func (l *Log) Offer(p Patch) (wrong []string, err error) {
 	err = l.repair(func(v *view) error {
 		named, err := l.offer(v, p)
@@ -209,7 +210,8 @@ func (l *Log) ScrubBytes(from uint64) (bytes int64) {
 func (l *Log) TailLost() bool { return l.tailLost.Load() }
 
 // AcceptTailLoss durably resets TailLost. Call it after compensating for what may be lost, and
-// syncing the result. Only the goroutine that appends may call it. Its error is ErrFailed.
+// syncing the result. Only the goroutine that appends may call it. A failure of the file system
+// gives ErrFailed.
 func (l *Log) AcceptTailLoss() error {
 	return l.change(func() error {
 		err := l.options.FS.Remove(filepath.Join(l.options.Dir, tailLostName))

@@ -7,8 +7,8 @@
 // # Concepts
 //
 // A [Log] is a directory of append-only segment files. They hold the entries of one cluster's log
-// and the records that consensus must not lose. A segment is never changed, only replaced by
-// a repair.
+// and the records that consensus must not lose. What was synced is never changed in place: a repair
+// replaces a whole segment.
 //
 // A [Batch] holds what one step of the consensus core writes: a truncation, entries, and records,
 // each of them optional. A batch takes effect as a whole or not at all, and costs one write and one

@@ -14,7 +14,7 @@ var (
 	ErrVersion = errors.New("wal: written by a newer version of Juno")
 	// ErrCluster means that the directory belongs to another cluster than the caller named.
 	ErrCluster = errors.New("wal: belongs to another cluster")
-	// ErrOptions is returned by Create and Open for invalid options.
+	// ErrOptions means that the options are invalid, or that a call needs a Tolerant log.
 	ErrOptions = errors.New("wal: options refused")
 	// ErrExists is returned by Create if the directory holds a log.
 	ErrExists = errors.New("wal: directory holds a log already")
@@ -32,13 +32,14 @@ var (
 	ErrReadOnly = errors.New("wal: opened for reading")
 	// ErrBatch means that a batch is invalid, by a mistake of the caller. Nothing was written.
 	ErrBatch = errors.New("wal: batch refused")
-	// ErrFloor means that a batch would truncate committed entries. Nothing was written.
+	// ErrFloor means that a batch would truncate committed entries, or that Drop was asked to
+	// remove uncommitted ones. Nothing was written.
 	ErrFloor = errors.New("wal: cut below the committed floor refused")
 	// ErrOutOfRange means that an index is before the log's first entry or after its tip.
 	ErrOutOfRange = errors.New("wal: index out of range")
 	// ErrNoRecord is returned where there is no record of the kind at or above an index.
 	ErrNoRecord = errors.New("wal: no such record")
-	// ErrClosed is returned by every call on a log that was closed.
+	// ErrClosed is returned by a call that needs the files of a log that was closed.
 	ErrClosed = errors.New("wal: closed")
 )
 

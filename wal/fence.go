@@ -4,7 +4,7 @@ package wal
 // ErrVersion. The caller does so before it appends an entry that those programs would execute in
 // another way. The formats differ in nothing else, and a log never returns to format 1.
 //
-// Only the goroutine that appends may call it. Its error is ErrFailed.
+// Only the goroutine that appends may call it. A failed write or sync gives ErrFailed.
 func (l *Log) Fence() error {
 	return l.change(func() error {
 		if l.Fenced() {

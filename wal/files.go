@@ -33,7 +33,7 @@ type files struct {
 type handle struct {
 	number uint64
 	file   vfs.File
-	refs   int    // the number of users, including the writer; never closed above 0
+	refs   int    // counts the users, the writer too; the file stays open while it has any
 	used   uint64 // clock at the last use
 
 	mu    sync.Mutex    // guards index

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// recordHole is a hole that may hide history records.
+// recordHole is a hole (a range of bytes that cannot be read) that may hide history records.
 type recordHole struct {
 	cause int32 // an index into region.causes
 	// next holds, for each kind, the number of the region's history records before the hole.
@@ -68,6 +68,8 @@ func (s *survey) findGaps(after []*segment) {
 				w := h.within[k]
 				possible, g.First, g.Last = w.present, max(g.First, w.first), w.last
 			}
+			// The segment's index gives the exact range. Otherwise the gap ends before the next
+			// readable record.
 			if h.exact {
 				g.First = h.within[k].first
 			} else if more {

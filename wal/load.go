@@ -19,7 +19,8 @@ type contents struct {
 	dropped   []uint64   // segments that an interrupted Drop has left, to be removed
 	bytes     int64      // the file size of the last segment
 	tornBytes int64      // the length of its torn tail, to be removed
-	marker    *marker
+	// marker is the content of the file DURABLE.
+	marker *marker
 	// unsynced is a copy of the last segment's bytes from durableEnd to parser.end, which are not
 	// known to be durable.
 	unsynced []byte
@@ -30,7 +31,8 @@ type contents struct {
 	tailLost   bool          // see Log.TailLost
 }
 
-// load reads the directory of a log.
+// load reads the directory of a log: with loadTolerant if the log is Tolerant, and otherwise with
+// the function load.
 func (o *Options) load() (*contents, error) {
 	if o.Tolerant {
 		return loadTolerant(o)

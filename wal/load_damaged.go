@@ -65,6 +65,8 @@ type damagedLoad struct {
 	refusal error    // the error of load; nil if only TIP contradicted it
 }
 
+// loadDamaged loads a log with damage, and turns its damaged segments into regions. tip and refusal
+// are as in damagedLoad.
 func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 	numbers, temporary, err := listSegments(o.FS, o.Dir)
 	if err != nil {

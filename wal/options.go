@@ -45,7 +45,7 @@ type Options struct {
 	// Held, unless zero, is a position at which the caller holds the state of the ledger, in a
 	// snapshot for instance. Open then verifies the hash chain only in the segments with entries
 	// after it. A log that ends before Held, or has another hash there, gives ErrDiverged. Create
-	// ignores it.
+	// compares it with the new log in the same way.
 	Held juno.Pos
 	// Fenced gives format 2 to every new segment; see Log.Fence.
 	Fenced bool

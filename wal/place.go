@@ -2,10 +2,10 @@ package wal
 
 import "juno"
 
-// place works out the position just before items, which are intact, follow a hole, and include no
-// truncate. The position's hash may be unknown. It tries, in this order, whether the hole holds no
-// entry, the offsets that an index or summary records, a search by chain hash, and the count of
-// entries in the hole.
+// place works out the position just before items: intact batch headers, records and trailers (see
+// scan) that follow a hole, and include no truncate. The position's hash may be unknown. It tries,
+// in this order, whether the hole holds no entry, the offsets that an index or summary records, a
+// search by chain hash, and the count of entries in the hole.
 func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 	top := juno.Pos{Index: s.hi, Hash: s.slot(s.hi).hash}
 	batches := s.batchesOf(items)

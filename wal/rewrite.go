@@ -144,7 +144,7 @@ func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err err
 	defer func() {
 		for _, s := range fresh {
 			if err != nil {
-				// if this fails, the next Open removes it
+				// If this fails, the next Open removes the file.
 				_ = l.options.FS.Remove(s.path + temporarySuffix)
 			}
 		}

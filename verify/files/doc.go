@@ -18,7 +18,8 @@
 //
 // The verified files are neither written nor locked. A ledger may be open in another process, and
 // then its newest writes are left out. Entries are executed as in a node, on a state in the
-// directory for temporary files, so memory does not grow with the history.
+// directory for temporary files, so memory does not grow with the history. If that directory cannot
+// be used, the state is kept in memory instead.
 //
 // # What it does not do
 //

@@ -50,7 +50,8 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 		known := o.knownEntries()
 		known.observe(v.Held)
 		known.check(v)
-		// a snapshot has no entries that witnesses could have seen
+		// A snapshot has no entries that witnesses could have seen, so this fails if the caller
+		// requires witnesses.
 		o.witnessed(m.Cluster()).check(v)
 		return v, nil
 	}
