@@ -21,7 +21,8 @@
 // # What it does not do
 //
 // In a bucket, Create does not exclude another process that writes the same name; the last one
-// wins. A directory lets one process write at a time, and the others get a vfs.LockedError.
+// wins. CreateNew excludes it only if the server implements conditional writes. A directory lets
+// one process write at a time, and the others get a vfs.LockedError.
 package objects
 
 import (

@@ -37,7 +37,9 @@ func (s *session) beginStatement(text string) {
 	s.activity.Begin(text)
 }
 
-// cancelStatement also reaches a statement that is listed as active, but is still being parsed.
+// cancelStatement cancels the running statement on behalf of another session. It also sets
+// s.canceled, so that a query that is still being parsed fails when it starts. A statement that has
+// begun a write is left alone, so that its client learns the outcome.
 func (s *session) cancelStatement() {
 	if !s.caller.Writing() {
 		s.canceled.Store(true)
@@ -45,7 +47,8 @@ func (s *session) cancelStatement() {
 	}
 }
 
-// monitors is false for a limited login, since statements name accounts.
+// monitors reports whether the session may see and end the sessions of all users. A login that is
+// limited to some accounts may not, since the statements of others name accounts.
 func (s *session) monitors() bool { return s.login.Monitor && !s.scope.Limited() }
 
 var idleStates = [...]activity.State{

@@ -28,7 +28,8 @@ type column struct {
 }
 
 // columnsOf gives the ledger's columns PostgreSQL's types. A column gets its type from oids, such
-// as int4 for a cast, if that fits its kind. Otherwise it gets the default type of its kind.
+// as int4 for a cast, if that fits its kind. Otherwise it gets the default type of its kind. exact
+// is the setting juno.exact; if it is "text", amounts are sent as text.
 func columnsOf(columns []juno.Column, oids []uint32, exact string) []column {
 	all := make([]column, len(columns))
 	for i, c := range columns {
@@ -52,7 +53,9 @@ func describes(oid uint32, kind juno.ValueKind) bool {
 	return oid != 0 && (schema.KindOf(t) == kind || slices.Contains(restatedKinds[t], kind))
 }
 
-// restatedKinds are the kinds that values of a type may have in the forms of package restate.
+// restatedKinds lists the further kinds that a column of a type may have. They occur when package
+// restate has rewritten a query into the dialect juno, where a boolean, for example, may be an
+// integer. juno.Null stands for a column without a declared kind.
 var restatedKinds = map[types.Type][]juno.ValueKind{
 	types.Bool: {juno.Integer, juno.Null}, types.Numeric: {juno.Integer, juno.Null},
 	types.Int2: {juno.Null}, types.Int4: {juno.Null}, types.Int8: {juno.Null},
@@ -189,6 +192,7 @@ const yearZero = "0000-"
 // instantOf returns the timestamptz of a time of the ledger, which has 3 or 6 decimals.
 func instantOf(text string) types.Value {
 	const millis = instantBytes - len("Z")
+	// A types.Value has the three further digits after the Z, so that byte order is time order.
 	if len(text) > instantBytes {
 		text = text[:millis] + "Z" + text[millis:len(text)-len("Z")]
 	}

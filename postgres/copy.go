@@ -15,7 +15,7 @@ import (
 // copySignature is the header of binary COPY data: the signature, no flags, and no extension.
 const copySignature = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00"
 
-// copyOut is COPY (query) TO STDOUT.
+// copyOut runs COPY … TO STDOUT. It passes COPY … FROM STDIN on to copyIn.
 func (s *session) copyOut(p *portal) error {
 	o := &p.of.statement.Copy
 	if o.From {

@@ -84,7 +84,9 @@ func (l *copyLines) next() (row [][]byte, err error) {
 	return row, nil
 }
 
-// over reports whether no row follows. Empty lines at the end are rows only of a single column.
+// over reports whether no row follows, because the data ends or has the end marker \. on a line of
+// its own. With a single column an empty line is a row. With several columns, empty lines at the
+// end are ignored, and one before further data is an error.
 func (l *copyLines) over() (bool, error) {
 	rest, marked := bytes.CutPrefix(l.rest, []byte(`\.`))
 	after := bytes.TrimLeft(rest[:min(len(rest), 1)], "\r\n")

@@ -17,6 +17,7 @@
 //   - A request number identifies a command, which is executed at most once under it. A client
 //     chooses one with SET juno.request, so that it can retry a write safely.
 //   - The catalog is pg_catalog and information_schema, as opposed to the tables of the ledger.
+//   - A limited login may see only some accounts, which are its scope; see Login.Limit.
 //   - A book is one of several ledgers that one process serves.
 //   - A server is unfit if clients should try another one; see health.Verdict.
 //

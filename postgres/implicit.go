@@ -25,7 +25,8 @@ type implicit struct {
 	// last is true if no statement follows the running one.
 	last bool
 	// open is true if s.tx is a transaction block that the server, and not the client, has begun.
-	open      bool
+	open bool
+	// committed describes the writes that have committed early, for the message of a later error.
 	committed []string
 	resent    juno.Index // the entry that a numbered transaction among them has repeated
 }

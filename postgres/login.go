@@ -117,7 +117,8 @@ func (s *session) limit() (err error) {
 	return nil
 }
 
-// mayLock is false if the server would refuse the login the writes that it signs for others.
+// mayLock reports whether the session may take row locks. Its login must be allowed to submit, and
+// to use the client as which the server signs, if there is one.
 func (s *session) mayLock() bool {
 	signer := s.server.options.Sign
 	return s.submits && (signer == nil || s.scope.Owns(signer.Name()))

@@ -30,6 +30,7 @@ func appendNumeric(out []byte, text string) []byte {
 	start := len(out)
 	out = append(out, 0, 0, 0, 0, 0, 0, 0, 0)
 	weight, count := -1, 0
+	// add appends a digit. A leading zero is left out, and lowers the weight of the first digit.
 	add := func(digit uint16) {
 		if digit != 0 || count > 0 {
 			out = binary.BigEndian.AppendUint16(out, digit)

@@ -23,9 +23,10 @@ import (
 
 // Server serves one ledger to any number of connections.
 type Server struct {
-	ledger         Ledger
-	options        Options
-	wait           sync.WaitGroup // for the connections
+	ledger  Ledger
+	options Options
+	wait    sync.WaitGroup // for the connections
+	// texts caches the statements that the sessions have parsed.
 	texts          texts
 	registry       *activity.Registry
 	budget         *budget.Book // nil: no limits
@@ -159,7 +160,7 @@ func (s *Server) Close() error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		for conn := range s.conns { // order: each by itself
-			_ = conn.Close() // its client was told, or takes nothing
+			_ = conn.Close() // its client has had closesWithin to read why it ends
 		}
 	})
 	defer late.Stop()

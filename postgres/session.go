@@ -52,7 +52,7 @@ type session struct {
 	numbering  numbering
 	deferred   []deferredWrite
 	held       []heldRows
-	statements map[string]*prepared // by their names; "" is the one without
+	statements map[string]*prepared // by name; the unnamed one is under ""
 	portals    map[string]*portal
 	// bytes is the total size of the prepared statements.
 	bytes  int

@@ -20,12 +20,13 @@ import (
 type setting struct {
 	value string
 	// fixed means that SET has no effect. A client that asks for another value gets a notice.
+	// IntervalStyle is an exception: session.change accepts two styles for it.
 	fixed bool
 	read  func(string) (string, error)
 }
 
 // known are the settings that mean something here, and those that clients ask for. Any other one
-// can be set, and does nothing.
+// can be set and does nothing, unless its name begins with "juno.", which is an error.
 var known = map[string]setting{
 	"application_name":            {},
 	"bytea_output":                {value: "hex", fixed: true},

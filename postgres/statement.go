@@ -206,7 +206,7 @@ func (s *session) current(name string) (*prepared, error) {
 }
 
 // allowed starts an implicit transaction for a statement if necessary. In a failed transaction it
-// refuses everything but COMMIT, ROLLBACK and empty statements.
+// refuses everything but COMMIT, ROLLBACK, ROLLBACK TO and empty statements.
 func (s *session) allowed(statement *dialect.Statement) error {
 	s.startImplicit()
 	s.numbering.writing = s.isWrite(statement)

@@ -50,7 +50,7 @@ func (s *session) isolation() transaction.Isolation {
 	return transaction.Isolation(s.settings.get(settingDefaultIsolation))
 }
 
-// startTransaction is BEGIN, and SET TRANSACTION.
+// startTransaction runs BEGIN, for which c.Name is empty, and SET TRANSACTION.
 func (s *session) startTransaction(c *dialect.Statement) error {
 	if c.ReadWrite && !s.writes {
 		return errReadOnly

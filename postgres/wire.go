@@ -57,7 +57,7 @@ const headerBytes = 5
 // waiting reports whether the next message has not begun to come.
 func (r *reader) waiting() bool { return r.in.Buffered() == 0 }
 
-// follows reports whether the next message has begun to come, and is of a type.
+// follows reports whether the next message has begun to arrive, and has the type kind.
 func (r *reader) follows(kind byte) bool {
 	if r.waiting() {
 		return false

@@ -125,7 +125,8 @@ func (s *session) acceptSQLiteForms(w *juno.Write) {
 }
 
 // submit executes or buffers an INSERT, a CALL or a COPY, under the number that the client has
-// chosen, if it has.
+// chosen, if it has. locking says that its query has FOR UPDATE or FOR SHARE. deferrable lets its
+// validation wait for the later statements of a pipeline; see pipeline.go.
 func (s *session) submit(
 	w *juno.Write, locking, deferrable bool,
 ) (r *transaction.Result, err error) {

@@ -45,7 +45,7 @@ type Op struct {
 	N      int // its number, the first is 1
 	Kind   OpKind
 	Name   string // path; for a rename the new one
-	Offset int64  // the offset of a write, or the new length for a truncate or allocate
+	Offset int64  // a write's offset (-1 for Write), or a truncate's or allocate's new length
 	Bytes  int    // length of a write
 }
 

@@ -144,7 +144,7 @@ func (OS) SyncDir(dir string) error {
 // Lock takes an exclusive lock on the directory itself, because a lock file could be removed while
 // it is held. It also writes the process id into the directory's file LOCK. The lock belongs to the
 // open directory, so a second Lock in the same process fails too, and the operating system releases
-// it when the process dies. A Lock that fails changes nothing.
+// it when the process dies. If the directory is locked already, Lock changes nothing.
 func (OS) Lock(dir string) (io.Closer, error) {
 	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {

@@ -34,7 +34,7 @@
 // What root creates in a data directory through [OS] gets the owner of that directory.
 //
 // The package does not buffer, log, or start goroutines. It repeats only what failed for want of a
-// file descriptor; see [Patiently].
+// file descriptor (see [Patiently]), or was interrupted by a signal.
 package vfs
 
 import (
@@ -52,8 +52,8 @@ import (
 type FS interface {
 	// Create makes a new empty file for reading and writing; fs.ErrExist if the name is taken.
 	Create(name string) (File, error)
-	// Open opens a file for reading only. Only a regular file is opened: no pipe, no device, and
-	// no link that leads out of the file's directory.
+	// Open opens a file for reading only. Only a regular file is opened: no pipe, no device, and on
+	// Unix no link that leads out of the file's directory.
 	Open(name string) (File, error)
 	// OpenReadWrite opens a file that exists for reading and writing.
 	OpenReadWrite(name string) (File, error)
@@ -95,9 +95,9 @@ type File interface {
 	Sync() error
 	// Truncate sets the length; what is beyond it is gone, what is added reads as zeros.
 	Truncate(size int64) error
-	// Allocate sees to it that bytes up to size can be written without the disk being found
-	// full, and lengthens the file to size with zeros. It never shortens. Writes into allocated
-	// space sync faster, because a sync then has no new length to write down.
+	// Allocate lengthens the file to size with zeros. Where the system can reserve space, those
+	// bytes can then be written without the disk being found full. It never shortens. Writes into
+	// allocated space sync faster, because a sync then has no new length to write down.
 	Allocate(size int64) error
 	// Size returns the length in bytes.
 	Size() (int64, error)

@@ -170,6 +170,8 @@ func (q *question) ask(ctx context.Context, p Place, known juno.Index) (a Answer
 		if seen < known { // rule: witness-forgot
 			a.Forgot = known
 		}
+		// A conflict at the size that the proof began with means that the witness has another tree.
+		// Otherwise ask again from the size that it reports, unless that is beyond this checkpoint.
 		switch {
 		case seen == old:
 			a.Err = ErrForked

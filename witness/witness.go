@@ -12,7 +12,8 @@ import (
 	"juno/vfs"
 )
 
-// Witness.Add returns these errors, apart from a ConflictError and errors of the disk.
+// Witness.Add refuses a request with one of these errors, or with a ConflictError. Any other error,
+// such as ErrHead, is a failure of the witness.
 var (
 	// ErrRequest means that the request is malformed.
 	ErrRequest = errors.New("bad request")
@@ -88,7 +89,7 @@ func parseRequest(body string) (r request, err error) {
 
 // Add cosigns a checkpoint that continues the one that was cosigned last. body is the body of an
 // add-checkpoint request. Add returns the signature line, which is durable by then. It also returns
-// the checkpoint if that could be parsed, even with an error.
+// the checkpoint, and may do so even with an error.
 func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error) {
 	r, err := parseRequest(body)
 	if err != nil {
@@ -146,7 +147,8 @@ func (w *Witness) continues(r *request, c *verify.Checkpoint) error {
 	return nil
 }
 
-// Done is closed when the witness can answer no more. Failed says why.
+// Done is closed when the witness has stopped because it could not store a head. Failed says why.
+// Close does not close it.
 func (w *Witness) Done() <-chan struct{} { return w.done }
 
 // Failed returns why the witness answers no more; nil while it does.

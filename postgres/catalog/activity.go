@@ -83,7 +83,8 @@ func timeOrNull(t time.Time) any {
 // backends implements pgcatalog.Backends for a session, which may be nil.
 type backends struct{ viewer *activity.Session }
 
-// Blockers implements pgcatalog.Backends.
+// Blockers implements pgcatalog.Backends. The blockers that the viewer may not see appear as a
+// single process 0.
 func (b backends) Blockers(process int32) (all []int32) {
 	s := b.viewer.Find(process)
 	if s == nil || s.Blockers == nil {

@@ -79,7 +79,8 @@ func (c *Catalog) Has(oids []uint32) bool {
 }
 
 // Query runs a query and returns its whole result in memory, so the Rows hold no resources of the
-// engine. An error is a *juno.QueryError, the context's error, or an error of Session.SetSetting.
+// engine. A refused query gives a *juno.QueryError. Other errors, such as juno.ErrBusy or the cause
+// of ctx, are passed on.
 func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) {
 	r, err := resolved(s, q, false)
 	if err != nil {

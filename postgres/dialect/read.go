@@ -52,6 +52,8 @@ func (d *Dialect) InternalReadFor(
 ) (*Statement, error) {
 	first := &parser{contracts: d.contracts, rules: rules, meter: meter}
 	s, err := first.read(text)
+	// If PostgreSQL's rules refuse a query, now or when it runs, try it with the forms of SQLite;
+	// see sqlite_forms.go.
 	if first.isQuery && (mayBeSQLite(err) || err == nil && first.mayFail) {
 		second := &parser{contracts: d.contracts, rules: rules, meter: meter, asSQLite: true}
 		other, refusal := second.read(text)

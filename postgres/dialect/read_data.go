@@ -28,8 +28,9 @@ func (p *parser) insert(s *Statement) {
 	p.write(s, with.Start)
 }
 
-// inserted finds the types of the parameters from which the rows of an INSERT are computed. One
-// that is a value by itself has the type of its column.
+// inserted sets s.ParamTypes from q, the VALUES or SELECT of an INSERT. A plain parameter is a
+// whole cell, as $1 in VALUES ($1, $2 + 1). Its type normally stays 0, which means unknown, and the
+// server later gives it the type of the column that it is inserted into.
 func (p *parser) inserted(s *Statement, q *parse.Query) {
 	s.Locking = p.Locking
 	var cells []*parse.Expr
@@ -50,6 +51,8 @@ func (p *parser) inserted(s *Statement, q *parse.Query) {
 			cast++
 		}
 	}
+	// Only a parameter inside a larger expression needs the resolver. A plain parameter that comes
+	// out of it as text is reset to unknown, so that it still gets the type of its column.
 	if len(plain)+cast < len(p.Params) {
 		s.ParamTypes = p.inferred(q)
 		for _, n := range plain {
@@ -76,7 +79,8 @@ func (s *Statement) noteCast(n int, t *parse.TypeName) {
 	}
 }
 
-// call reads CALL module.function!(…), or a journal command with values.
+// call reads CALL module.function!(…), or a journal command that contains values of SQL, such as
+// CALL Post ref $1 …. The lexer begins such a command with a parse.TokenPiece.
 func (p *parser) call(s *Statement) {
 	s.Verb = Call
 	start := p.Take().Start
@@ -104,7 +108,8 @@ func (p *parser) write(s *Statement, start int) {
 }
 
 // readCommand reads a CALL of a command in the ledger's own language, which has other tokens than
-// SQL. It returns nil for every other statement.
+// SQL. It returns nil for every other statement, and also leaves a text with several statements or
+// a zero byte to the ordinary parser.
 func readCommand(text string, start int, with query.Settings) *Statement {
 	t := parse.NewLexer(text, start, types.ProfileOf(with.Dialect)).Next()
 	if !t.Is(parse.TokenWord, "call") {
@@ -169,6 +174,8 @@ func (p *parser) copyTable(s *Statement) {
 		if err == nil {
 			_, err = p.describe(s, query)
 		}
+		// The error's offset refers to the generated SELECT, so convert it to the client's text.
+		// Only a QueryError is reported here.
 		if q, ok := errors.AsType[*juno.QueryError](err); ok {
 			parse.Fail(q.Code, s.Offset(q.Offset), q.Hint, "%s", q.Message)
 		}
@@ -183,5 +190,6 @@ func (p *parser) copyFrom() {
 	}
 }
 
-// clientStream reads STDIN or STDOUT, which are synonyms in PostgreSQL. PDO copies TO STDIN.
+// clientStream reads STDIN or STDOUT, which are synonyms in PostgreSQL. PHP's driver PDO sends COPY
+// … TO STDIN.
 func (p *parser) clientStream() bool { return p.Word("stdin") || p.Word("stdout") }

@@ -84,7 +84,8 @@ func Collect(
 	return all, nil
 }
 
-// Gaps implements optional.RepairableLog.
+// Gaps implements optional.RepairableLog. Each damage gives one Gap for its entries, which is zero
+// if none is lost, and one for each range of lost records.
 func Gaps(log *wal.Log) (all []optional.Gap) {
 	for _, d := range log.Damage() {
 		all = append(all, optional.Gap{})

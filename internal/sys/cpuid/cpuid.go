@@ -9,7 +9,7 @@ package cpuid
 type Features struct {
 	AES  bool // AES-NI and SSSE3
 	VAES bool // the same, VAES and AVX2
-	SHA  bool // the SHA extensions and SSSE3
+	SHA  bool // the SHA extensions, SSSE3 and AVX2
 
 	AVX512 bool // its sets F, VL and BW
 }

@@ -1,9 +1,9 @@
 // Package launch runs juno server and juno gateway as child processes, for the demo, the benchmarks
-// and the tests. It waits for events, never for a fixed time, and all waits have one deadline.
+// and the tests. It waits for events, never for a fixed time, and gives up after Timeout.
 //
 // The caller composes the command, Start runs it, and Ready waits for the line that says that it
-// accepts connections. Every error about a process includes the end of its output. The package
-// creates no ledger and chooses no port: juno init and package ports do.
+// accepts connections. If a process fails or hangs, the error includes the end of its output. The
+// package creates no ledger and chooses no port: juno init and package ports do.
 package launch
 
 import (
@@ -20,8 +20,8 @@ import (
 	"time"
 )
 
-// Timeout is the timeout of every wait. The waits normally take moments, and on a busy machine
-// minutes, so only a process that hangs exceeds it.
+// Timeout limits the waits of Ready, Wait and Stop. The waits normally take moments, and on a busy
+// machine minutes, so only a process that hangs exceeds it.
 const Timeout = 3 * time.Minute
 
 // tailBytes is how much of the end of a process's output an error shows.

@@ -5,6 +5,7 @@
 // sudo. Files are private, so one that belongs to root would lock the node out. Package vfs calls
 // [Inherit] for everything that it creates, and so must whoever lets a library create files.
 //
-// Nothing changes for other users, outside a data directory, or on Windows. A new data directory
-// belongs to its creator: its keys must not go to whoever owns the directory above it.
+// Nothing changes for other users, outside a data directory or a ledger's folder in an archive, or
+// on Windows. A new data directory belongs to its creator: its keys must not go to whoever owns the
+// directory above it.
 package owner

@@ -20,7 +20,8 @@ var marks = []string{"genesis", "UNFINISHED", "heads"}
 // depthMax is how far below a data directory files are created.
 const depthMax = 4
 
-// Inherit gives a file or directory that root owns the owner and group of its parent directory.
+// Inherit gives a file or directory that root owns the owner and group of its parent directory. The
+// package comment says where it does nothing.
 func Inherit(path string) error {
 	if os.Geteuid() != 0 {
 		return nil

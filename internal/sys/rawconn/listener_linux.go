@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// monitorSleep is how long the system monitor may sleep through the work of a request. It is the
-// scheduler's time slice.
+// monitorSleep is how long the system monitor (sysmon, a thread of Go's runtime) may sleep through
+// the work of a request. It is the scheduler's time slice.
 const monitorSleep = 10 * time.Millisecond
 
 // Listener returns a listener whose connections make raw calls, as with Wrap, for requests that may
@@ -30,14 +30,17 @@ func (l *listener) Accept() (net.Conn, error) {
 	return &monitored{Wrap(conn), l}, nil
 }
 
-// limitSleep makes the monitor look within monitorSleep. When the process is idle, the monitor
-// sleeps until the earliest timer that it saw, or until an ordinary system call.
+// limitSleep makes sure that the monitor wakes within monitorSleep, to check for goroutines that
+// have run too long. When the process is idle, the monitor sleeps until the earliest timer that it
+// saw, or until an ordinary system call.
 func (l *listener) limitSleep() {
 	if l.timed.Load() || l.timed.Swap(true) {
 		return
 	}
 	time.AfterFunc(monitorSleep, func() { l.timed.Store(false) })
-	_, _, _ = syscall.Syscall(syscall.SYS_GETPID, 0, 0, 0) // syscall.Getpid is a raw call
+	// Wake the monitor with an ordinary system call, so that it sees the timer. syscall.Getpid
+	// would not do, because it is a raw call.
+	_, _, _ = syscall.Syscall(syscall.SYS_GETPID, 0, 0, 0)
 }
 
 // monitored is a connection of a listener. The process may have been idle during either call.

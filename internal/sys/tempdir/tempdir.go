@@ -22,8 +22,8 @@ import (
 const (
 	// prefix is the same in every release, so that each removes the directories that others left.
 	prefix = "juno-read-"
-	// emptyKept is how old an empty directory must be before it is removed. A younger one may just
-	// have been made, and not be locked yet.
+	// emptyKept is how old a directory without subdirectories must be before it is removed. A
+	// younger one may just have been made, and not be locked yet.
 	emptyKept = time.Hour
 )
 

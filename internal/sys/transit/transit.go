@@ -26,6 +26,7 @@ const (
 
 // Time returns how long a message of the given size may be in transit, if copies of it have been
 // sent before. For example, the first copy of a batch of 640 KiB has 20 seconds, and the second 40.
+// A message shorter than bytesMin gets 0.
 func Time(bytes, copies int) time.Duration {
 	if bytes < bytesMin {
 		return 0

@@ -50,7 +50,7 @@ func Incomplete(address string) bool {
 }
 
 // Text removes the user, password, path and query of an address from a text that may quote them,
-// such as the response of its server.
+// such as the response of its server. Parts shorter than secretBytesMin stay.
 func Text(text, address string) string {
 	u, err := url.Parse(address)
 	if err != nil {
