@@ -123,7 +123,8 @@ var historySQL = "SELECT (SELECT max(x.date) FROM postings x WHERE " + sameChang
 	"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
 	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?3"
 
-// chartPoints is how many points a chart has.
+// chartPoints is how many points a chart aims at. A short range of entries has fewer, and since the
+// step is rounded down, a chart can have up to twice as many.
 const chartPoints = 160
 
 func buildAccount(v *visit) (any, error) {

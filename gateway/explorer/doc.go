@@ -9,7 +9,8 @@
 // Every page shows the ledger as it was right after one entry. That is the newest entry, unless the
 // URL parameter at names another. All links pass the parameter on, so the slider at the top moves
 // the whole site into the past. All statements of a page read as of the same entry, even if more
-// entries commit meanwhile.
+// entries commit meanwhile. What is not in the log, such as a node's status and its evidence, is
+// always shown as it is now.
 //
 // # Reports
 //

@@ -41,6 +41,8 @@ type list struct {
 // search is a field that narrows a list.
 type search struct{ Name, Label, Value string }
 
+// entries fills t with at most count entries before an index, newest first. idle includes the
+// term-start entries that did nothing.
 func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error {
 	t.Stack = true
 	atomic, err := v.atomicRules()
@@ -205,7 +207,7 @@ func (e *entryPage) books(v *visit, command string) error {
 	return e.life(v)
 }
 
-// facts returns the columns of a statement's first row, except the ones that are NULL.
+// facts returns the columns of a statement's first row, except the ones that are NULL or empty.
 func (v *visit) facts(text string, args ...juno.Value) ([]Fact, error) {
 	t := Table{}
 	if _, err := v.table(&t, 1, text, args...); err != nil || len(t.Rows) == 0 {

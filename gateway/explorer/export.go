@@ -8,7 +8,8 @@ import (
 )
 
 // exportLinks are the downloads of a statement's whole result. The files and the receipt are read
-// as of the entry that the page shows, so they match the page even if more entries commit.
+// as of the entry that the page shows, so they match the page even if more entries commit. The
+// exception is a limited reader's receipt for the present, which names no entry.
 type exportLinks struct {
 	Spreadsheet string // CSV with formulas escaped, which package gateway serves
 	CSV, JSON   string

@@ -102,6 +102,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			[]juno.Value{juno.TextValue(lastDate)},
 		},
 	}
+	// A date is the number YYYYMMDD, so the subtraction goes back one year.
 	since := juno.TextValue(yearStart((journal.DateOf(v.Time) - 1_00_00).String()))
 	v.prefetch(reconciledSQL, since, juno.IntegerValue(overviewRows))
 	for _, f := range figures {

@@ -22,6 +22,8 @@ func (v *visit) forcedSQL() (string, error) {
 	return "j.forced", nil
 }
 
+// hasRules reports whether the ledger had at least a rules version at the entry that is shown.
+// Genesis.Contracts is the version with which the ledger began.
 func (v *visit) hasRules(version uint8) (bool, error) {
 	if v.site.ledger.Genesis().Contracts >= version {
 		return true, nil

@@ -16,7 +16,8 @@ type settled struct {
 	Facts    []Fact
 	Postings Table
 
-	name  journal.Name
+	name journal.Name
+	// deeds are its distinct effects, such as "was captured".
 	deeds []string
 }
 

@@ -32,7 +32,8 @@ func (s *statementPage) Heading() string {
 }
 
 const (
-	// statementRows is how many lines of a statement a page shows.
+	// statementRows is how many rows a statement or a register shows on a page, unless paramRows
+	// says otherwise.
 	statementRows = 100
 
 	summarySQL = "SELECT currency, " +

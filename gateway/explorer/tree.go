@@ -76,6 +76,8 @@ type tree struct {
 	computed []*tree
 }
 
+// add adds a balance to the root and to each node on the way to its account. It creates the nodes
+// that the limits allow, and otherwise counts the account as omitted.
 func (t *tree) add(b *balance) error {
 	at := &t.root
 	for depth, name := range lineage(b.account, len(at.name)) {

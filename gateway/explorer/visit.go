@@ -61,9 +61,9 @@ const (
 	paramMoment = "moment" // the reader's input for paramAt: an entry, a time, or empty for now
 	paramRead   = "read"   // the read consistency, which the gateway applies
 	paramNewest = "newest" // the right end of the slider when the page was loaded
-	paramBefore = "before" // this and the next two: where a list continues
-	paramAfter  = "after"
-	paramIn     = "in"
+	paramBefore = "before" // the position before which a list continues
+	paramAfter  = "after"  // the name, or the number of rows, after which it continues
+	paramIn     = "in"     // the currency or log index that goes with that name
 )
 
 // stays reports whether a parameter is kept when the reader chooses another point in time. A filter
@@ -133,7 +133,8 @@ func (v *visit) choose(moment string) error {
 	return nil
 }
 
-// here returns the address of the current page, at the point in time that is shown.
+// here returns the address of the current page, at the point in time that is shown. It keeps the
+// filters and drops the position in a list. pairs are further parameters, as for Link.
 func (v *visit) here(pairs ...string) string {
 	values := url.Values{}
 	for name, all := range v.values {

@@ -19,10 +19,11 @@ import (
 // ErrRevoked refuses a caller whose token was removed or has lost a permission.
 var ErrRevoked = errors.New("the token was revoked, has expired, or has lost permissions")
 
-// Caller is one HTTP request or one PostgreSQL session. It is safe for concurrent use.
+// Caller is one HTTP request, one PostgreSQL session, or one query of the client protocol. It is
+// safe for concurrent use.
 type Caller struct {
 	Token   string // the token's name, never its secret; empty without authentication
-	Port    string // "http" or "postgres"
+	Port    string // "http", "postgres" or "client"
 	Address string // the client's network address
 	Cookie  bool   // the token came from a browser that has signed in
 	Secret  string // the token, if the port knows it; the access log masks it

@@ -38,8 +38,9 @@ type opening struct {
 	ahead map[holding]juno.Amount
 }
 
-// writeOpening writes the balances on the day of the snapshot that a ledger was restored from, and
-// for each later date the sums that its entries have posted to it.
+// writeOpening writes the balances on the day of the snapshot that a ledger was restored from. at
+// is the last entry that the ledger lacks. If the missing entries have postings with later dates,
+// one transaction follows for each such date.
 func writeOpening(
 	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, scales map[string]int,
 	warn func(string),

@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// writePrices writes a P directive for each price. Nodes of earlier releases have no such table.
+// writePrices writes a P directive for each price. Nodes of earlier releases have no such table, so
+// the outer query, which has at most one row, checks for it.
 func writePrices(ctx context.Context, w io.Writer, ledger Ledger, at juno.Index) error {
 	const prices = "SELECT date, base, rate, quote FROM prices ORDER BY date, base, quote"
 	return each(ctx, ledger, at, "SELECT 1 FROM tables WHERE name = 'prices'",
@@ -20,6 +21,7 @@ func writePrices(ctx context.Context, w io.Writer, ledger Ledger, at juno.Index)
 					return err
 				}
 				text := rate.String()
+				// A % is the fraction bar of a rate that has no decimal form.
 				if strings.Contains(text, "%") {
 					text = rate.Rat().FloatString(roundedPlaces)
 				}

@@ -37,7 +37,7 @@ type workbook struct {
 }
 
 // WriteXLSX writes rows as a workbook. Numbers, dates and times are typed cells. Text is never a
-// formula or a number, and a number that a spreadsheet would round is text.
+// formula or a number, and an integer or an exact amount that a spreadsheet would round is text.
 func WriteXLSX(w io.Writer, name string, rows juno.Rows) error {
 	return writeXLSX(w, name, rows, excelize.TotalRows)
 }

@@ -41,8 +41,9 @@ type Report struct {
 	ignored              []string
 	figures              figures
 	backdated, reversals entryCount
-	// follows says that the package was verified together with the previous package of its chain,
-	// continued with the next one, and compared against a ledger.
+	// follows says that the package was verified together with the previous package of its chain.
+	// continued says the same of the next package. compared says that its receipts were compared
+	// with a ledger.
 	follows, continued, compared bool
 }
 

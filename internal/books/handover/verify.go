@@ -17,8 +17,8 @@ import (
 	"juno/internal/text/newer"
 )
 
-// ErrInvalid means that a folder is not a package as Write made it. Other errors of Verify mean
-// that it could not be read.
+// ErrInvalid means that a folder is not a package as Write made it. Other errors of Verify give no
+// such verdict: for example, a file could not be read, or the context has ended.
 var ErrInvalid = errors.New("not a valid audit package")
 
 // manifestBytesMax is far above the length of any manifest.
@@ -38,7 +38,7 @@ func Verify(
 }
 
 // verify builds the package again from its receipts and compares the files. A file that the build
-// does not produce makes the package invalid.
+// does not produce makes the package invalid, unless it has one of incidentalNames.
 func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	claim, err := c.claim()
 	if err != nil {

@@ -175,7 +175,8 @@ func (p *Plan) eachMissing(add func(text string, entry int) error) error {
 	})
 }
 
-// submit sends a chunk to a ledger without atomic batches, until it has every command.
+// submit sends a chunk to a ledger without atomic batches. It sends the missing commands again
+// while mayPass allows that, and gives up after idleRoundsMax rounds without progress.
 func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 	places := make([]int, len(c.texts))
 	for i := range places {
@@ -225,8 +226,11 @@ func mayPass(err error, idle int) bool {
 }
 
 // count adds outcomes to a result. places has the index in the chunk of each outcome's command.
-// count returns the indexes of the commands that are not in the ledger, and an error that says why.
-// It prefers an error of the connection to a refusal, which may be its consequence.
+// unknown collects the indexes that have ended with an error: a later replay of such a command
+// counts as added by this import.
+//
+// count returns the indexes of the commands that may not be in the ledger, and an error that says
+// why. It prefers an error of the connection to a refusal, which may be its consequence.
 func (c *chunk) count(
 	outcomes []juno.Outcome, places []int, unknown map[int]bool, r *Result,
 ) (again []int, err error) {

@@ -99,6 +99,8 @@ func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, err
 	})
 }
 
+// checkAssigned refuses a missing entry's assignment if the balance from which the file computed
+// its amount differs from the balance that the books will have before that entry.
 func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) error {
 	var added juno.Amount
 	for i, change := range changes {

@@ -47,7 +47,8 @@ func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 	return all, err
 }
 
-// submitAtomic sends a chunk as an atomic batch until its outcome is known.
+// submitAtomic sends a chunk as an atomic batch, headed by the import's record if the import has an
+// id. It splits a batch that the ledger refuses as too expensive.
 func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
 	sent := c
 	if p.id != "" {

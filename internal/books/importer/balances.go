@@ -227,7 +227,8 @@ func (g *register) openItems() (all []*item) {
 	return all
 }
 
-// compareBalances compares each closing balance of the file with the books.
+// compareBalances compares the closing balances of the file with the books, for the accounts in the
+// client's scope.
 func (c *checker) compareBalances() error {
 	for _, g := range c.registerList {
 		if g.balance == nil || !c.books.limit.Covers(g.account) {
@@ -245,6 +246,8 @@ func (c *checker) compareBalances() error {
 	return nil
 }
 
+// compare describes how a register's closing balance relates to the books, and reports whether they
+// differ.
 func (c *checker) compare(g *register) (text string, differs bool) {
 	money := func(a juno.Amount) string { return bookfile.Money(a, g.currency) }
 	text = fmt.Sprintf("the file has %s for %s on %s", money(g.closing), g.account, g.through)

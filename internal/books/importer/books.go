@@ -183,7 +183,8 @@ func (b *books) nameStandIn() error {
 	return nil
 }
 
-// try returns the result that a command would have. The ledger keeps nothing of it.
+// try returns the result that a command would have; code is empty if it would succeed. The ledger
+// keeps nothing of it.
 func (b *books) try(command string) (code juno.Code, message string, err error) {
 	err = b.each(trialSQL, func(row []juno.Value) error {
 		if row[0].Text == "code" {

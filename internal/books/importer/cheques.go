@@ -7,7 +7,8 @@ import (
 
 func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.Has) }
 
-// isCheque reports whether the memo or the reference of an entry calls it a cheque.
+// isCheque reports whether the memo of an entry calls it a cheque, or its reference does and no
+// other account's statement has posted it.
 func (it *item) isCheque() bool {
 	return it.wording().isCheque() ||
 		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
@@ -21,8 +22,8 @@ func (l *line) lacksCheque(it *item) bool {
 	return it.isCheque() && l.check == "" && !l.wording().isCheque() && !l.isDeposit()
 }
 
-// checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
-// empty if that has fewer than three digits.
+// checkNumber returns the number at the end of a text without leading zeros, such as 1042 for
+// "CHK-001042". It returns "" if the text ends in fewer than three digits.
 func checkNumber(text string) string {
 	rest := strings.TrimRight(text, "0123456789")
 	if number := strings.TrimLeft(text[len(rest):], "0"); len(text)-len(rest) >= 3 {
@@ -44,8 +45,8 @@ func checkNumberIn(words string) string {
 	return ""
 }
 
-// hasOtherNumber reports whether a row is a cheque, and an entry's reference ends in another
-// number.
+// hasOtherNumber reports whether a row is a cheque whose number is not in an entry's memo, and the
+// entry's reference ends in another number.
 func (l *line) hasOtherNumber(it *item) bool {
 	number := checkNumber(it.Reference)
 	return l.check != "" && number != "" && number != l.check && l.wording().isCheque() &&

@@ -84,6 +84,8 @@ const runPairsMin = 3
 // row is linked with an open item or posted beside it. whole is the last day on which the book
 // balance agrees too.
 func (c *checker) confirmByBalances(g *register, whole journal.Date) {
+	// carried is the last day of the earlier statements. An item through that day was left open by
+	// one of them, so it is expected to be missing from the bank's balance.
 	var carried journal.Date
 	for _, s := range g.book.Statements {
 		if s.Through < g.through {

@@ -41,8 +41,8 @@ var (
 	labelPattern = regexp.MustCompile(`^#?([0-9]+)(?:/0|(/[0-9]+))?$`)
 )
 
-// ReadDecisions reads a plan as a spreadsheet saves it: in any encoding, with commas, semicolons or
-// tabs, and with rows and columns in any order. name is for messages.
+// ReadDecisions reads a plan as a spreadsheet saves it: in Unicode or a code page, with commas,
+// semicolons, tabs or vertical bars, and with rows and columns in any order. name is for messages.
 func ReadDecisions(name string, r io.Reader) (*Decisions, error) {
 	text, err := decisionsText(r)
 	if err != nil {

@@ -11,9 +11,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// chooseDirection decides what a payment list means. An account is a wallet if the ledger owes its
-// balance to somebody, or gives it no kind, and its name is not from a chart of accounts. A payment
-// lowers a wallet by a debit and an asset by a credit, so a list with both has two readings.
+// chooseDirection decides what a payment list means. An existing account is a wallet if it is a
+// liability or has no kind, and its name is not from a chart of accounts. A payment lowers a wallet
+// by a debit and an asset by a credit, so a list with both has two readings.
 func (c *checker) chooseDirection() error {
 	if rule := c.file.PaymentRule(); !c.file.Transfers || rule != "" {
 		c.Wallets = c.file.Transfers && rule == "wallets"

@@ -218,6 +218,8 @@ func (c *checker) equalTo(r *row) (*usedAt, error) {
 	return &k.usedAt, nil
 }
 
+// freeEqual does the search of equalTo: first among the entries of the log, and then, by their
+// digests, among the entries before the snapshot.
 func (c *checker) freeEqual(r *row) (*equal, error) {
 	q := &c.equals
 	for _, text := range c.textsOf(r) {

@@ -16,7 +16,8 @@ import (
 // has it, and operators issue it as they do what CreateCurrency makes.
 const standInCurrency = "XXX"
 
-// The directions in which a stored balance moves.
+// The directions in which a stored balance moves. A variable named way holds one of them, so
+// 2*way-1 is the sign of the move.
 const (
 	down = iota
 	up

@@ -9,9 +9,10 @@ import (
 	"juno/internal/books/imports"
 )
 
-// checkIgnoredColumn refuses a statement whose ignored columns or signs are ambiguous. If the
-// account already has imported rows, it only adds a note: earlier releases accepted such files, and
-// a bank's recurring download must not stop at its first row with a fee.
+// checkIgnoredColumn reports a statement whose ignored columns or signs are ambiguous, by an error
+// or a note. Unless the import is strict, an account that already has imported rows gets only
+// notes: earlier releases accepted such files, and a bank's recurring download must not stop at its
+// first row with a fee.
 func (c *checker) checkIgnoredColumn() error {
 	ambiguity := c.file.Ambiguity
 	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)

@@ -35,7 +35,7 @@ type Options struct {
 	Prices string
 
 	// Match is "all" to link every row that may be an entry, "none" to link none, and empty to link
-	// those that certainly are.
+	// as the package comment describes.
 	Match        string
 	matchDays    *int
 	Strict       bool // a balance that differs, or a suspected duplicate, is an error

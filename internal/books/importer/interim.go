@@ -38,7 +38,8 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 	return inStatement && (isReport || isItemized) || inReport && !inStatement && !isReport
 }
 
-// pairValueDates pairs the rows of a report that has only value dates with their counterparts.
+// pairValueDates pairs rows with their counterparts where a report has only value dates and a
+// statement has booking days too. The rows may be from either of the two.
 func (s *search) pairValueDates(lines []*line) (err error) {
 	// A report that tells value dates from booking days needs no such search.
 	lines = slices.DeleteFunc(lines, func(l *line) bool {

@@ -98,6 +98,8 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 	return all, err
 }
 
+// matchRegister pairs the missing rows of a register with its items, and then lets the balances
+// confirm or dispute the pairs.
 func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error) {
 	c.settleOpening(g)
 	oldest := addDays(g.first, -max(namedDaysMax, c.options.days()))
@@ -128,7 +130,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	return found, c.disputeBalances(g, lines, whole)
 }
 
-// linkable returns the evidence whose rows and entries have the same sum.
+// linkable returns the evidence that is at least likely, and so can become a link.
 func linkable(all []*evidence) []*evidence {
 	return without(all, func(e *evidence) bool { return e.reason.certainty > likely })
 }
@@ -136,7 +138,8 @@ func linkable(all []*evidence) []*evidence {
 // oddLinesMax bounds the memory for rows whose amount no entry has.
 const oddLinesMax = 200_000
 
-// readLines returns the missing rows of the registers that have entries.
+// readLines returns the missing rows by register, except opening balances and rows of zero. It
+// returns none if no register with missing rows has an item.
 func (c *checker) readLines() (map[*register][]*line, error) {
 	lines, amounts, odd := map[*register][]*line{}, map[amountKey]bool{}, 0
 	for _, g := range c.registerList {

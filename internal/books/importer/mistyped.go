@@ -111,6 +111,8 @@ func addDifferences(lines []*line, items []*item) {
 	}
 }
 
+// resembles reports whether a row may be an item although their amounts differ: by two exchanged
+// digits, by the texts, by the item's reference, or as the other side of a transfer.
 func (s *search) resembles(l *line, it *item) bool {
 	switch {
 	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):

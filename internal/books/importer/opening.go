@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// planOpenings posts the opening balance that a running balance implies, if the account is new.
+// planOpenings adds to the file's entries the opening balance that a running balance implies, if
+// the account is new.
 func (c *checker) planOpenings() error {
 	if c.file.Prepended() > 0 { // an earlier plan of this import has added them
 		return nil

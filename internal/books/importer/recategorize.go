@@ -68,7 +68,8 @@ func (b *books) openDate(date journal.Date) journal.Date {
 	return addDays(b.closed, 1)
 }
 
-// planMoves plans a move for each known row whose entry has other accounts than the rules give.
+// planMoves plans, for --recategorize, the moves of the known rows whose entries have other
+// accounts than the rules give.
 func (c *checker) planMoves() error {
 	if !c.options.Recategorize {
 		return nil

@@ -234,7 +234,8 @@ type unconfirmedRefund struct {
 	entry   usedAt // the entry that accounts for the row, if there is one
 }
 
-// noteEntryOfRefund records the entry that row n has tried to claim, if the row is such a refund.
+// noteEntryOfRefund records the entry that accounts for row n, if the row is known and is such a
+// refund.
 func (c *checker) noteEntryOfRefund(n int, at usedAt) {
 	if r := c.unconfirmed[n]; r != nil && c.known[n] {
 		r.entry = at

@@ -87,8 +87,8 @@ func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile
 	return cell, err
 }
 
-// lineOfMissing returns the line of the missing entry that follows after other missing entries, or
-// "".
+// lineOfMissing skips the first after missing entries, and returns the line of the next one. It
+// returns "" if there is none, or if the file cannot be read.
 func (p *Plan) lineOfMissing(after int) string {
 	for n, known := range p.known {
 		if known {

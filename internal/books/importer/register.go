@@ -259,6 +259,7 @@ func (c *checker) loadRegister(g *register) error {
 	for _, e := range unread {
 		c.addItem(g, e, near)
 	}
+	// The ledger stores credits less debits, and the book counts debits less credits.
 	present = present.Neg()
 	if g.lost && err == nil {
 		present, err = c.dateLost(g, present, undated)

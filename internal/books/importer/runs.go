@@ -120,7 +120,8 @@ func (b *books) needRules(option, because string) error {
 var errFirst = errors.New("the first entry was read")
 
 // nameRun finds the account of a statement, and chooses the id of the import. Two runs of one
-// command get the same id, so that the ledger takes one for a retry of the other.
+// command get the same id until the ledger has a record of one, so that it takes the other for a
+// retry.
 func (c *checker) nameRun() error {
 	c.account = c.file.Account()
 	if c.account == "" && c.file.Shape == bookfile.Statement {
@@ -173,9 +174,12 @@ func (c *checker) undoLine(r *run) string {
 	return line
 }
 
-// refuseRereading refuses a file if an import of the same bytes posted entries that no row accounts
-// for now. It checks that only if the file has missing rows, or if the search for known rows has
-// found a fault in the file. Otherwise it returns fault.
+// refuseRereading refuses a file if an import of the same bytes, with the same selection and
+// account, posted entries that no row accounts for now. If that import was to another account, it
+// only adds a note.
+//
+// fault is the error of the search for known rows, and is returned unless the file is refused. The
+// check is made only if fault is a fault of the file, or if it is nil and rows are missing.
 func (c *checker) refuseRereading(fault error) error {
 	_, ofFile := errors.AsType[*bookfile.Error](fault)
 	if fault != nil && !ofFile || fault == nil && !slices.Contains(c.known, false) {

@@ -20,8 +20,8 @@ const (
 	anyDays = 1 << 23
 )
 
-// search pairs the rows and the entries of a register, using the best evidence first. It changes
-// only line.pairing, item.line and the fields that cache their properties.
+// search pairs the rows and the entries of a register, using the best evidence first. It records
+// its results in line.pairing and item.line, and sets checker.unsearched if it stops at its limit.
 type search struct {
 	*register
 	c     *checker
@@ -241,6 +241,8 @@ func (s *search) collect() (all []*evidence) {
 
 func byFirstRow(p, q *evidence) int { return cmp.Compare(p.rows[0].n, q.rows[0].n) }
 
+// reasonOf returns the reason for the pair of a line. It completes or weakens the reason that the
+// search gave, by the distance and the texts of the pair.
 func (s *search) reasonOf(l *line) *reason {
 	isStale := distance(l, l.item) > max(staleDays, s.days)
 	switch it := l.item; {

@@ -22,6 +22,8 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 		if !postings[i].Debit {
 			continue
 		}
+		// others is what the other accounts pay in this currency, and credits is what this account
+		// receives. The part of it that the others do not supply is own.
 		others := plus(totals[f.currency], debits[f].Neg())
 		credits := plus(plus(f.sum, f.before.Neg()), debits[f])
 		own := plus(credits, others.Neg())

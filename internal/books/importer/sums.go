@@ -142,6 +142,8 @@ func (l *line) isDeposit() bool {
 	return l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().Has)
 }
 
+// splitRow pairs a row with several near items that add up to it. It tries the rows of other
+// statements on the same day first, and then the items without a row.
 func (s *search) splitRow(l *line, near []*item, why *reason) {
 	for _, stated := range []bool{true, false} {
 		if l.isTaken() || len(near) < 2 || !s.spend(len(near)) {
@@ -161,6 +163,7 @@ func (s *search) splitRow(l *line, near []*item, why *reason) {
 	}
 }
 
+// splitEntry pairs an item with several rows of one day that add up to it.
 func (s *search) splitEntry(it *item, lines []*line, why *reason) {
 	if it.line != nil || it.isWrittenCheque() {
 		return

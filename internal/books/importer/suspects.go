@@ -108,8 +108,8 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	}
 }
 
-// remedy says how to change a verdict. It returns byHand for a ledger that cannot undo an import,
-// and for a file with payment ids, which an undo does not free.
+// remedy says how to change a verdict. Except in a dry run, it returns byHand for a ledger that
+// cannot undo an import, and for a file with payment ids, which an undo does not free.
 func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:

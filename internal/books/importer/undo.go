@@ -180,6 +180,7 @@ func (u *undoing) refuseLaterRefunds() error {
 	})
 }
 
+// holds reports whether the import that is being undone has posted an entry.
 func (u *undoing) holds(s *entry) bool { return u.books.runAt(s.index, s.actor) == u.run }
 
 // planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
@@ -248,6 +249,7 @@ func (u *undoing) apply(ctx context.Context) error {
 	for rest := u.texts; len(rest) > 0; {
 		c := new(chunk)
 		for len(rest) > 0 && submit.CheckAtomic(len(c.texts)+1, c.size+len(rest[0])) == nil {
+			// The mark makes r.Created count the commands that were applied.
 			c.add(rest[0], creation)
 			rest = rest[1:]
 		}

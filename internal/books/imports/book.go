@@ -158,8 +158,11 @@ func (b *Book) Add(it *Item, o Origin) {
 	b.addStanding(it, isRow)
 }
 
+// leadsRow reports whether the entry has the form of a row's entry: its first posting is to the
+// balance, and it does not merely move a row to another category.
 func (it *Item) leadsRow() bool { return it.Leads && !strings.HasPrefix(it.Reference, MovePrefix) }
 
+// looksLikeRow reports whether an import seems to have posted the item for a row of the balance.
 func (b *Book) looksLikeRow(it *Item, o Origin) bool {
 	if o.Index == 0 { // below juno.RulesAtomic imports have no records, so go by the reference
 		return strings.HasPrefix(it.Reference, b.Account+"/") ||
@@ -222,6 +225,7 @@ func (b *Book) linksOf(it *Item) (valid []Link) {
 	return valid
 }
 
+// clearByLinks clears an item by the links of the oldest import that has linked it.
 func (b *Book) clearByLinks(it *Item) {
 	it.Status, it.By, it.Day = Linked, it.Links[0].By, 0
 	for _, l := range it.Links {

@@ -151,6 +151,8 @@ func (c *correcting) hasReturn(entry, reversal *Item) bool {
 	}) && c.correctionOf(entry, entry) == nil
 }
 
+// isPosted reports whether a reversed item is the entry of a posted row that no later import has
+// posted again.
 func (c *correcting) isPosted(it *Item) bool {
 	return slices.Contains(c.revoked[datedAmount{it.Date, it.Amount.String()}], it)
 }

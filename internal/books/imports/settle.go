@@ -26,6 +26,8 @@ func (b *Book) Settle(before journal.Date) {
 	days := slices.SortedFunc(maps.Keys(b.cleared), func(p, q clearing) int {
 		return cmp.Compare(p.day, q.day)
 	})
+	// earlier is the cleared balance before a statement's first day, without the items that are
+	// cleared although they have no row. inferred is the sum of those items.
 	earlier, inferred := b.start, b.withoutRows(lastDate)
 	var last *juno.Amount // what the previous statement left unexplained
 	for _, s := range b.Statements {
@@ -55,6 +57,7 @@ func (b *Book) Settle(before journal.Date) {
 // It considers first only the Presumed items, and then also the open items through each of the
 // given days. It guesses a subset only if no such set fits as a whole.
 func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount {
+	// The inserted day 0 selects no open item, which leaves only the Presumed ones.
 	for _, day := range slices.Insert(through, 0, 0) {
 		if b.explainBy(excess, day, false) {
 			return juno.Amount{}
