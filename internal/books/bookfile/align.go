@@ -112,7 +112,7 @@ func (f *File) isOtherHeader(r *row) bool {
 
 // sectionOf maps the columns of a section's header to the table's columns, by name or else by role.
 // A column that matches none is added to the table as an ignored column. The result is nil if every
-// column keeps its place.
+// column keeps its place, or if the table would exceed columnsMax.
 func (f *File) sectionOf(header *row) *section {
 	s, moved := new(section), header.index < f.first
 	for _, name := range header.cells {

@@ -34,8 +34,9 @@ type reading struct {
 	early map[int32]bool
 }
 
-// orderRows puts the oldest row first, and checks the balances that a statement gives. It tries one
-// reading after another, and adopts the first under which all balances are right.
+// orderRows puts the oldest row first, except in a journal, and checks the balances that a
+// statement gives. It tries one reading after another, and adopts the first under which all
+// balances are right.
 func (f *File) orderRows() error {
 	if len(f.order) == 0 {
 		return nil

@@ -300,8 +300,9 @@ func (b *builder) comment(text string) {
 }
 
 // startsEntry reports whether a row of a journal begins another entry. A new value in the key
-// column does. Without a key, a row with a date does if only first rows have dates, or if the date
-// is new; otherwise the row after the one that balanced the entry does.
+// column does, and so does the same value with a new date once the entry balances. Without a key, a
+// row with a date does if only first rows have dates, if the date is new, or if the entry balances
+// already and the row's amount is not zero.
 func (b *builder) startsEntry(r *row, m *movement) bool {
 	if len(b.entry.Postings) == 0 {
 		return true
@@ -354,8 +355,8 @@ func (b *builder) finishJournalEntry() error {
 	return b.visit(b)
 }
 
-// balance completes an exchange of two currencies with the conversion account, and refuses any
-// other entry that does not sum to zero.
+// balance refuses an entry that does not sum to zero, unless it exchanges currencies and
+// --conversion-account is given. It then completes the entry with postings to that account.
 func (b *builder) balance(name string) error {
 	open := b.sums.open()
 	if len(open) == 0 {

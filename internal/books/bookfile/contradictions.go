@@ -110,8 +110,9 @@ func (f *File) compareMarks() error {
 	return nil
 }
 
-// compareColumn records an ambiguity if the marks of a column mostly contradict the signs, and adds
-// a note if only some rows do.
+// compareColumn compares the marks of a column with the signs. If they mostly contradict each
+// other, it records an ambiguity, or adds a note if the user has confirmed the signs. If only some
+// rows do, it adds a note, unless running balances confirm the signs.
 func (f *File) compareColumn(column int, marks map[string]side) error {
 	// by side: the rows that contradict the mark, less the rows that agree
 	var excess [creditSide + 1]int

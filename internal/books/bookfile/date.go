@@ -325,6 +325,7 @@ func (f *File) decideDates() error {
 		return f.Errorf(Cell{*bad, column}, "%s", cause)
 	}
 	for _, other := range left[1:] {
+		// The index is the third order, which is neither c.order nor other.
 		if at := c.differ[dmy+mdy+ymd-c.order-other]; at != nil {
 			var r row
 			if err := f.rows.read(*at, &r); err != nil {
@@ -348,6 +349,7 @@ func (f *File) date(r *row) Date {
 	}
 	day := d.readings[f.dates.order]
 	if d.serial && f.since1904 {
+		// The count from 1904 begins 1462 days after the usual one.
 		day = dateOf(day.Time().AddDate(0, 0, 1462))
 	}
 	return day

@@ -11,6 +11,9 @@
 // caller likes and always the same, even if the file changes meanwhile. Memory grows by a few words
 // per row; the text of the rows stays on disk.
 //
+// The roles are ordered (names.go), and the code tests ranges of them: role >= rolePayee, for
+// example, means a text column. A role that no column has is at noColumn, whose cells read as "".
+//
 // A form is decided for a whole column. Where two readings fit, Open fails and names the option
 // that decides. Lesser findings become notes, which the user sees as warnings. A finding that may
 // make the amounts wrong, but that only the caller can weigh against the ledger, is stored in a

@@ -51,8 +51,8 @@ func namedEncoding(name string) (encoding.Encoding, error) {
 	return nil, errors.New("want an encoding such as utf-8, windows-1250, macintosh or shift_jis")
 }
 
-// detectText finds the encoding of data. A byte order mark decides first, then option, which is the
-// value of --encoding, and then the bytes themselves.
+// detectText finds the encoding of data. A byte order mark of UTF-16 or UTF-32 decides first, then
+// option, which is the value of --encoding, and then the bytes themselves.
 func (o *Options) detectText(data *io.SectionReader, option string) (*textFile, error) {
 	head := make([]byte, 1024)
 	n, err := data.ReadAt(head, 0)

@@ -63,7 +63,8 @@ type File struct {
 	HasAssignments bool
 	// ComputesCosts says that --round-costs may change an amount.
 	ComputesCosts bool
-	// Digest is the SHA-256 of the file's bytes, hexadecimal.
+	// Digest is the SHA-256 of the file's bytes, in hexadecimal. For several files it is the
+	// SHA-256 of their sorted digests.
 	Digest string
 
 	options Options

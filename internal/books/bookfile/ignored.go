@@ -9,8 +9,8 @@ import (
 )
 
 // Every column is either used or reported as ignored. An ignored column that may contradict the
-// used ones about an amount, a currency or a direction stops the import, unless --columns says to
-// ignore it.
+// used ones about an amount, a currency or a direction gives an error, a File.Ambiguity or a note,
+// unless --columns says to ignore it.
 
 // isUsed reports whether a column has any effect on the entries, or is checked against them.
 func (f *File) isUsed(i int) bool {

@@ -108,8 +108,8 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 		// Some files repeat the side as a sign. Otherwise a negative amount is a correction.
 		c := &f.columns[a.column].numbers
 		switch lowers := f.lowers(side(s)); {
-		case c.sides[s] > 0:
-		case f.options.minus == minusOut:
+		case c.sides[s] > 0: // the column has suffixes such as DR, which f.amount has applied
+		case f.options.minus == minusOut: // the cell has its final sign
 		case f.options.minus != "":
 			if f.options.minus == minusIgnored {
 				a.Amount = a.Abs()
@@ -117,6 +117,7 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 			if lowers {
 				a.Amount = a.Neg()
 			}
+		// The amounts that lower the balance are written with a minus already.
 		case lowers && c.negative > c.positive && (f.Shape == Statement || c.positive == 0 &&
 			f.has(roleDebit) && f.columns[f.at[roleDebit]].numbers.negative == 0):
 		case lowers:

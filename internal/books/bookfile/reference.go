@@ -238,9 +238,10 @@ func (h *hasher) text(s string) {
 	h.data = append(binary.AppendUvarint(h.data, uint64(len(s))), s...)
 }
 
-// Each calls visit with every entry, oldest first if the file lists them newest first. It stops at
-// the first error, which is an [*Error] if the file is at fault. The entry and its slices are
-// reused, and its strings share memory with other rows: clone what is kept.
+// Each calls visit with every entry. A statement or a payment list that has its newest row first is
+// read from its end. Each stops at the first error, which is an [*Error] if the file is at fault.
+// The entry and its slices are reused, and its strings share memory with other rows: clone what is
+// kept.
 func (f *File) Each(visit func(*Entry) error) error {
 	for i := range f.prepended {
 		if err := visit(new(f.prepended[i].Clone())); err != nil {

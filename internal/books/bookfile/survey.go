@@ -15,7 +15,7 @@ type rowKind uint8
 const (
 	textRow rowKind = iota // a title, a footer, a repeated header
 	dataRow
-	skippedRow // data that its status excludes
+	skippedRow // data that its status or a skip rule excludes
 	totalRow
 	openingRow
 	closingRow

@@ -147,6 +147,9 @@ func spellSums(byCurrency map[string]juno.Amount) string {
 	return cmp.Or(strings.Join(all, " and "), "0")
 }
 
+// isTotalOf reports whether stated is a total of t. The sign does not count outside the main amount
+// column, or in a file with a direction column, whose total may also add up the amounts as they are
+// written. oneSide is as in compareTotal.
 func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {
 	sum, size := plus(t.in, t.out), stated.Abs()
 	switch {

@@ -32,9 +32,9 @@ func FollowsPage(number, earlier string) bool {
 	return same && m < n
 }
 
-// IsCumulative reports whether a page of a report lists the rows of the earlier pages again. The
-// page has rows rows, the earlier pages have earlier rows, and repeated rows are on both. Otherwise
-// its rows are further payments, as the standard says.
+// IsCumulative reports whether a page of a report lists the rows of the earlier pages again. If it
+// does not, its rows are further payments, as the standard says. The arguments count the rows of
+// the page, the rows of the earlier pages, and the rows that are on both.
 func IsCumulative(rows, earlier, repeated int) bool { return repeated == earlier && rows > 1 }
 
 // reportPages counts the payments of a report's pages so far.

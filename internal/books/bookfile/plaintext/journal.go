@@ -20,7 +20,7 @@ import (
 const (
 	postingsMax  = 2_000_000
 	filesMax     = 1000
-	depthMax     = 16 // of included files
+	depthMax     = 16 // of included files, and of open apply directives
 	aliasesMax   = 1000
 	nameBytesMax = 1024
 	linesMax     = 20_000 // of a transaction
@@ -72,15 +72,15 @@ func (p Place) String() string {
 	return fmt.Sprintf("line %d of %s", p.Line, p.File)
 }
 
-// Transaction is one transaction of a journal. Its postings sum to zero when they are valued at
-// their costs.
+// Transaction is one transaction of a journal. Its postings sum to zero, unless Exchange is set.
 type Transaction struct {
 	Place
 	Date              string // YYYY-MM-DD
 	Code, Description string
 	Comments          []string // one for each line
 	Postings          []Posting
-	// Exchange says that the amounts balance only at their costs.
+	// Exchange says that the amounts of some commodity do not sum to zero. The transaction then
+	// balances at its costs, or at the rate that its two commodities imply.
 	Exchange    bool
 	Assignments []Assignment
 }
@@ -162,9 +162,10 @@ func isComment(line string) bool { return strings.ContainsRune(";#*%|", rune(lin
 
 func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
 
-// Detect reports whether a text that begins with head is a journal. It is if directives are
-// followed by a dated line with a posting below it, or if there are only directives, none of which
-// could be a row of a table.
+// Detect reports whether a text that begins with head is a journal. It is if, after any directives,
+// it has a dated line with a posting below it, or a comment block. It also is if it has only
+// directives, none of which could be a row of a table. A Beancount file counts too, so that Read
+// can refuse it by name.
 func Detect(head string) bool {
 	dated, tabbed, declared, tabular := false, false, false, false
 	for line := range strings.Lines(head) {
