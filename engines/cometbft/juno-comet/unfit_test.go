@@ -44,7 +44,9 @@ func TestUnfitNodeEndsItsFeed(t *testing.T) {
 		}
 		w.awaitFollower(http.StatusServiceUnavailable)
 	}
+	// The node still hears its peers outside CometBFT, so it is unfit only once they have gone on.
 	w.cut(0)
+	w.call(t.Context(), w.client, 2, "CreateAccount later")
 	wantEnd(feed)
 	w.mend(0)
 	feed = w.awaitFollower(http.StatusOK)
