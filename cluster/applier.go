@@ -35,7 +35,8 @@ type applier struct {
 	batchEnd juno.Index        // the last entry of the newest client batch
 	due      bool              // a checkpoint is due, and waits for the end of a batch
 
-	// stepping accumulates the execution time of noops, in nanoseconds. See deadlines.took.
+	// stepping accumulates the execution time of noops, in nanoseconds. It points to
+	// deadlines.took, from which the leader sizes the next round of noops (due.go).
 	stepping      *atomic.Int64
 	batchDeadline *atomic.Pointer[time.Time] // points to Node.batchDeadline
 
@@ -72,6 +73,7 @@ type job struct {
 // run processes jobs until the queue is closed and empty. After the machine has failed, it only
 // ends the tickets of the remaining jobs.
 func (a *applier) run() {
+	// A BoundedMachine can read results while it executes, so replays need not delay execution.
 	if _, concurrent := a.machine.(optional.BoundedMachine); concurrent {
 		a.replays = newQueue[job]()
 		var reader sync.WaitGroup
@@ -213,6 +215,7 @@ func (a *applier) untilCheckpoint(entries []juno.Entry) int {
 			}
 		}
 		due = due || uint64(entries[i].Index)%a.config.CheckpointEvery == 0
+		// Inside a client batch, the checkpoint waits for the batch's last entry.
 		if due && entries[i].Index >= a.batchEnd {
 			return i + 1
 		}

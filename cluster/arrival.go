@@ -34,8 +34,8 @@ func (a *arrivals) grows(t Transport, peer juno.NodeID) bool {
 }
 
 // noteArrivals tells the core which peers are in the middle of sending a large message, so that it
-// does not take them for silent. It also keeps the node from resting, which would delay its next
-// sync request.
+// does not take them for silent. It also keeps the node from resting (see Node.pace), which would
+// delay its next sync request.
 func (n *Node) noteArrivals() {
 	if n.transport == nil {
 		return

@@ -31,6 +31,7 @@ func (p *lagTracker) behind(s *Status, applied juno.Index, now uint64) bool {
 	}
 	late := now-p.since > behindTicks
 	if applied >= p.target {
+		// A target of 0 means that there was none to reach, as after the quorum was lost.
 		inTime := p.target != 0 && !late
 		p.target, p.since = committedByOthers(s), now
 		p.current = inTime || applied >= p.target

@@ -34,6 +34,7 @@ type checker struct {
 // waits, and the inbox bounds the frames that arrive meanwhile.
 const stepsAhead = 256
 
+// pass hands the result for one frame to the loop. It blocks while the loop's queue is full.
 func (c *checker) pass(in incoming) {
 	select {
 	case c.out <- in:
@@ -61,7 +62,8 @@ type pendingCheck struct {
 	refused error
 }
 
-// checkAll verifies the signatures of several messages as one batch.
+// checkAll decodes several frames, verifies their signatures as one batch, and passes the results
+// to the loop in order. It leaves out redundant votes; see Node.addsNothing.
 func (c *checker) checkAll(v *verifier, all []arrival) {
 	var pending []pendingCheck
 	var checks []check
@@ -87,6 +89,7 @@ func (c *checker) checkAll(v *verifier, all []arrival) {
 				votes.skip(a.from, m)
 				continue
 			}
+			// Only a vote of the sender itself replaces its skipped vote.
 			if m.Node == a.from {
 				votes.take(a.from) // discard the skipped vote, which is older than m
 			}

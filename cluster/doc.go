@@ -26,6 +26,18 @@
 //   - A checkpoint is a log index at which every node signs the hash of its state. It is certified
 //     once a quorum has signed the same hash.
 //   - A frame is one message between two nodes, as the transport carries it.
+//   - A voter signs votes, and an observer only follows the log. The voters tolerate f Byzantine
+//     ones among them, so any f+1 include a correct one.
+//   - A sync request asks a peer for missing entries, and a sync reply carries them. Elsewhere, to
+//     sync is to make the log durable.
+//   - A replay is a retry of a request that is already in the log. It gets the first result.
+//   - The age of a proposal is how long it has waited for the log. A follower whose oldest proposal
+//     is too old asks for another leader (P3).
+//   - A halt is the administrators' order to accept no commands until they resume the ledger. Both
+//     are mode changes, which are numbered by a nonce. A ledger that has a successor after a
+//     disaster recovery is halted permanently, or superseded.
+//   - A node is quarantined, and stops voting, if other voters contradict its state or history.
+//   - An alarm is a message for operators, which the node's status lists.
 //
 // # Goroutines
 //

@@ -88,11 +88,14 @@ func (n *Node) serveDeadlines() bool {
 		n.watchLeader(serves && at <= n.earliestTime(), applied)
 		return false
 	}
+	// This node leads, so there is no other leader to watch.
 	n.watchLeader(false, applied)
 	// Wait until the previous round is proposed and executed.
 	if n.pool.steps > 0 || applied < d.step {
 		return false
 	}
+	// The deadline has not passed. Entry times never decrease, so the newest committed entry can be
+	// ahead of the clock.
 	if at > max(n.cfg.Clock(), d.time) {
 		d.round = 0
 		d.awaited.Store(false)
@@ -101,6 +104,7 @@ func (n *Node) serveDeadlines() bool {
 	switch {
 	case at > d.stepTime: // the previous round handled everything that was due at its time
 		d.round = 1
+	// Deadlines are still due, but the disk must catch up first.
 	case n.storesSteps():
 		return false
 	default: // a backlog remains, so size the round by the duration of the previous one

@@ -65,6 +65,8 @@ func newFetcher(n *Node, r *consensus.SnapshotRequest, peers []juno.NodeID) *fet
 // run fetches the state, and returns the Validator as of that state. If it returns errNoSource,
 // another call continues with the part that has been kept.
 func (f *fetcher) run(ctx context.Context) (Validator, error) {
+	// answered is when the last usable piece arrived, and lacking holds the peers that have since
+	// answered without one. rounds counts how often all peers have failed since then.
 	f.sources.begin()
 	answered, lacking := time.Now(), make(map[juno.NodeID]bool)
 	for rounds := 0; len(f.sources.peers) > 0; {
@@ -211,6 +213,8 @@ func (f *fetcher) put(from juno.NodeID, elements []Element) error {
 func (f *fetcher) finish() (_ Validator, done bool) {
 	validator, err := f.in.Finish()
 	if err != nil {
+		// The ranges of each sender are remembered, so that the right state can later show who was
+		// at fault. A single sender is known to be at fault already.
 		if len(f.senders()) > 1 {
 			f.refuted = f.sent
 		}

@@ -96,6 +96,7 @@ func (a *asker) ask(
 				return p, late
 			}
 			late, a.took = append(late, p), max(a.took, p.took)
+		// While bytes of a large frame keep arriving, the peer does not count as silent.
 		case <-look.C:
 			if a.announce(); seen.grows(a.transport, peer) {
 				heard = time.Now()

@@ -94,9 +94,11 @@ func (f *fetcher) contradicted(ctx context.Context, p *piece) bool {
 		}
 		q := p
 		if peer != p.from {
+			// Passing 2 rounds gives the voter four times the usual timeouts.
 			q, _ = f.asker.ask(ctx, peer, p.after, f.timeouts(peer, 2))
 		}
 		switch {
+		// A voter that does not answer, or lacks the state, counts for neither side.
 		case q == nil || q.what == pieceNone:
 		case q.agrees(p):
 			agree++
@@ -157,6 +159,7 @@ func newAudit(refuted []contribution) audit {
 	return a
 }
 
+// add hashes the next element of the new state into the range that its key belongs to.
 func (a *audit) add(e Element) {
 	if len(a.found) == 0 {
 		return

@@ -88,6 +88,7 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 		clear(r.rates)
 		r.keep()
 	}
+	// A change of peer must promise twice the rate, or four times if it would restart the fetch.
 	current, rate, margin := r.current, r.bytes*1000/took.Milliseconds(), int64(2)
 	if restarts {
 		margin = 4

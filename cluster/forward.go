@@ -54,6 +54,7 @@ func (n *Node) findRoute() route {
 	if direct.connection = t.Connection(s.Leader); direct.connection != 0 {
 		return direct
 	}
+	// There is no connection to the leader. Any connected voter can pass the proposals on.
 	for _, m := range s.Config.Voters {
 		if connection := t.Connection(m.ID); connection != 0 {
 			return route{s.Term, s.Leader, m.ID, connection}
@@ -70,6 +71,7 @@ func (n *Node) forwardNew() {
 		all = n.pool.oldestWaiting(forwardRoundBytes)
 	}
 	n.route, n.unforwarded = r, nil
+	// Without a route the proposals stay in the pool, and are forwarded when one is found.
 	if r.via != 0 {
 		for _, p := range all {
 			p.resent = 0
@@ -128,6 +130,7 @@ func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 		}
 	}
 	for _, p := range send {
+		// sent must not be 0, which means that the proposal was never forwarded.
 		p.sent, p.shared = max(n.ticks, 1), true
 		if to == n.route.via {
 			p.inTransit = queued

@@ -55,6 +55,7 @@ func laneOfFrame(frame []byte) (lane Lane, vote, ok bool) {
 	}
 	switch frameKind(frame[0]) {
 	case frameMessage:
+		// frame[1] is the version of the consensus message, and frame[2] is its kind.
 		kind := consensus.MessageKind(frame[2])
 		return laneOf(kind), kind == consensus.KindVote, true
 	case frameProposals, frameAsk:
@@ -117,6 +118,7 @@ func parseProposals(frame []byte) ([]*Proposal, error) {
 	return all, nil
 }
 
+// decodeProposal reads one proposal of a frame: a single entry, or a batch head and its commands.
 func decodeProposal(d *juno.Decoder) (*Proposal, error) {
 	n := d.Count(juno.AtomicCommandsMax + 1)
 	if n == 0 {

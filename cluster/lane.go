@@ -94,7 +94,8 @@ func (p *pool) hold(q *Proposal, signer *juno.KeyRecord) {
 }
 
 // refund subtracts the cost of a proposal from its lane once the entry at the index at is executed.
-// If at is 0, it subtracts the cost at once.
+// If at is 0, it subtracts the cost at once. It does nothing for a proposal whose cost was never
+// added, because the lane has not released it.
 func (p *pool) refund(q *Proposal, at juno.Index) {
 	switch {
 	case !q.charged:
@@ -128,6 +129,7 @@ func (n *Node) releaseAll() {
 	n.settleRefunds()
 	now := n.core.Status()
 	p.blocked = slices.DeleteFunc(p.blocked, func(l *lane) bool {
+		// Release the proposals in order, until one has to wait. A stale spot is simply discarded.
 		for len(l.held) > 0 && (!l.held[0].in(stageHeld) || n.release(l.held[0].proposal, &now)) {
 			l.held[0] = spot{}
 			l.held = l.held[1:]
@@ -173,11 +175,13 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 		return false
 	}
 	switch {
+	// A client's proposal that is not a command is a key change; see rotationKeysPerTick.
 	case !q.isCommand() && !l.operator:
 		if n.ticks < l.rotationPause {
 			return false
 		}
 		l.rotationPause = n.ticks + uint64(len(n.validator.Keyring().Records())/rotationKeysPerTick)
+	// The client has used up its storage quota; see overQuotaBytesPerTick.
 	case q.isCommand() && n.overQuota(l.client):
 		if n.ticks < l.quotaPause {
 			return false
@@ -195,7 +199,8 @@ func (n *Node) overQuota(client string) bool {
 	return ok && m.OverQuota(client)
 }
 
-// aging reports whether a request has waited so long that its age may come to matter.
+// aging reports whether the oldest request has waited for Limits.ForwardTicks, so that its age may
+// come to matter. The ages of younger requests need no restart.
 func (n *Node) aging() bool {
 	return len(n.pool.admitted) > 0 &&
 		n.ticks-n.pool.admitted[0].tick >= n.cfg.Limits.ForwardTicks

@@ -10,6 +10,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
+// This file has the means to run a function in the loop, the operators' actions that use them, and
+// the loop's reactions to a change of the node's standing: a new key, a permanent halt, quarantine.
+
 // requestLater is like request, but never blocks, so the loop itself may call it. The function runs
 // after the loop has finished its current work.
 func (n *Node) requestLater(run func()) {
@@ -41,7 +44,7 @@ func (n *Node) call(run func() error) error {
 	}
 }
 
-// executed passes the state root of a checkpoint to the core.
+// executed passes the state root of a checkpoint to the core. The applier calls it.
 func (n *Node) executed(index juno.Index, root juno.Hash) {
 	n.request(func() { n.core.Executed(index, root) })
 }
@@ -126,6 +129,10 @@ func (n *Node) stepCore(m consensus.Checked) error {
 	if !obeyed {
 		return err
 	}
+	// A halt that arrives as a message is not a log entry, so its signed order is kept separately,
+	// for the archive. The permanent halt (juno.FinalNonce) is left out: the core stores that order
+	// in its own hard state. Verify gets 0 as the previous nonce, because the core has already
+	// compared the nonces.
 	log, keeps := n.cfg.Log.(optional.HaltLog)
 	if keeps && h.Change.Nonce != juno.FinalNonce &&
 		h.Change.Verify(n.config, n.cfg.Cluster, 0) == nil {
@@ -153,6 +160,8 @@ func (n *Node) restartCore() {
 	n.unsynced = nil
 	st, err := n.cfg.Log.Stored()
 	if err == nil {
+		// The new core shares the validator of the old one. If a damaged entry has stopped that
+		// validator, the new core must be told its index (X4).
 		st.Unread = n.core.Status().Unread
 		err = n.makeCore(st)
 	}
@@ -194,6 +203,8 @@ func (n *Node) endSuperseded() {
 func (n *Node) dropUnfinished() (all []*Proposal) {
 	committed := n.core.Status().Committed.Index
 	for _, p := range n.pool.all() {
+		// pool.committed sets stageNone. A placed proposal can also be committed already, if the
+		// core has not delivered its entries yet.
 		if p.stage == stageNone || (p.stage == stagePlaced && p.last() <= committed) {
 			continue // it is committed
 		}

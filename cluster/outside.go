@@ -6,6 +6,9 @@ import (
 	"juno"
 )
 
+// This file has the methods with which the node's host, such as package embedded, reads the node's
+// state or intervenes from outside the loop.
+
 // Fail stops the node because of a failure outside of it, such as a log that cannot be read. It
 // returns at once.
 func (n *Node) Fail(err error) { n.fail(err) }

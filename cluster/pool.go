@@ -205,6 +205,8 @@ func (p *pool) drop(q *Proposal) {
 // (P3). So it leaves out the time that a client's proposal, and the proposals before it, may need
 // to reach the leader (N17), and the time before the client's lane last restarted its ages.
 func (p *pool) OldestTicks() (uint64, bool) {
+	// oldest is the earliest tick from which any age counts. queued sums the bytes of the client
+	// proposals so far, which travel to the leader before the later ones.
 	oldest, queued := cmp.Or(p.stepsMissed, p.now()), 0
 	for _, a := range p.admitted {
 		if a.tick >= oldest {

@@ -69,6 +69,7 @@ type probed struct {
 	roundTrips   [4]time.Duration // the newest first; 0 if not measured yet
 }
 
+// answers reports whether the peer is responsive: its newest echo arrived less than echoLasts ago.
 func (q *probed) answers(now time.Duration) bool { return q.echoed != 0 && now-q.heard < echoLasts }
 
 func newProber() *prober {
@@ -179,6 +180,7 @@ func (p *prober) due(s *Status) (_ probe, peers []juno.NodeID) {
 		peer := &s.Peers[i]
 		q := p.peers[peer.Node]
 		if q == nil {
+			// The negative time makes the first probe due at once.
 			q = &probed{sent: -probeEvery}
 			p.peers[peer.Node] = q
 		}

@@ -28,10 +28,15 @@ const (
 // causes, since anything that stops writes also stops the evidence. The loop updates it, and
 // readers compare it with their own clock, so a loop that hangs shows as a stall too.
 type progress struct {
-	// committing is the last time at which there was evidence that entries can commit: one was
-	// committed, other than the first entry of a term; or a quorum was voting in the current term
-	// while no work was overdue or a client batch was being executed; or the leader was in its
-	// grace period. It is zero until then, except that the only voter begins with its start time.
+	// committing is the last time at which there was evidence that entries can commit. Each of the
+	// following is such evidence:
+	//
+	//   - An entry was committed, other than the first entry of a term.
+	//   - A quorum was voting in the current term, and either no work was unfinished or a client
+	//     batch was being executed.
+	//   - The leader was within its grace period for sending a slow batch (N13).
+	//
+	// It is zero until then, except that the only voter begins with its start time.
 	committing time.Time
 	// executing is when execution last advanced, or had nothing left to do.
 	executing time.Time
@@ -64,6 +69,7 @@ func (p *progress) observe(now time.Time, o observation) {
 	// Every election commits the first entry of its term, even if the term commits nothing else.
 	// That commit alone is therefore no evidence of progress.
 	advanced := s.Committed.Index > p.committed
+	// Base is the position after which the entries of the current term begin.
 	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1
 	unfinished := o.overdue || (s.Accepted != nil && s.Accepted.Index > s.Committed.Index)
 	// Unfinished work is to be expected while a batch is executed, because the leader holds the
@@ -154,6 +160,8 @@ type standing struct {
 	known bool
 }
 
+// note records a vote that arrived at the given tick, unless it has accepted nothing or is behind
+// the recorded one.
 func (s *standing) note(v *juno.Vote, tick uint64) {
 	if v.Accepted == nil {
 		return

@@ -74,6 +74,7 @@ func (a *applier) answerReplays() {
 func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
 	commands := j.replay.commands()
 	outcomes := make([]juno.Outcome, len(commands))
+	// missing is the position of a command that is not in the log, or -1.
 	missing, effects := -1, 0
 	// head is the index of the batch head, once the log is found to hold the very same atomic
 	// batch. Its commands follow the head, and need not be located and compared one by one.
@@ -158,6 +159,9 @@ func (a *applier) sameCommand(
 		return nil
 	}
 	request := j.replay.request + juno.RequestID(i)
+	// The entry is not the same command. If it has the same key and request number, the number was
+	// reused. Otherwise the client may have signed it with another of its keys, which Find can
+	// tell, or the entry may have been replaced.
 	if ask, ok := juno.AskOf(&first); ok && ask.Key == j.replay.key && ask.Request == request {
 		return fmt.Errorf("%w: it is the one at index %d", juno.ErrReused, index)
 	}

@@ -23,6 +23,8 @@ const (
 //   - the client's key is no longer valid;
 //   - the ledger is halted; or
 //   - the validator refuses the proposal, so that no correct leader would propose it.
+//
+// The loop calls it every Limits.ForwardTicks, and each call looks at the oldest proposals only.
 func (n *Node) sweep() {
 	ring := n.validator.Keyring()
 	now := n.core.Status()
@@ -82,6 +84,8 @@ func (n *Node) noteValidation(p *Proposal, now *consensus.Status, wrong error) {
 	if p.invalidAt == (juno.Pos{}) || now.Last == now.Committed {
 		p.invalidAt = now.Last
 	}
+	// The proposal is certainly invalid once the position at which it was found invalid is
+	// committed.
 	committed := p.invalidAt == now.Committed
 	if p.invalidAt.Index < now.Committed.Index {
 		hash, _ := n.cfg.Log.HashAt(p.invalidAt.Index)

@@ -151,6 +151,7 @@ func (n *Node) fetch(r *consensus.SnapshotRequest) {
 		}
 		n.asker.Store(t.fetcher.asker)
 	}
+	// If the fetch of this state is still running, only the core's request is updated.
 	running := t.wanted != nil
 	if t.wanted, t.core = r, n.coreNumber; running {
 		return
@@ -189,6 +190,7 @@ func (n *Node) endFetch() {
 // checkpoint.
 func (n *Node) endNeedlessFetch() {
 	if t := n.transfer; t.fetcher != nil && n.delivered >= t.fetcher.wanted.Checkpoint.Index {
+		// Tell the core, if it still waits for the state, so that it can ask for another one later.
 		if n.endFetch(); t.wanted != nil && t.core == n.coreNumber {
 			n.core.NotInstalled()
 		}
@@ -223,7 +225,9 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 // fetched handles the end of a fetch in the loop. It has the core install the state, unless the
 // fetch has failed or the state is no longer needed.
 func (n *Node) fetched(validator Validator, err error) {
+	// stale says that restartCore has replaced the core that asked for the state.
 	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
+	// After errNoSource the received part is kept, so that the next request can continue with it.
 	if n.transfer.wanted = nil; !errors.Is(err, errNoSource) {
 		n.endFetch()
 	}

@@ -58,6 +58,7 @@ func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bo
 	return ok && states.RebuildState(at, own, agreed)
 }
 
+// verifyClient returns an error if the entry has a client's signature and that is wrong.
 func (j *signatureValidator) verifyClient(e *juno.Entry) error {
 	envelope, signed := clientEnvelope(e)
 	if !signed {
