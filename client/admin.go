@@ -22,26 +22,32 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 	c.mu.Unlock()
 	request := &rpc.Admin{Kind: kind, Payload: payload}
 	results := make(chan error, len(voters))
-	// Requests under way are not cancelled at the end: the other voters should get the change, too.
+	// wanted ends the repeated sending, but not the requests under way, which use ctx: the other
+	// voters should get the change, too.
 	wanted, enough := context.WithCancel(ctx)
 	defer enough()
 	for _, l := range voters {
 		c.spawn(func() { results <- c.handIn(ctx, wanted, l, request) })
 	}
 	took, refused, last := 0, 0, error(nil)
+	// Continue while the voters that have not responded yet could still bring the count to f+1.
 	for left := len(voters); took+left >= m.CorrectMin() && left > 0; left-- {
 		switch err := <-results; {
 		case err == nil:
 			if took++; took >= m.CorrectMin() {
 				return nil
 			}
+		// The voter has refused, or ctx has ended. The end of wanted alone is no refusal, and must
+		// not replace the last error.
 		case wanted.Err() == nil || ctx.Err() != nil:
 			// Voters refuse a change that is in force already, and the others may be down for good.
+			// So after f+1 refusals, wait only heardWithin for the rest.
 			if last, refused = err, refused+1; refused == m.CorrectMin() {
 				defer time.AfterFunc(heardWithin, enough).Stop()
 			}
 		}
 	}
+	// If the last error is no node's refusal, voters were unreachable, which is ErrNoQuorum.
 	var answer *rpc.Error
 	if errors.As(last, &answer) {
 		return fmt.Errorf("%d voters have taken it, want %d: %w", took, m.CorrectMin(), last)
@@ -60,6 +66,7 @@ func (c *Client) handIn(ctx, wanted context.Context, l *link, r *rpc.Admin) erro
 		once, cancel := c.limit(ctx)
 		defer cancel()
 		a, err := c.ask(once, l, r)
+		// A copy that has timed out is no response; a later copy may get one.
 		if err != nil && once.Err() != nil {
 			return
 		}

@@ -36,6 +36,7 @@ func (c *Client) ask(ctx context.Context, l *link, r rpc.Request) (rpc.Response,
 	}
 }
 
+// cancel tells a node to stop working on the request with the given frame number.
 func (c *Client) cancel(l *link, number uint64) {
 	l.conn.Send(c.frame(&rpc.Cancel{Of: number}, 0))
 }

@@ -43,7 +43,7 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	return k.await(ctx)
 }
 
-// await goes through rounds until it is clear what becomes of the command, or ctx ends.
+// await repeats round until the command has an outcome or is refused, or ctx or the client ends.
 func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
 	c, ask := k.client, k.ask
 	for {
@@ -57,7 +57,8 @@ func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
 	}
 }
 
-// carried is the state of one call of Carry.
+// carried is the state of one call of Carry, which relays a command that another client may have
+// signed.
 type carried struct {
 	client *Client
 	// ask identifies the command, or the first command of the batch.
@@ -69,8 +70,9 @@ type carried struct {
 	outcome juno.Outcome // valid once round has succeeded
 }
 
-// round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
-// clear what becomes of it.
+// round sends the command to all reachable voters once, and collects their responses. done is true
+// if f+1 voters have signed the same result, which is then in k.outcome, or if the command has
+// failed with err.
 func (k *carried) round(ctx context.Context) (done bool, err error) {
 	c := k.client
 	c.mu.Lock()
@@ -98,6 +100,7 @@ func (k *carried) round(ctx context.Context) (done bool, err error) {
 			return true, err
 		}
 	}
+	// The round is over, so do not wait any longer for the copies that have no verdict.
 	if err := k.copies.failure(0); err != nil {
 		return true, err
 	}
@@ -158,8 +161,11 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 }
 
 // send submits the request to one node. It returns the node's first response other than verdicts,
-// or else the verdicts that arrived before the timeout. If enough is not 0, there is no timeout:
-// send waits until the node has executed an entry after index enough, or is not the leader.
+// or else the verdicts that have arrived when it stops waiting. It returns nil if the request could
+// not be sent.
+//
+// If enough is 0, send waits for k.timeout. Otherwise it waits until the node has executed an entry
+// after index enough, or is not the leader; carryBatch uses that to wait for a batch.
 func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
 	c := k.client
 	call, h := c.newCall(l, 0)

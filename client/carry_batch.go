@@ -39,6 +39,9 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*(b.timeout+inTransit))
 		defer cancel()
 	}
+	// leaders has the leader's link, or nothing if the leader is unreachable. The batch is a head
+	// and u.Count commands, so it seems to be executed once the leader has advanced by more than
+	// u.Count.
 	for _, leader := range leaders {
 		within, cancel := context.WithTimeout(ctx, 2*b.timeout+inTransit)
 		b.copies.sentTo(leader)

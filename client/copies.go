@@ -10,18 +10,19 @@ import (
 	"juno/internal/command/verdict"
 )
 
-// copies accounts for the copies of one signed submission, and decides whether it is refused.
+// copies counts the copies of one signed submission that were sent to nodes, collects the nodes'
+// verdicts on them, and decides whether the submission is refused.
 //
 // A halt does not make a command invalid: a copy that a node still has after the resume is
-// executed. So a quorum's "halted" is a refusal only once every copy has been rejected by a node
-// that has not passed it on. Otherwise the outcome is unknown.
+// executed. So if a quorum reports a halt, the submission is refused only once every copy has been
+// rejected by a node that has not passed it on. Otherwise the outcome is unknown.
 type copies struct {
 	unanswered []juno.NodeID // one element for each copy without a verdict
 	escaped    bool          // there may be a copy that no verdict will account for
 	// refusals has the voters that gave each verdict code.
 	refusals map[rpc.Code]*voterSet
-	// refusal is the verdict that enough voters have given, at the time refused. No further copy is
-	// sent then.
+	// refusal is the verdict that enough voters have given (see members.final), or nil. refused is
+	// when they had. No further copy is sent then.
 	refusal *rpc.Verdict
 	refused time.Time
 }
@@ -44,6 +45,7 @@ func (s *copies) answered(l *link) {
 func (s *copies) hear(m *members, l *link, v *rpc.Verdict) {
 	code := verdict.Code(v)
 	s.answered(l)
+	// A node reports an unknown outcome for a copy that it may have passed on.
 	s.escaped = s.escaped || code == rpc.CodeUnknown
 	if s.refusals == nil {
 		s.refusals = make(map[rpc.Code]*voterSet)
@@ -57,12 +59,14 @@ func (s *copies) hear(m *members, l *link, v *rpc.Verdict) {
 	}
 }
 
-// failure returns the error that the submission ends with, or nil while it goes on. Copies without
-// a verdict are waited for only so long, because a node may never answer.
+// failure returns the error that the submission ends with, or nil if it should go on waiting. After
+// a quorum has reported a halt, it waits at most timeout for the verdicts on the remaining copies,
+// because a node may never answer.
 func (s *copies) failure(timeout time.Duration) error {
 	switch {
 	case s.refusal == nil:
 		return nil
+	// Any refusal but a halt counts at once. A halt counts if no node can still have a copy.
 	case s.refusal.Code != rpc.CodeHalted, len(s.unanswered) == 0 && !s.escaped:
 		return verdict.Refusal(s.refusal)
 	case len(s.unanswered) > 0 && time.Since(s.refused) < timeout:

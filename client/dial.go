@@ -76,6 +76,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	if o.OnChange != nil {
 		cfg.Dial = observed(cfg.Dial, o.OnChange)
 	}
+	// name is empty for Options.Key, for which the directory has no files.
 	if name != "" {
 		cfg.Reserved = dir.Reservations(name)
 		cfg.KeyPending = func() bool {

@@ -27,6 +27,24 @@
 // awaits responses, and a unit is one signed submission: a command or a batch. Read client.go
 // first, then submit.go and pending.go for commands, or read.go and quorum.go for queries.
 //
+// The source also uses these terms:
+//
+//   - A frame is one message to or from a node (package cluster/rpc). A response repeats the frame
+//     number of its request. Frame numbers are unrelated to the request numbers of commands.
+//   - A hello is a periodic request to each node. Its response, an rpc.Info, has the node's term,
+//     its head, the client's next request number, and proofs of new epochs.
+//   - The head is the newest executed entry, of one node or as far as the client knows.
+//   - Credit is the number of frames of a long response that a node may send before the client has
+//     consumed the earlier ones.
+//   - A node's distance is its round-trip time, rounded down so that it is 0 within one site.
+//   - A limited client or reader may see only a part of the ledger, which is its scope.
+//   - A trial is a query that reports what the uncommitted writes of a SQL transaction would do. A
+//     node can keep those writes, so that the next trial need not send them again.
+//   - The field mu, which many functions require the caller to hold, is Client.mu.
+//
+// A node reports a request of a kind that it does not know as malformed. That is how the client
+// recognizes a node of an older release.
+//
 // # What it trusts
 //
 // The client accepts a membership only if a chain of certified epoch changes leads to it from the
@@ -41,10 +59,10 @@
 //
 // # Commands
 //
-// A command goes to the leader that the nodes' terms name. If there is no answer after twice the
-// usual time it goes to all voters, again and again with growing pauses, always in the same bytes,
-// so that however often it arrives it is executed once. All nodes answer what they execute, so
-// the client waits for the fastest f+1.
+// A command first goes to the leader of the term that the nodes report. If its answer is late, it
+// goes to all voters, repeatedly and with growing pauses. Every copy has the same bytes, so the
+// command is executed once however often it arrives. All nodes answer the commands that they
+// execute, and the client waits for the fastest f+1.
 //
 // Each command has a request number. A node remembers individually which of a client's newest 4096
 // numbers are used, and refuses all older numbers. The client therefore keeps the numbers of its

@@ -10,7 +10,8 @@ import (
 	"juno/cluster/rpc"
 )
 
-// download passes the Chunks that answer a request to take. The node has requestTimeout for each.
+// download sends a request whose response is a stream of rpc.Chunk, and passes the data of each
+// chunk to take. The node has requestTimeout for each chunk, and timeout for all of them.
 func (c *Client) download(
 	ctx context.Context, l *link, r rpc.Request, timeout time.Duration, take func([]byte) error,
 ) error {
@@ -33,10 +34,12 @@ func (c *Client) download(
 		if chunk.Last {
 			return nil
 		}
+		// Allow the node to send one more chunk.
 		l.conn.Send(c.frame(&rpc.Credit{Of: number, Frames: 1}, 0))
 	}
 }
 
+// awaitChunk waits for the chunk with the number place, counted from 0.
 func (c *Client) awaitChunk(ctx context.Context, k *call, place int) (*rpc.Chunk, error) {
 	var r rpc.Response
 	select {

@@ -44,7 +44,8 @@ type Keys struct {
 	keys    submit.Keys
 	client  *Client    // nil while there is no connection
 	signer  juno.KeyID // the key with which client is connected
-	// former is a replaced key that the nodes admit while they refuse the present one.
+	// former is nil, unless the nodes refuse the present key and admit one that it replaced, as
+	// after a restore that lost the rotation. It is then that older key.
 	former *juno.PrivateKey
 }
 
@@ -159,6 +160,7 @@ func (k *Keys) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, erro
 	return k.changes().Send(ctx, op)
 }
 
+// changes returns the submit.Keys that implements the changes, set up to call OnStep.
 func (k *Keys) changes() *submit.Keys {
 	k.keys.Step = func(ctx context.Context, step submit.Step) {
 		if k.OnStep != nil {
@@ -187,6 +189,7 @@ func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, 
 		}
 		err = fmt.Errorf("with the key in use: %w\nwith the next one: %w", err, failed)
 	}
+	// The replaced keys are worth trying only if the nodes have refused the present one.
 	if !unreached || !e.KeyRefused {
 		return nil, err
 	}
@@ -243,6 +246,7 @@ func (k *Keys) admits(ctx context.Context, key juno.PrivateKey) bool {
 	return k.await(ctx, c) == nil
 }
 
+// recordWith reads the record of the key id over a connection that is made with key.
 func (l keyLedger) recordWith(
 	ctx context.Context, key juno.PrivateKey, id juno.KeyID,
 ) (*juno.KeyRecord, error) {

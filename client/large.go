@@ -44,7 +44,8 @@ type largeCopy struct {
 	next    time.Time // the earliest time of the next transfer
 }
 
-// prepareLarge encodes a unit once and for all, if it is large.
+// prepareLarge makes a unit large if it is an atomic batch with more commands or bytes than an
+// ordinary one. It encodes the request once, for all transfers, and drops the unit's item.
 func (c *Client) prepareLarge(u *unit) {
 	if !u.atomic || u.count <= batchCommands && u.bytes <= submitBytesMax {
 		return
@@ -68,6 +69,8 @@ func (c *Client) batchTimeout(bytes, commands int) time.Duration {
 // sendLarge begins the transfers of a large unit that are due. The caller holds mu.
 func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 	b := u.large
+	// The unit is new, or the leader has changed while it is for the leader alone. Give this leader
+	// time to receive it.
 	if u.attempts == 0 && leader != nil && u.leader != leader.node.ID {
 		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.outcomeTimeout(u))
 	}
@@ -95,12 +98,15 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 	}
 }
 
-// transfer sends a large unit to a node once, and notes when that is due again.
+// transfer sends a large unit to a node once, and sets the earliest time of the next transfer to
+// that node. It stops early if the unit ends or gets its first outcome.
 func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 	b, began := u.large, time.Now()
 	err := c.sendParts(l, request, func(arrived int) bool {
 		c.mu.Lock()
 		defer c.mu.Unlock()
+		// The batch is making progress, so extend the timeout of the waiting calls. onward is the
+		// time that the leader may need to pass it on to its followers.
 		if arrived > b.furthest {
 			b.furthest = arrived
 			onward := max(largeCopies*time.Since(began), u.transitTime(u.bytes, 0))
@@ -120,6 +126,7 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 		return
 	}
 	timeout := c.outcomeTimeout(u) + largeCopies*now.Sub(began)
+	// The leader has the whole batch. The other voters get it if no outcome comes in time.
 	if k.arrived == 0 && u.leader == l.node.ID {
 		b.toAll = now.Add(timeout)
 	}
@@ -135,10 +142,12 @@ func (c *Client) expect(until time.Time) {
 	}
 }
 
-// askRest asks for the next results of a large unit that is in the log, if they have stopped
-// coming: a node drops answers that a connection does not take. The caller holds mu.
+// askRest asks all voters for the missing results of a large unit that is in the log. That is
+// necessary because a node drops answers when its connection is congested. The caller holds mu.
 func (c *Client) askRest(u *unit, now time.Time) {
 	b := u.large
+	// Unless the last Ask has been answered, wait until outcomes have stopped coming and that Ask
+	// has had its time.
 	if u.left > b.askAt && (now.Sub(u.lastOutcome) < hedgeMax || now.Before(u.next)) {
 		return
 	}

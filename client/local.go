@@ -44,15 +44,21 @@ func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows
 	defer cancel() // stop waiting for the other nodes
 	look := time.NewTicker(helloEvery)
 	defer look.Stop()
+	// asked counts the nodes that were asked, ended those that have responded or failed, and since
+	// is when the last one was asked. spare says that a probe has found a faster node, which is
+	// next.
 	asked, ended, since := 0, 0, time.Now()
 	spares, spare := c.spares(beginning, nodes, 1, &q), false
 	last := fmt.Errorf("%w: no node at all", ErrNoQuorum)
 	for ended < len(nodes) {
 		switch {
+		// No node is left to ask. Keep waiting as long as any node shows signs of life.
 		case asked == len(nodes):
 			if time.Since(since) >= firstAnswerMax && !slices.ContainsFunc(nodes, c.hears) {
 				return nil, last
 			}
+		// Ask the next node if a faster one was found, if the query is a probe, which goes to all
+		// nodes, if all nodes so far have failed, or if the last one takes too long.
 		case spare || q.Text == probeText || asked == ended || c.takesLong(nodes[asked-1], since):
 			l := nodes[asked]
 			c.spawn(func() {
@@ -76,6 +82,7 @@ func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows
 				})
 				return a.rows, nil
 			}
+			// Another node would refuse a faulty query too.
 			if last = a.err; beginning.Err() != nil || isQueryError(last) {
 				return nil, last
 			}

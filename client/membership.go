@@ -121,7 +121,9 @@ func (c *Client) CaughtUp(ctx context.Context, id juno.NodeID) error {
 // nothing of this change is in force.
 var ErrOvertaken = errors.New("another change came first")
 
-// heardWithin is how long nodes that refuse a change have to prove what came first.
+// heardWithin is how long the client keeps waiting after voters have refused a change of the
+// administrators. They also refuse a change that is in force already, which they can prove
+// meanwhile.
 const heardWithin = 10 * time.Second
 
 // ChangeMembers hands in a change of the membership that enough administrators have approved, and
@@ -215,7 +217,9 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 		c.mu.Lock()
 		m := c.members
 		c.mu.Unlock()
-		// Voters also refuse a change that was committed before their copy arrived.
+		// Voters also refuse a change that was committed before their copy arrived. So an error of
+		// Admin is returned at once only if a quorum has responded, and fewer than f+1 of them have
+		// the change.
 		uncommitted := m.Quorum(said.voters) && !m.Correct(said.inForce+said.unexecuted)
 		switch {
 		case m.Quorum(voters):
@@ -263,6 +267,8 @@ func (c *Client) countModes(
 		}
 		m.voters++
 		r := &s.Report
+		// A resume also says whether the deadlines of pending entries are held. A voter that runs
+		// with the other setting is not in the requested mode.
 		resumes := !change.Halted && change.Rules == 0 && change.ProtectClients == nil
 		otherHold := resumes && r.DeadlinesHeld != change.HoldDeadlines
 		switch {

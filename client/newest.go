@@ -10,6 +10,7 @@ import (
 // Newest returns the newest entry that f+1 voters say they have executed, at or after every
 // command that was acknowledged before the call. The log may be empty: then it is the zero Head.
 func (c *Client) Newest(ctx context.Context) (juno.Head, error) {
+	// The probe query is run only for the head that the voters sign with its result.
 	early := c.readEarly(ctx, rpc.Query{Text: probeText, At: c.Head().Index})
 	at, err := c.readIndex(ctx)
 	if early.answers(at) && early.err == nil {

@@ -8,6 +8,7 @@ import (
 	"juno/internal/query"
 )
 
+// Rows must implement the optional interfaces through which package query reads these notes.
 var _, _ = query.Partial(&Rows{}), query.Warned(&Rows{})
 
 // Lacks returns the last entry that was not available to the query because the nodes' history

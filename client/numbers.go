@@ -33,6 +33,8 @@ func (c *Client) hasFreshNumbers() bool {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	// The number is known if the caller counts, if it was allocated or checked within numbersIdle,
+	// or if this is the first use and a quorum has reported its numbers that recently.
 	return c.callerCounts || c.next != 0 && now.Sub(c.numbered) <= numbersIdle ||
 		c.next == 0 && c.findNext(now.Add(-numbersIdle))
 }
@@ -89,7 +91,8 @@ func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 	return c.takeBy(ctx, n, c.numbers.Take)
 }
 
-// takeFar is take for a long batch: see submit.FarAhead.
+// takeFar is like take, for an atomic batch that is too long to share the window with other
+// commands. Its numbers begin far beyond the next unused one; see submit.FarAhead.
 func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	c.mu.Lock()
 	counted := c.callerCounts
@@ -97,6 +100,7 @@ func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	if counted {
 		return c.take(ctx, n)
 	}
+	// Taking no numbers only reads the next unused one.
 	next, err := c.take(ctx, 0)
 	if err != nil {
 		return 0, err

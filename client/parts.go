@@ -49,6 +49,8 @@ func (c *Client) sendParts(l *link, request []byte, wanted func(arrived int) boo
 	k, h := c.newCall(l, 0)
 	defer c.end(h.Number)
 	defer c.cancel(l, h.Number)
+	// ahead is how many parts may be unacknowledged. The first part is sent alone, as rpc.Part
+	// requires.
 	for sent, arrived, ahead := 0, 0, 1; arrived < len(request); ahead = rpc.PartsAhead {
 		for sent < min(len(request), arrived+ahead*rpc.PartBytes) {
 			data := request[sent:min(len(request), sent+rpc.PartBytes)]
@@ -69,7 +71,9 @@ func (c *Client) sendParts(l *link, request []byte, wanted func(arrived int) boo
 	return nil
 }
 
-// awaitPart waits for the answer to a part, as long as the node waits for the next one.
+// awaitPart waits until the node acknowledges a part, at most for rpc.SessionLease. It returns
+// errPartsLost if the node reports rpc.CodeMissing, responds with anything unexpected or stays
+// silent, or if the connection breaks.
 func (c *Client) awaitPart(k *call) error {
 	select {
 	case r := <-k.in:

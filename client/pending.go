@@ -251,6 +251,8 @@ func (c *Client) accept(k *command) {
 			Err: fmt.Errorf("request %d: %w, at index %d", k.request, juno.ErrReused, a.Index),
 		}
 	}
+	// The answer proves that its entry is executed, so the known head advances. Only the sheets
+	// have a chain hash, for the position up to which their nodes have executed.
 	if a.Index > c.head.Index {
 		c.head = juno.Head{Pos: juno.Pos{Index: a.Index}, Time: a.Time}
 		if upto := k.groups[0].upto; upto.Index >= a.Index {
@@ -262,6 +264,7 @@ func (c *Client) accept(k *command) {
 	case u == nil:
 	case u.large != nil: // its duration says nothing about the usual latency
 		u.lastOutcome = time.Now()
+	// This is the last outcome of the unit.
 	case u.left == 1:
 		c.pace(u, time.Now())
 	}
@@ -278,6 +281,7 @@ func (c *Client) accept(k *command) {
 // An outcome also shows that there is a leader, so pace gives the units that only the leader has a
 // little more time. The caller holds mu.
 func (c *Client) pace(u *unit, now time.Time) {
+	// Each sample moves the average by an eighth of the difference.
 	c.latency += (min(now.Sub(u.sent), latencyMax) - c.latency) / 8
 	timeout := hedgeMin
 	if u.attempts == 0 {
@@ -374,6 +378,8 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 // agree, and otherwise schedules the next attempt. The caller holds mu.
 func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	m, u, now := c.members, k.unit, time.Now()
+	// "Missing" is a response to Ask. It settles only a number that this client is not sending
+	// itself, and only if a quorum reports it.
 	if x.Code == rpc.CodeMissing {
 		k.missing.add(m.place(l.node.ID))
 		if u == nil && m.Quorum(k.missing.count()) {
@@ -385,6 +391,7 @@ func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.In
 		}
 		return
 	}
+	// Other verdicts concern a submission, and Ask has sent none.
 	if u == nil {
 		return
 	}
@@ -394,9 +401,11 @@ func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.In
 		return
 	}
 	switch verdict.Code(x) {
+	// Back off. The pause doubles with each such verdict.
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
 		u.next = now.Add(busyPause << u.busy)
+	// Give the election some time, and then send to all voters.
 	case rpc.CodeNoLeader:
 		u.attempts, u.next = max(1, u.attempts), now.Add(noLeaderPause)
 	case rpc.CodeRefused, rpc.CodeReused, rpc.CodeTooOld, rpc.CodeHalted:

@@ -109,6 +109,8 @@ func (c *Client) AwaitOne(ctx context.Context) error {
 // reach calls try, with a timeout of awaitStep each time, until it succeeds or it is clear that
 // waiting does not help.
 func (c *Client) reach(ctx context.Context, try func(step context.Context) error) error {
+	// pending says that a key rotation is unfinished. admitted is the last time at which the voters
+	// did not refuse the connection.
 	pending := c.cfg.KeyPending != nil && c.cfg.KeyPending()
 	admitted := time.Now()
 	for {
@@ -123,6 +125,9 @@ func (c *Client) reach(ctx context.Context, try func(step context.Context) error
 		if !e.KeyRefused && !e.MembersChanged && !e.OtherTransport {
 			admitted = time.Now()
 		}
+		// Give up at the deadline, or once refusals have lasted for refusedWithin. During a
+		// rotation a refused key has probably ended, so do not wait. If another key of the
+		// directory is admitted, start again with that one.
 		if ctx.Err() != nil || e.KeyRefused && pending || time.Since(admitted) > refusedWithin {
 			if !e.KeyRefused || !c.replaceRefused(e.Key) {
 				return e

@@ -71,9 +71,9 @@ func (c *Client) queryNewest(ctx context.Context, q *rpc.Query) (*Rows, error) {
 	return c.queryAgreed(ctx, *q)
 }
 
-// repeatable reports whether little is lost if a request is sent in vain. That is not so for a
-// trial of a transaction that keeps its writes on the node or consumes kept ones, nor for long
-// arguments, which take more time to send than a round trip.
+// repeatable reports whether a request may be sent speculatively, and then sent again. That is not
+// so for a trial that makes the node keep its writes or consumes kept ones, nor for long arguments,
+// which take more time to send than a round trip.
 func repeatable(r *query.Request, q *rpc.Query) bool {
 	if r.Report != nil && (r.Report.Keep || r.Report.After != juno.Hash{}) {
 		return false

@@ -70,8 +70,9 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 	}
 }
 
-// gatherIn is gather for an answer that is signed in a membership. A node that is about to enter
-// that one is asked again.
+// gatherIn is like gather, but accepts only a result that is signed in the epoch of m. A node that
+// signs in another epoch, or has no leader, may be about to enter that epoch. So it is asked again
+// a few times, as long as m is the newest proven membership.
 func (c *Client) gatherIn(ctx context.Context, m *members, l *link, q rpc.Query) said {
 	for try := 0; ; try++ {
 		a := c.gather(ctx, l, q)

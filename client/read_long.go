@@ -11,11 +11,13 @@ import (
 )
 
 // A node serves 32 requests of a session at once, and all callers of a gateway share one session.
-// So only some of their reads may run for long, or payments could look nothing up. Short reads are
-// not counted: with distant nodes, hundreds of them are in transit.
+// So only some of their reads may run for long. Otherwise no capacity would be left for the lookups
+// that payments need. Short reads are not counted: with distant nodes, hundreds of them are in
+// transit.
 
 const (
-	// longAfter is well below the time for which whileBusy repeats a refused read.
+	// longAfter is the time, beyond the round trip, after which a read counts as long. It is well
+	// below the time for which whileBusy repeats a refused read.
 	longAfter = 500 * time.Millisecond
 	// longReadsMax bounds the long reads of a client, which leaves capacity for probes and short
 	// reads.
@@ -34,6 +36,7 @@ type longReads struct {
 	byToken map[string]*budget.Slots
 }
 
+// slotsOf returns the slots of the caller's gateway token, and the slots that all tokens share.
 func (l *longReads) slotsOf(ctx context.Context) (own, all *budget.Slots) {
 	token := caller.From(ctx).Token
 	l.mu.Lock()
@@ -52,12 +55,15 @@ func (l *longReads) slotsOf(ctx context.Context) (own, all *budget.Slots) {
 func (l *longReads) run(
 	ctx context.Context, distance time.Duration, read func(context.Context) (*Rows, error),
 ) (*Rows, error) {
+	// Only the reads that a server has marked with caller.Reading are limited.
 	if !caller.IsReading(ctx) {
 		return read(ctx)
 	}
 	attempt, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	timer := time.AfterFunc(longAfter+distance, func() {
+		// If slots are free, this blocks until the read has ended, and the cancellation has no
+		// effect.
 		l.holdIfFree(attempt)
 		cancel(errQueued)
 	})
@@ -76,7 +82,8 @@ func (l *longReads) run(
 	return read(ctx)
 }
 
-// holdIfFree holds the slots of a read until it ends, or returns at once.
+// holdIfFree takes a slot of the token and a shared one, and holds them until attempt ends. If
+// either is not free, it returns at once.
 func (l *longReads) holdIfFree(attempt context.Context) {
 	own, all := l.slotsOf(attempt)
 	for _, slots := range []*budget.Slots{own, all} {
@@ -88,8 +95,8 @@ func (l *longReads) holdIfFree(attempt context.Context) {
 	<-attempt.Done()
 }
 
-// stillComputing reports whether voters that have not answered are all alive. One of them is
-// correct, so another voter would only repeat a long statement.
+// stillComputing reports whether none of the asked voters takes too long; see takesLong. They are
+// at least f+1, so one of them is correct, and another voter would only repeat a long statement.
 func (c *Client) stillComputing(asked []*link, since time.Time) bool {
 	for _, l := range asked {
 		if c.takesLong(l, since) {

@@ -26,20 +26,22 @@ func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) 
 	within, cancel := context.WithTimeout(ctx, far)
 	defer cancel()
 	a := c.gather(within, l, q)
+	// The node took longer than a quorum would have.
 	if within.Err() != nil && ctx.Err() == nil {
 		c.demote(l)
 	}
+	// Do not use the result of a node that is behind an entry which this client knows of.
 	if a.err != nil || q.At == 0 && a.proof.Head.Index < known {
 		return nil
 	}
 	hint.Unverified.Store(true)
-	// Without a head, no caller can take an index from this node.
+	// The proof has no head, so that no caller relies on an index that only this node has claimed.
 	proof := Proof{Nodes: []juno.NodeID{l.node.ID}}
 	return &Rows{client: c, columns: a.columns, frames: a.frames, rest: a.rest, proof: proof}
 }
 
-// reportDistance tells the hint of a context whether a quorum is distant, and returns both. The
-// distance is 0 without a hint.
+// reportDistance returns the nearby.Hint of ctx and the round trip to a quorum, and records in the
+// hint whether that quorum is distant. Without a hint it returns nil and 0.
 func (c *Client) reportDistance(ctx context.Context) (*nearby.Hint, time.Duration) {
 	hint := nearby.From(ctx)
 	if hint == nil {

@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// decodedBytesMax is how much of a result is kept as it was decoded, outside every budget.
+	// decodedBytesMax is how much of a result is kept in decoded form, without counting towards the
+	// memory budget. The rest goes into a spool.
 	decodedBytesMax = 1 << 20
 	// spooledBytesMax bounds the temporary files of all results of the process.
 	spooledBytesMax int64 = 4 << 30
@@ -44,7 +45,8 @@ type spooledFrame struct {
 	offset, size int64
 }
 
-// spoolSpace is all that a spool has taken from the process.
+// spoolSpace is the memory and the file that a spool uses. It is a separate object, so that it can
+// be released after the spool has been garbage collected.
 type spoolSpace struct {
 	file             *os.File
 	inMemory, onDisk int64
@@ -53,7 +55,8 @@ type spoolSpace struct {
 
 func newSpool() *spool {
 	s := &spool{spoolSpace: &spoolSpace{}}
-	// Applications need not close complete rows, and a result that is outvoted has no reader.
+	// Release the space even if close is never called. Applications need not close complete rows,
+	// and nobody reads the result of a voter that the others contradict.
 	s.cleanup = runtime.AddCleanup(s, (*spoolSpace).release, s.spoolSpace)
 	return s
 }

@@ -76,6 +76,7 @@ func (c *Client) connected(l *link) bool {
 	return l.problem == nil
 }
 
+// receiptOf downloads one node's receipt of an entry, and verifies it.
 func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]byte, error) {
 	var text []byte
 	err := c.download(ctx, l, &rpc.Receipt{Index: index}, requestTimeout, func(data []byte) error {
@@ -91,7 +92,7 @@ func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]by
 	return text, c.checkReceipt(l, index, text)
 }
 
-// requestTimeout is how long a node has for a receipt.
+// requestTimeout is how long a node has for a receipt, and for each chunk of any download.
 const requestTimeout = 30 * time.Second
 
 // checkReceipt verifies that a node's receipt proves the entry at index, and records evidence

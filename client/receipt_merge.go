@@ -9,15 +9,17 @@ import (
 	"juno/verify"
 )
 
-// receipts are the verified receipts that nodes gave of one entry, each with its node's answer.
-// None is preferred: the first may state a false result, or lack the newest membership.
+// receipts collects the verified receipts that several nodes gave for one entry. Each contains its
+// node's signed answer, and f+1 equal answers prove the result. No receipt is preferred, because
+// the first may state a false result, or lack the newest membership.
 type receipts struct {
 	ledger   juno.ClusterID
 	received []*juno.Receipt
 	complete *juno.Receipt // the first that needs no more answers; nil if there is none yet
 }
 
-// add exchanges the answers of a receipt with those that were received before.
+// add adds a receipt, copies answers in both directions between it and the earlier ones, and sets
+// complete if any receipt now has enough of them.
 func (all *receipts) add(r *juno.Receipt) {
 	for _, earlier := range all.received {
 		all.merge(earlier, r)
@@ -33,8 +35,9 @@ func (all *receipts) add(r *juno.Receipt) {
 	}
 }
 
-// needNoResult reports whether the entry has no result to prove. A noop or term-start has one only
-// if it ended pending entries, which one node could conceal.
+// needNoResult reports whether the entry has no result to prove. Every command has one. A noop or a
+// term start has one only if it ended pending entries whose deadline had passed. A single node
+// could conceal that result, so more than f receipts must agree that there is none.
 func (all *receipts) needNoResult(report *verify.Report) bool {
 	if !cost.IsStep(report.Type) {
 		return report.Type != juno.EntryCommand
@@ -48,7 +51,9 @@ func (all *receipts) needNoResult(report *verify.Report) bool {
 	return without > report.AnswerFaulty
 }
 
-// merge adds the answers of another receipt that belong into this one.
+// merge copies answers from one receipt to another. It skips an answer of a node that the target
+// already has, and one with which the target no longer verifies, such as an answer for a different
+// result.
 func (all *receipts) merge(to, from *juno.Receipt) {
 	for _, a := range from.Answers {
 		if slices.ContainsFunc(to.Answers, func(b juno.Answer) bool { return b.Node == a.Node }) {

@@ -14,6 +14,8 @@ import (
 // time. It takes the time from ctx, or else from this machine.
 func addClock(ctx context.Context, q *query.Request, how Consistency) {
 	clock := query.ClockFrom(ctx)
+	// A statement that reads a transaction's uncommitted writes needs the transaction's time even
+	// if its text names no clock.
 	datesWrites := q.Writes != nil && q.Report == nil && clock.Transaction != 0
 	if !datesWrites && !query.MayReadClock(q.Query) {
 		return
@@ -31,9 +33,12 @@ func (c *Client) queryAnyRelease(
 	ctx context.Context, q query.Request, how Consistency,
 ) (*Rows, error) {
 	rows, err := c.query(ctx, q, how)
+	// A statement without a prefix of settings has nothing to rewrite.
 	if q.Statement() == q.Text {
 		return rows, err
 	}
+	// Each refusal shows how old the node is. A higher restate.Node is an older release, so the
+	// loop ends at the oldest.
 	for node := restate.Current; restate.Refuser(err) > node; {
 		node = restate.Refuser(err)
 		older, refusal := restate.ForNode(q, node)
@@ -41,6 +46,7 @@ func (c *Client) queryAnyRelease(
 			return nil, refusal
 		}
 		rows, err = c.query(ctx, older, how)
+		// The offset refers to the rewritten text, which the caller has not seen, so leave it out.
 		if e, ok := errors.AsType[*juno.QueryError](err); ok && restate.Refuser(e) <= node {
 			return nil, &juno.QueryError{Message: e.Message, Hint: e.Hint, Code: e.Code, Offset: -1}
 		}

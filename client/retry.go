@@ -193,6 +193,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			c.sendLarge(u, now, leader)
 		case u.large != nil:
 			c.askRest(u, now)
+		// The leader has become unreachable, so do not wait for it.
 		case u.attempts == 0 && u.leader != 0 && leader.unreachable(now) &&
 			asked < u.askedMost(now):
 			asked += u.left
@@ -207,6 +208,8 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			u.leader, u.attempts = leader.node.ID, 0
 			u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
 		case now.Sub(u.next) < u.transitTime(queued, u.rounds): // it may still be in transit
+		// Postpone the hedge while the unit is probably in the leader's queue, or while too many
+		// commands have been sent to all voters already.
 		case u.attempts == 0 && c.inQueue(u, now), u.rounds == 0 && asked >= u.askedMost(now):
 			u.next, u.inTransit = now.Add(retryTick), false
 		default:

@@ -88,6 +88,8 @@ func (c *Client) fileChanged() bool {
 func (c *Client) unanswering() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	// A working node answers a hello every helloEvery. While a command is overdue, a shorter
+	// silence is enough.
 	limit, count := helloEvery+keySilence, 0
 	if len(c.units) > 0 && time.Since(c.units[0].sent) > keySilence {
 		limit = keySilence
@@ -105,6 +107,7 @@ func (c *Client) unanswering() bool {
 func (c *Client) renewKey() bool {
 	s, present := &c.source, c.credential.Load()
 	var unreadable error
+	// try reads a key from the directory, and switches to it if it is another key and is admitted.
 	try := func(read func(string) (juno.PrivateKey, error)) bool {
 		key, err := read(s.name)
 		if err != nil && !errors.Is(err, datadir.ErrNoKey) {
@@ -229,6 +232,7 @@ func (c *Client) endKey(problem error) {
 // a rotation, so after one it waits for the switch if the directory shows a rotation.
 func (c *Client) keyAfter(ctx context.Context, refused bool) juno.PublicKey {
 	if before := c.credential.Load(); refused && c.following.Load() {
+		// none is nil if the directory has a next key, that is, if a rotation has begun.
 		_, none := c.source.dir.NextPublic(c.source.name)
 		if none == nil || c.fileChanged() {
 			ctx, cancel := context.WithTimeout(ctx, refusedWithin)

@@ -10,17 +10,19 @@ import (
 	"juno/internal/query/reading"
 )
 
-// The scope of a context is a setting of each statement, so nodes sign it, and nodes that do not
-// know it refuse the statement. Nodes apply the scope of this client by themselves.
+// A scope restricts what a reader may see (package scope). The scope of a context is sent as a
+// setting of each statement. So the nodes sign it, and nodes that do not know the setting refuse
+// the statement. If the ledger limits this client itself, the nodes apply that scope unasked.
 
 // errWithheld means that a result lacks the chain hash that a receipt needs. That happens if this
 // client is limited, and the statement either does not state that scope or is not read at one of
 // this client's entries.
 var errWithheld = scope.Forbid("a query receipt at an entry of another client (use AS OF)")
 
-// limitedReceipt calls queryReceipt within the scope of ctx and the scope of this client. A limited
-// client reads with consistency Ordered, because the receipt includes the header of the entry at
-// which it was read, which must therefore be the client's own.
+// limitedReceipt calls queryReceipt within the scope of ctx. If the nodes withhold the chain hash,
+// this client is limited. limitedReceipt then tries again within the client's own scope too, and
+// with consistency Ordered. The receipt includes the header of the entry at which it was read, so
+// that entry must be the client's own.
 func (c *Client) limitedReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	if q.At != 0 {
 		if err := c.checkEntry(ctx, q.At); err != nil {

@@ -8,7 +8,8 @@ import (
 	"juno/cluster/rpc"
 )
 
-// One frame of commands is bounded, apart from a single batch.
+// These constants limit the bytes and the units of one frame of commands. A single unit may exceed
+// the bytes.
 const (
 	submitBytesMax = 256 << 10
 	submitItemsMax = 1024
@@ -45,6 +46,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 				k.wanted = append(k.wanted, old.wanted...)
 				if old.unit != nil {
 					old.unit.left--
+					// Copies of the old unit may still be at the nodes, and u does not count them.
 					u.copies.escaped = true
 				}
 			}
@@ -54,6 +56,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		at += u.count
 		c.units = append(c.units, u)
 		c.underWay.add(u)
+		// A large unit is not queued. The goroutine retry sends it in parts.
 		if u.large == nil && unsent == nil {
 			c.queue = append(c.queue, u)
 		}
@@ -99,8 +102,8 @@ func (c *Client) sendQueued() {
 	}
 }
 
-// collect yields the processor for as long as that makes the queue grow, so that callers that are
-// about to launch a unit can join the next frame.
+// collect yields the CPU for as long as that makes the queue grow, so that callers that are about
+// to launch a unit can join the next frame.
 func (c *Client) collect() {
 	for before := -1; ; {
 		c.mu.Lock()

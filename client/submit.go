@@ -78,12 +78,15 @@ func (c *Client) submit(
 			return nil, err
 		}
 	}
+	// Find out which request numbers are used, unless that is known well enough.
 	switch {
 	case len(texts) == 0:
 	case first != 0:
 		beginning, begun := c.limit(ctx)
 		defer begun()
 		c.askNumbers(beginning) // learn the head, so that earlier outcomes count as Replayed
+	// The numbers from the last hellos suffice: after a collision, the whole submission is
+	// renumbered.
 	case (len(texts) == 1 || mode == juno.Atomic) && c.numbersFromHellos():
 	case !c.hasFreshNumbers():
 		beginning, begun := c.limit(ctx)
@@ -94,6 +97,9 @@ func (c *Client) submit(
 	}
 	ctx, progress, cancel := c.withIdleTimeout(ctx, progress)
 	defer cancel()
+	// The layers around submitAll are, from the inside out: Rekeying, which signs again after a key
+	// rotation; Renumbering, which takes new numbers after a collision; and Paced, which sizes the
+	// batches by their cost.
 	run := func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
 		return c.submitAll(ctx, s, progress)
 	}
@@ -103,6 +109,8 @@ func (c *Client) submit(
 	c.mu.Lock()
 	chosen := first != 0 || c.callerCounts
 	c.mu.Unlock()
+	// The tag tells the ledger whether a command of another session with the same number and text
+	// is a retry (chosen numbers) or a different command (automatic ones). See package calltag.
 	tag := calltag.Chosen(c.session)
 	if !chosen {
 		tag = calltag.Automatic(c.session)
@@ -326,7 +334,7 @@ func (c *Client) notSent(w *waiting, from int, err error) {
 
 // allocateNumbers allocates n request numbers, and waits until they fit into the window together
 // with the commands in flight. The numbers begin at first, or at the next free number if first is
-// 0. long selects takeFar.
+// 0. long says that they are for a long atomic batch; see takeFar.
 func (c *Client) allocateNumbers(
 	ctx context.Context, first juno.RequestID, n int, long bool,
 ) (juno.RequestID, error) {
@@ -444,7 +452,8 @@ func (c *Client) Ask(ctx context.Context, requests ...juno.RequestID) ([]juno.Ou
 }
 
 // askVoters asks all voters until there is an outcome for every request, or ctx or the client ends.
-// As long as answers arrive nobody is asked again: a node that has not finished would begin anew.
+// It repeats the request only after a pause in which no new answer has arrived, because a node that
+// has not finished would have to begin anew.
 func (c *Client) askVoters(ctx context.Context, w *waiting, requests []juno.RequestID) {
 	var voters []*link
 	number, before := uint64(0), -1

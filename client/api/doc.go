@@ -9,4 +9,9 @@
 //		api.CapturePart("auth-1", juno.Amendment{Reference: "cap-1", Postings: shipped}),
 //		api.Void("auth-2", juno.Amendment{Reference: "void-2"}),
 //	})
+//
+// A pending entry, or hold, reserves money until it is captured, which posts it, or is voided or
+// expires. A deal is a command that several clients sign. A reference is a client's own name for a
+// command, under which the ledger applies it at most once. A limited reader may see only a part of
+// the ledger.
 package api

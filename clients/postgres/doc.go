@@ -9,11 +9,12 @@
 //
 // # Concepts
 //
-// A program for each client, most in its own language, makes some checks: it lists tables, passes
-// parameters, cancels a statement. A check prints what the client made of the answer, names, types
-// and values, as one line of JSON. The same program runs on both servers, and the lines have to be
-// equal. What differs is listed in differences_test.go with its reason. The table in
-// docs/POSTGRES.md is made of both.
+// For each client there is a program, usually in the client's own language, that runs some checks.
+// For example, it lists tables, passes parameters and cancels a statement. A check prints the
+// names, types and values that the client received as one line of JSON. The same program runs on
+// both servers, and the lines have to be equal, except for the differences that
+// differences_test.go lists with their reasons. The table in docs/POSTGRES.md is generated from the
+// results and that list.
 //
 // pg_dump's output has to restore into PostgreSQL with the same rows, and Django's inspectdb has to
 // make the same models of both servers.
