@@ -19,7 +19,7 @@ func explainCold(err error) error {
 }
 
 // directoryLedger is a Ledger that has a directory. The directory stores the last result of Held
-// from any process, and the ledger's writers and halts.
+// from any process, the ledger's writers, and the signed order of a halt.
 type directoryLedger interface {
 	Directory() *datadir.Directory
 }

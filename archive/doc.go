@@ -33,7 +33,15 @@
 //
 // After a failover, the new primary's parts are in the folder timelines/LEDGER/WRITER, and a signed
 // promotion record says which parts of the old primary still count. All functions see only that
-// history.
+// history. It is called the archive's timeline. A writer is a copy of a single-node ledger that has
+// taken over as its primary (package lineage).
+//
+// A ledger may drop old entries from its log once the archive has them. A tracker (package
+// coverage) compares each complete listing of the archive with the dropped entries, which is called
+// a survey, and reports those that neither has.
+//
+// A placeholder is a Part without a name or a file. It stands for parts that were not listed, or
+// for a gap, so that the parts after it still form a chain from entry 1.
 //
 // # Guarantees
 //

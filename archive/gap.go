@@ -20,10 +20,10 @@ import (
 // programs.
 func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
 
-// survey passes a complete listing to the tracker, if there is one. It reports whether the archiver
-// may continue after a gap: the archive has at some time reached dropped, the last entry before the
-// log, or an operator has given that entry up. Otherwise another node may still archive the entries
-// in between.
+// survey passes a complete listing to the tracker, if there is one. dropped is the last entry that
+// the ledger has dropped from its log. survey reports whether the archiver may continue after a
+// gap. It may if the archive has at some time reached the entry dropped, or if an operator has
+// given that entry up. Otherwise another node may still archive the entries in between.
 func (o *Options) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (reached bool, err error) {
@@ -32,11 +32,14 @@ func (o *Options) survey(
 	switch {
 	case o.tracker == nil:
 		return givenUp || l.Last() >= dropped, nil
+	// Only a process that archives may store markers.
 	case o.archiver:
 		err = o.tracker.SurveyAndMark(ctx, o.To, l, dropped)
 	default:
 		err = o.tracker.Survey(ctx, o.To, l, dropped)
 	}
+	// Had lists the ranges that the archive has ever been seen with, so a later loss does not
+	// count.
 	had := o.tracker.Last().Had
 	reached = len(l.Parts) > 0 && len(had) > 0 && had[len(had)-1].Last >= dropped
 	return givenUp || reached, err
@@ -70,7 +73,8 @@ func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno
 // the archive.
 func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	rest, end, ok := afterAcceptedGap(all, l)
-	// A snapshot is of no use to a receiver whose own history ends before the gap, or in it.
+	// Keep all parts if the receiver has a history of its own that ends before the gap or in it,
+	// because a snapshot cannot continue that history. Keep them also if the rest leads no further.
 	has := r.after.Index
 	needsMissing := has > 0 && (has <= end || coverage.Accepted(l, has+1))
 	if !ok || needsMissing || endOf(chain(rest)) <= end {
@@ -87,10 +91,11 @@ func (o *Options) track(after, last juno.Index) error {
 	return o.tracker.Add(coverage.Range{First: after + 1, Last: last})
 }
 
-// bridge returns the parts from which a chain can be made despite a gap among the dropped entries.
-// It keeps the parts that reach the entry dropped or a later one, unless they begin with entry 1.
-// Placeholders, which are parts without a name, lead from entry 1 to the beginning of the log, and
-// to each kept part that begins earlier.
+// bridge returns a list of parts from which a chain can be made despite a gap among the dropped
+// entries. It keeps the parts that reach the entry dropped or a later one, unless they begin with
+// entry 1. It adds placeholders that lead from entry 1 to the beginning of the log, and to each
+// kept part that begins earlier. For example, with dropped 500 and the parts 1-100 and 401-600, it
+// returns the part 401-600 and placeholders for 1-400 and 1-500.
 func bridge(all []Part, dropped juno.Index) []Part {
 	var parts []Part
 	for _, p := range all {
@@ -105,8 +110,8 @@ func bridge(all []Part, dropped juno.Index) []Part {
 	return append(parts, Part{From: 1, To: dropped + 1})
 }
 
-// survey is Options.survey for Held. It also forbids continuing after a damaged part with dropped
-// entries, which the tracker takes for intact.
+// survey is like Options.survey, but also forbids continuing after a damaged part with dropped
+// entries. The tracker sees only the names of parts, and takes such a part for intact.
 func (h *holding) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (bool, error) {

@@ -39,10 +39,12 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 	}
 	last, err := h.last()
 	// The archive begins with a snapshot inside the log, so no chain covers the log's first
+	// entries: the gap is at entry 1, and nothing was confirmed although Update has archived later
 	// entries.
 	if err == nil && o.listing.gap == 1 && h.cold == nil && last == after && last < o.updated {
 		last, err = h.fillBeforeSnapshot(ctx)
 	}
+	// A cold part has ended the chain early.
 	if err == nil && last < h.end && h.cold != nil {
 		if err = h.replaceCold(ctx, last); err == nil {
 			last, err = h.last()
@@ -103,6 +105,8 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 		delete(h.read, p.Name) // if it is damaged by now, Update must get to know, too
 		held = false
 	}
+	// There is nothing to compare if the part was compared recently, or if it has no entry that is
+	// both in the log and certified.
 	if held || p.To-1 <= dropped || p.From > h.end {
 		return nil
 	}
@@ -125,6 +129,7 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 	})
 	c.Given = before
 	switch err := h.reader.contents(p, c); {
+	// The part cannot be read, but an earlier call has compared all of its entries.
 	case archivefile.IsCold(err) && p.To-1 <= h.confirmed:
 		h.held[p.Name] = time.Now()
 		return nil

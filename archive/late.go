@@ -13,9 +13,10 @@ import (
 	"juno/vfs"
 )
 
-// After a failover, an upload of the former primary can arrive at any time. Its name has no writer,
-// so it lies beside the files of a resumed primary, and makes every restore fail. A round that
-// compared only the newest file would go on reporting success.
+// After a failover, an upload of the former primary can still arrive at any time. Its name does not
+// say who wrote it, so it lies among the parts of a primary that was resumed in the same folder,
+// and makes every restore fail. A round that compared only the newest part would go on reporting
+// success. This file detects such late parts.
 
 // checkLateParts returns ErrConflict if a listed part overlaps another one, and has entries that
 // differ from the ledger's.
@@ -42,6 +43,7 @@ func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
 	return lateError(late...)
 }
 
+// lateError returns the ErrConflict that names late parts.
 func lateError(late ...Part) error {
 	var names []string
 	var parts []archivefile.Part
@@ -85,6 +87,7 @@ func (o *Options) differs(ctx context.Context, p *Part) (bool, error) {
 	if err != nil {
 		return false, nil // the part ends after the log, which the newest part's check reports
 	}
+	// check has stored the position that the part's certificates prove.
 	proven := o.read[p.Name]
 	return proven.Index == last && proven != here, nil
 }

@@ -62,11 +62,11 @@ func isCurrent(t time.Time, period time.Duration) bool {
 }
 
 // sound lists the archive, and returns the results of choose for its parts: the best chain, and all
-// parts that were not found damaged.
+// parts that were not found damaged. short and check are passed to choose.
 //
-// Usually only the end of the archive is listed. The chain then begins with a placeholder, a part
-// without a name that stands for the unlisted ones. If such a chain does not reach the end of the
-// archive, the whole archive is listed after all.
+// Usually only the end of the archive is listed. The chain then begins with a placeholder for the
+// unlisted parts. If such a chain does not reach the end of the archive, the whole archive is
+// listed after all.
 func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error) {
 	l := r.listing
 	if l.from == 0 || !isCurrent(l.listed, listedFor) {
@@ -83,6 +83,7 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 		l.from, l.end = 0, 0
 		return r.sound(short, check)
 	}
+	// abridged says that the listing goes back as far as was asked, but not to entry 1.
 	abridged := found.Has(l.from) && !found.Has(1)
 	l.all, l.from, l.markers = nil, 0, found.Markers
 	if abridged {
@@ -102,10 +103,13 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	if !abridged && r.survey != nil {
 		var reached bool
 		reached, err = r.survey(r.ctx, found, r.dropped)
+		// The chain ends among the dropped entries, so the ledger cannot fill the gap. Choose
+		// again, with placeholders across it.
 		if err == nil && reached && endOf(parts) < r.dropped {
 			rest, _, accepted := afterAcceptedGap(all, found)
 			l.gap, l.all = endOf(parts)+1, bridge(all, r.dropped)
 			parts, all, err = choose(slices.Clone(l.all), short, check)
+			// A restore begins at a snapshot after an accepted gap. None leads to the end yet.
 			if accepted && endOf(chain(rest)) < endOf(parts) {
 				l.needsSnapshot = true
 			}

@@ -13,10 +13,10 @@ import (
 	"juno/vfs"
 )
 
-// recordWriters stores a marker for each takeover among the entries (after, to]. The markers are
-// uploaded before the entries, so that the previous writer never takes those entries for its own.
-// The newest writer is recorded even if it begins earlier, because the resume of a running
-// directory may name an entry that is archived already.
+// recordWriters stores a marker for each writer that took over among the entries (after, to],
+// unless the archive has it. The markers are uploaded before the entries, so that the previous
+// writer never takes those entries for its own. The newest writer is recorded even if its first
+// entry is archived already, which can happen when an operator resumes a directory that is running.
 func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error {
 	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok {
@@ -51,8 +51,10 @@ func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error
 		return nil
 	}
 	dir := ledger.Directory()
-	// A pinned store comes from Juno's own archiver, which has chosen the timeline by comparing the
-	// log with the archive.
+	// The ledger may write to the archive's timeline in four cases. There was no promotion. Or the
+	// store is pinned: it comes from Juno's own archiver, which has chosen the timeline by
+	// comparing the log with the archive. Or the ledger is a cluster. Or the promoted writer is
+	// among the directory's own writers.
 	continues := t.Record == nil || archivefile.IsPinned(o.To, o.ID) ||
 		len(ledger.Membership().Voters) > 1 ||
 		lineage.Read(vfs.OS{}, dir.Path).MayInclude(t.Writer())
@@ -86,6 +88,7 @@ func (o *Options) recordHalt(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	// The signed order is published if the directory has it. Otherwise the halt is only marked.
 	var order *juno.ModeChange
 	if ledger, ok := o.Ledger.(directoryLedger); ok && s.Halted {
 		order = halt.Order(vfs.OS{}, ledger.Directory().Path, s.Number)
@@ -118,6 +121,7 @@ func (n *newestOrder) Entries(all []juno.Entry) error {
 		if all[i].Type != juno.EntryMode {
 			continue
 		}
+		// A change of client protection is also a mode change, but neither halts nor resumes.
 		if m, err := juno.ParseModeChange(all[i].Payload); err == nil && m.ProtectClients == nil {
 			n.order = m
 		}

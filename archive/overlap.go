@@ -90,8 +90,8 @@ func conflict(chain, conflicting []Part) error {
 }
 
 // hashesAround returns the chain's hashes at the entry before each of the other parts, and at the
-// last entry that each has in common with the chain. Entries before the chain's snapshot have the
-// zero hash.
+// last entry that each has in common with the chain. The hash is zero where the chain's parts do
+// not show it, as before the chain's snapshot.
 func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
 	hashes := map[juno.Index]juno.Hash{}
 	t, end := r.hashing(hashes), juno.Index(0)
@@ -130,6 +130,7 @@ func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Has
 	if t.Proven.Index == last && t.Proven.Hash != want {
 		return false, nil
 	}
+	// Without a known hash to compare, there is no evidence of a conflict.
 	return !anchored || got[last] == none || got[last] == want, nil
 }
 

@@ -36,8 +36,8 @@ func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
 // ErrNone means that an archive has no part of the ledger.
 var ErrNone = errors.New("no archive of that ledger here")
 
-// way is the best part that begins with some entry. end is the entry after the last one that this
-// part and its continuations reach.
+// way is the best continuation from some entry: part is the best part that begins with that entry,
+// and end is the entry after the last one that this part and the parts that follow it reach.
 type way struct {
 	part Part
 	end  juno.Index
@@ -84,6 +84,8 @@ func ways(all []Part) map[juno.Index]way {
 func spareOf(all, chain []Part) []bool {
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b Part) int { return int(int64(a.From) - int64(b.From)) })
+	// begin counts the parts that begin with each entry. reached has the entries with which a part
+	// can continue some sequence of parts from entry 1.
 	best, begin, inChain := ways(all), map[juno.Index]int{}, map[string]bool{}
 	for i := range chain {
 		inChain[chain[i].Name] = true

@@ -43,6 +43,7 @@ func ReadPartial(
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial
+	// List only from near the receiver's last entry. For an empty receiver that is everything.
 	r.listing = new(listingNear(r.after.Index, time.Now()))
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
@@ -58,6 +59,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if err != nil {
 		return err
 	}
+	// Fault is set if the promotion records leave it uncertain which timeline counts.
 	if fault := r.listing.timeline.Fault; fault != nil && !partial {
 		return fault
 	}
@@ -170,7 +172,8 @@ type reader struct {
 	skipsAcceptedGap bool
 }
 
-// skips reports whether a part ends before the history of the receiver does.
+// skips reports whether a part ends before the last entry that the receiver already has, so that it
+// need not be read.
 func (r *reader) skips(p Part) bool { return p.To <= r.after.Index }
 
 func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *reader {
@@ -194,6 +197,7 @@ next:
 		spare := spareOf(all, parts)
 		for i := range parts {
 			p, alone := &parts[i], !spare[i]
+			// A placeholder has no file to check.
 			if p.Name == "" {
 				continue
 			}
@@ -223,6 +227,7 @@ func (r *reader) check(p *Part) error {
 	return err
 }
 
+// part decodes the file of a part, and passes all of it to a receiver.
 func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) error {
 	return archivefile.Part(*p).Read(r.ctx, r.from, to, progress)
 }
@@ -264,6 +269,8 @@ type joined struct {
 
 // Genesis implements snapshot.Receiver.
 func (j *joined) Genesis(g *juno.Genesis) error {
+	// Set the position before the part's first entry. If the part begins with entry 1, the genesis
+	// also gives the hash there.
 	j.At.Index = j.part.From - 1
 	if j.part.From == 1 && !j.part.State {
 		j.Reach(juno.Pos{Hash: g.Origin()}, nil)

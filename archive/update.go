@@ -56,9 +56,10 @@ type Options struct {
 	tracker *coverage.Tracker // may be nil
 
 	listing listing
-	// fitting is how many entries a part of this round has, once a longer one had too many bytes.
+	// fitting is how many entries a part of this round gets, after a longer one had too many bytes.
+	// It is 0 until then.
 	fitting juno.Index
-	// Tests lower partBytesCut and partBytesMax.
+	// bytesCut and bytesMax, if not 0, replace partBytesCut and partBytesMax in tests.
 	bytesCut, bytesMax int64
 }
 
@@ -112,6 +113,8 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	return last, nil
 }
 
+// reader returns a reader of the archive that shares the listing and the read parts with earlier
+// calls.
 func (o *Options) reader(ctx context.Context) *reader {
 	if o.read == nil {
 		o.read = map[string]juno.Pos{}

@@ -29,8 +29,9 @@ var errLong = errors.New("the part is too long")
 // writeNext writes the part after an entry, and returns its last entry. A certificate proves that
 // entry, so the archive is complete after every part.
 func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (juno.Index, error) {
-	// The part has entries after begin, and needs at least the number least of them. A part that
-	// begins with a snapshot needs none.
+	// The part ends at index begin+least or later. Usually it continues the archive with at least
+	// one entry. If the log has dropped the entries that would come next, the part begins with a
+	// snapshot instead. begin is then the snapshot's index, and no entry has to follow it.
 	begin, least := after, juno.Index(1)
 	if after < o.Ledger.Dropped() {
 		var err error
@@ -52,6 +53,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 		}
 		err = o.write(ctx, after, to, false)
 		if errors.Is(err, errLong) && to > shortest {
+			// Later parts of the round start with the smaller size, unless the snapshot made this
+			// one long.
 			if entries /= 2; least > 0 {
 				o.fitting = max(entries, 1)
 			}
@@ -165,7 +168,9 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	case errRead != nil: // rule: archive-readable
 		return fmt.Errorf("%s was not written, because it cannot be read back: %s", p.Name,
 			errRead.Error())
-	case logged.order != nil: // first, because no later round sees this entry again
+	// The part has a halt or a resume. Publish its order before the part is committed, because no
+	// later round sees this entry again.
+	case logged.order != nil:
 		if err := o.halts().Publish(ctx, logged.order); err != nil {
 			return err
 		}
