@@ -397,7 +397,8 @@ func (a Amount) Movable() (code Code, message string) {
 	return "", ""
 }
 
-// Ratio prints the prototype's form, always with a denominator: "12%1", "25%2", "-10%1".
+// Ratio prints the amount as a fraction with % as the fraction bar, always with a denominator:
+// "12%1", "25%2", "-10%1". This is the notation of the original Juno prototype.
 func (a Amount) Ratio() string {
 	if a.big != nil {
 		return a.big.Num().String() + "%" + a.big.Denom().String()

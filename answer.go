@@ -76,7 +76,8 @@ func (d *Decoder) Answer() (a Answer) {
 	return a
 }
 
-// KindAnswers is the kind of a node's signature over the answers of one apply step.
+// KindAnswers is the kind of a node's signature over the answer sheets of one apply step, that is,
+// of one group of entries that it has executed together.
 const KindAnswers Kind = 17
 
 // Ask identifies what a client requested, independently of how the request was signed. A client
@@ -345,6 +346,7 @@ func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []Answer
 	} else {
 		a.Result = d.Result()
 	}
+	// The run must not be empty, and neither its request ids nor its indexes may overflow.
 	last := RequestID(n) - 1
 	if d.err == nil && (n == 0 || a.Request == 0 || a.Index == 0 || a.Time < 0 ||
 		a.Request+last < a.Request || a.Index+Index(last) < a.Index) {

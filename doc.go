@@ -54,6 +54,15 @@
 // least one comes from a correct node. A [Receipt] holds all this in one file. It proves, to a
 // reader who has nothing else, that an entry is committed.
 //
+// The rules version says how a ledger executes commands. Each version is frozen, so that old logs
+// replay to the same state, and a [ModeChange] raises it; see [RulesJournal] and the constants
+// beside it. Such a change can also halt the ledger, which then accepts no commands, or resume it.
+// A [Recovery] continues a ledger that has lost its quorum under a new ClusterID.
+//
+// Commands are written in several languages; see [Language]. Hoplite is the language of the
+// original Juno prototype, Hopper is the language of contracts, and journal commands do the
+// bookkeeping. Gas measures the work of a program.
+//
 // An [Amount] is an exact rational number. Floating point occurs only in a [Query] and its result,
 // never in the ledger's own amounts.
 //

@@ -22,7 +22,9 @@ const (
 	EntryConfig    EntryType = 4 // a new membership; the last entry of its epoch
 	EntryKeyOp     EntryType = 5 // a client key is registered, rotated or revoked: KeyOp
 	EntryMode      EntryType = 6 // a halt, a resume, an upgrade or a setting: ModeChange
-	EntryNoop      EntryType = 7 // nothing; moves the commit index
+	// EntryNoop has no payload. It moves the commit index and the log's time, so that deadlines
+	// which have passed take effect.
+	EntryNoop EntryType = 7
 )
 
 var entryTypeNames = [...]string{
@@ -197,8 +199,8 @@ func ParseTerm(s string) (Term, error) {
 	return t, nil
 }
 
-// NodeID identifies a node permanently: a node that lost its disk never comes back under the same
-// number. 0 means "none".
+// NodeID identifies a member of a cluster. It stays the same when the member gets another key or
+// address. 0 means "none".
 type NodeID uint32
 
 // String returns "node3", the name of the node's directory and of its log lines.

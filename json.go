@@ -46,7 +46,7 @@ func (a *Amount) UnmarshalJSON(data []byte) error {
 // keyOpFields is a KeyOp without its methods.
 type keyOpFields KeyOp
 
-// keyOpJSON is the JSON form of a KeyOp. Only version 1 has no Approvals.
+// keyOpJSON is the JSON form of a KeyOp. Approvals is absent for a KeyOp of version 1.
 type keyOpJSON struct {
 	keyOpFields
 	Approvals []byte `json:",omitempty"`
@@ -81,6 +81,7 @@ func (r *NodeReport) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &members); err != nil {
 		return err
 	}
+	// MarshalJSON always writes commit_index, so without it the text has the Go field names.
 	if members["commit_index"] == nil {
 		type plain NodeReport
 		return json.Unmarshal(data, (*plain)(r))

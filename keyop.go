@@ -169,6 +169,8 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 		d.Fail("request id 0")
 	case o.Role != RoleClient && o.Role != RoleOperator:
 		d.Fail("key change to role %s", o.Role)
+	// A new key and its proof must be present exactly if the action brings a key. The next case
+	// requires the same of Ends.
 	case registers == (o.Public == PublicKey{}) || registers == (o.Possessed == Signature{}):
 		d.Fail("%s with or without a new key", o.Action)
 	case ends == (o.Ends == KeyID{}):

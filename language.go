@@ -41,10 +41,13 @@ func CommandLanguage(text string) Language {
 		return LanguageHoplite // most commands
 	}
 	switch trimmed := syntax.SkipBlanks(text); {
+	// The text begins with the verb of a journal command.
 	case syntax.Verb(trimmed) != "":
 		if !strings.Contains(trimmed, CodeMark) || marksAreText(trimmed, false) {
 			return LanguageJournal
 		}
+	// The text begins like a Hopper program, with a parenthesis or a comment, and has a CodeMark
+	// only in strings or comments. DetectLanguage would take that mark for the end of a memo.
 	case trimmed != "" && (trimmed[0] == '(' || trimmed[0] == ';') &&
 		strings.Contains(trimmed, CodeMark) && marksAreText(trimmed, true):
 		return LanguageHopper

@@ -16,9 +16,9 @@ import (
 // NameBytesMax bounds every name that a person chose: accounts, clients, keys.
 const NameBytesMax = 256
 
-// CheckName reports whether s can be a name: 1 to NameBytesMax bytes of UTF-8 without control
-// characters, so that a name fits one line of every table and sends nothing to a terminal.
-// Names are compared byte by byte; nothing is folded or normalized.
+// CheckName returns an error unless s can be a name: 1 to NameBytesMax bytes of UTF-8 without
+// control characters, so that a name fits one line of every table and sends no command to a
+// terminal. Names are compared byte by byte; nothing is folded or normalized.
 //
 // This rule is part of consensus, and never changes. [CheckNewName] has the additional rules for
 // new names.
@@ -148,10 +148,16 @@ func Clean(s string) string {
 // release to the next.
 func hidden(r rune) bool {
 	switch {
+	// These are the C0 and C1 controls, DEL, the soft hyphen, the Arabic letter mark and the
+	// Mongolian vowel separator.
 	case r < 0x20, 0x7f <= r && r < 0xa0, r == 0xad, r == 0x61c, r == 0x180e:
 		return true
+	// These ranges have zero-width characters, line and paragraph separators, bidirectional
+	// controls and invisible operators.
 	case 0x200b <= r && r <= 0x200f, 0x2028 <= r && r <= 0x202e, 0x2060 <= r && r <= 0x206f:
 		return true
+	// These are the byte order mark, the interlinear annotation marks, and the block of tags and
+	// supplementary variation selectors.
 	case r == 0xfeff, 0xfff9 <= r && r <= 0xfffb, 0xe0000 <= r && r <= 0xe0fff:
 		return true
 	}

@@ -142,8 +142,9 @@ func (h *BatchHead) Place(c *Command) (int, bool) {
 	return int(c.Request - h.FirstRequest), true
 }
 
-// WitnessProof says which witnesses have seen an entry in the one history that they know. Package
-// witness makes it, package verify says what it proves.
+// WitnessProof shows which witnesses have seen an entry. A witness is an independent server that
+// cosigns the ledger's history only if it extends the history that it has signed before. Package
+// witness makes the proof, and package verify checks it.
 type WitnessProof struct {
 	Checkpoint string // a signed note, see c2sp.org/tlog-checkpoint
 	Path       []Hash // from the leaf of the entry's chain hash to the root, RFC 6962 §2.1.1

@@ -35,7 +35,7 @@ type receiptSyntax struct {
 
 var (
 	entryReceiptSyntax = receiptSyntax{fieldsMax: receiptFieldsMax}
-	// A cell with a type has two fields.
+	// A query receipt may have null cells. A cell that states its type counts as two fields.
 	queryReceiptSyntax = receiptSyntax{receiptFieldsMax + 2*QueryReceiptCellsMax, true}
 )
 

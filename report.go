@@ -42,7 +42,7 @@ type NodeReport struct {
 	Reachable  bool // the node hears from a quorum of voters
 	Halted     bool
 	ModeChange uint64 // the nonce of the newest mode change
-	Evidence   int    // how often other nodes were proven faulty in this run
+	Evidence   int    // the proofs that the node holds of misbehaviour by other nodes
 	Quarantine string // why the node has stopped voting; empty: it has not
 
 	CommandsWaiting int64

@@ -185,6 +185,8 @@ func (w *Write) Row(i int, o *Outcome) []Value {
 	return row
 }
 
+// cell returns the value of the column of in the RETURNING row for row i. It is NULL for an empty
+// text, and for a column of the table that the INSERT did not give.
 func (w *Write) cell(i int, o *Outcome, of string) Value {
 	text := func(s string) Value {
 		if s == "" {
@@ -298,6 +300,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		*text = v.Text
 	case v.Kind != Null:
 		err = fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
+	// Only a memo, and the currency of an account, may be NULL here.
 	case column != "memo" && (column != "currency" || r.into != "accounts"):
 		err = errors.New("NULL where a value is wanted")
 	}
