@@ -15,6 +15,9 @@ func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	if c.mayNotAccept() {
 		return fmt.Errorf("append of term %s: this node is muted in it", ae.Term)
 	}
+	// The node must not vote during a recall, before it has caught up after a snapshot, or while a
+	// damaged tail hides entries that it accepted in this term. These states usually pass, so the
+	// append is kept.
 	if c.mayNotSign() || c.abstains() {
 		c.buffer(ae, hashes)
 		return fmt.Errorf("append of term %s: this node may not accept yet", ae.Term)
@@ -90,12 +93,14 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 	case c.committedInTerm(ae.Prev):
 		// The node has caught up by fetching, and joins the term in the middle.
 	default:
+		// The append continues an earlier one of this term that is not accepted yet.
 		if ae.Count > 0 {
 			c.buffer(ae, hashes)
 		}
 		return fmt.Errorf("append of term %s from %s: its base %s must come first",
 			ae.Term, ae.Prev, c.term.base)
 	}
+	// No correct leader begins a term inside a client batch, so this leader must be replaced.
 	if ae.Prev == c.term.base && !c.isWhole(c.term.base, prefix) {
 		c.requestTerm(c.hard.Term+1, CauseEvidence)
 		return refuseCut("base of the term", c.term.base)
@@ -114,7 +119,7 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 		return c.replaceFailed(ae, err)
 	}
 	// If the truncation has removed the position of HighQC, the certificate of the base replaces
-	// it. The log must always hold that position (F4).
+	// HighQC. The log of a voting node must hold that position (F4).
 	if !c.log.has(c.highQC.Pos) {
 		c.raise(c.baseCertificate())
 	}
@@ -167,6 +172,7 @@ func (c *Core) isEpochEnd(e *juno.Entry) bool {
 func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 	accepted := c.accepted.Pos
 	switch {
+	// There is a gap before the append. Keep it until the missing entries have arrived.
 	case ae.Prev.Index > c.log.tip().Index:
 		if ae.Count > 0 {
 			c.buffer(ae, hashes)
@@ -275,7 +281,8 @@ func (c *Core) checkContent(ae *Append, prefix *fragment) error {
 }
 
 // checkPlace checks the term, the type and the size of one entry. A term-start must come right
-// after the base and nowhere else, and a config entry must be the last of its append.
+// after the base and nowhere else, and its payload must have the size of a hash (see
+// ElectionCertificate.Hash). A config entry must be the last of its append, which last indicates.
 func (c *Core) checkPlace(e *juno.Entry, last bool) error {
 	opens := e.Index == c.term.base.Index+1
 	switch {
@@ -402,8 +409,10 @@ func groupLen(entries []juno.Entry) int {
 	return min(groupSize(&entries[0]), len(entries))
 }
 
-// uncut returns the length of entries without an incomplete client batch at its end. entries must
-// begin at the start of a group. The search goes back no further than the longest possible batch.
+// uncut returns the length of entries without an incomplete client batch at its end. For example,
+// it returns 2 for a noop, a key change, the head of a batch of three commands, and one of those
+// commands. It finds the batch only if the head is among entries. The search goes back no further
+// than the longest possible batch.
 func uncut(entries []juno.Entry) int {
 	lowest := max(0, len(entries)-juno.AtomicCommandsMax)
 	for n := len(entries) - 1; n >= lowest; n-- {

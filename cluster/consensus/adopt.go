@@ -53,6 +53,8 @@ func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
 	if c.leadsNowhere(f, m) {
 		c.dropFragment(m.Node)
 	}
+	// The reply may have committed entries, or brought a chain that this node needs in order to
+	// lead. It also shows how useful the requests are, which decides when the next one is sent.
 	c.pruneFragments()
 	c.sync.noteAnswer(a, before, c.reach())
 	c.restAfter(a)
@@ -189,7 +191,8 @@ func (c *Core) adoptChain(proof *juno.QuorumCertificate, f *fragment) error {
 	c.enterTermOf(proof)
 	c.advanceAccepted(proof)
 	// The log must hold the position of HighQC (F4), so the commit certificate replaces a HighQC
-	// that is not on it.
+	// that is not on it. It also replaces the HighQC that came with a snapshot, after which the
+	// node may vote again (Y5).
 	if !c.log.has(c.highQC.Pos) || c.sync.incomplete {
 		c.raise(HighQC{Rank: proof.Rank(), Pos: proof.Pos, Certificate: proof})
 	}

@@ -225,7 +225,8 @@ func (c *Core) compareStates() {
 				c.quarantineForState(mine, o.StateRoot)
 				return
 			case c.epoch.faulty == 0 && o.Node != c.id && o.Index > c.checkpoints.disputed:
-				// The membership tolerates no faulty voter, and a third one may never decide.
+				// The voters are too few to overrule either state, and may stay so: with f = 0
+				// there may be no third voter to decide. So the operator is told at once.
 				c.checkpoints.disputed = o.Index
 				c.alarm("Y4: the state at %d is %s here and %s on %s: run juno verify on both "+
 					"directories", o.Index, mine.StateRoot.Short(), o.StateRoot.Short(), o.Node)

@@ -249,6 +249,7 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	} else {
 		c.out.lazyHard = true // without a certificate, only this hint records the commit
 	}
+	// Restart the commit timer (P2), and count the entries towards the leader's rotation (E7).
 	head, _ := c.log.entry(pos.Index)
 	c.voteSchedule.noteDecision(c.ticks - c.timers.commit)
 	c.timers.committed(c, head.Term == c.hard.Term)
@@ -256,6 +257,8 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 		c.term.commits += uint64(pos.Index - before.Index)
 	}
 	c.pruneHeaders()
+	// A leader measures the batches that are now committed. Once none is left in flight, it waits
+	// briefly for the next commands of the clients; see commitDelay.
 	for len(c.leading.batches) > 0 && c.leading.batches[0].last <= pos.Index {
 		c.leading.capacity.measure(c.leading.batches[0], c.ticks, &c.limits)
 		c.leading.batches = c.leading.batches[1:]
@@ -277,10 +280,14 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 // entries from memory.
 func (c *Core) deliver() {
 	limit := min(c.commit.Index, c.out.durable)
+	// Deliver up to each commit certificate separately, so that the host gets the certificate with
+	// its entries.
 	for len(c.proofs) > 0 && c.proofs[0].Pos.Index <= limit {
 		c.deliverTo(c.proofs[0].Pos, c.proofs[0])
 		c.proofs = c.proofs[1:]
 	}
+	// If no certificate is pending, deliver the remaining entries without one. Otherwise they wait
+	// until the entries up to that certificate are on disk.
 	if len(c.proofs) == 0 && c.delivered < limit {
 		pos, _ := c.posAt(limit)
 		c.deliverTo(pos, nil)

@@ -26,6 +26,7 @@ const delayFailuresMax = 6
 func (d *commitDelay) begin(known int, tick uint64, l *Limits) {
 	d.expected, d.since, d.waited = 0, tick, false
 	switch {
+	// The delay is disabled.
 	case l.DelayTicks == 0:
 	case d.atOnce > 0:
 		d.atOnce--
@@ -47,6 +48,7 @@ func (d *commitDelay) holds(waiting int, tick uint64, l *Limits) bool {
 	case tick < d.since+l.DelayTicks:
 		d.waited = true
 		return true
+	// The delay has passed, and the expected entries have not come.
 	case d.waited:
 		d.failures = min(d.failures+1, delayFailuresMax)
 		d.atOnce = 1 << d.failures // this includes the commit of the entries that waited

@@ -79,8 +79,9 @@ type Core struct {
 // termState is the node's knowledge of the current term. It is reset when a term begins. Only
 // headers survives a restart.
 type termState struct {
-	// known says that the base of the term is known. In round 0 it always is, and in a later round
-	// it needs a valid election certificate. The entries of the term follow base.
+	// known says that the base of the term is known. In round 0 it is known from the start, except
+	// in an inherited epoch. In a later round it needs a valid election certificate. The entries of
+	// the term follow base.
 	known    bool
 	base     juno.Pos
 	election *ElectionCertificate // nil in round 0
@@ -134,8 +135,8 @@ func (c *Core) Step(in Checked) error {
 	if done, err := c.stepRepair(in.message); done {
 		return err
 	}
-	// A node in one of these three states takes no part in the protocol, and handles only a few
-	// kinds of messages.
+	// A node takes no part in the protocol if its ledger is halted permanently, if its log ends in
+	// an inherited epoch, or during a recall. It then handles only a few kinds of messages.
 	switch {
 	case c.superseded():
 		return c.stepSuperseded(in.message)
@@ -195,6 +196,7 @@ func (c *Core) Tick(now juno.Millis) {
 		return
 	}
 	if c.superseded() {
+		// A node whose ledger is halted permanently only passes that halt on; see supersede.go.
 		if c.ticks%c.limits.ElectionTicks == 0 {
 			c.spreadHalt(c.epoch.peers)
 		}

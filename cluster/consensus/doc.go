@@ -48,7 +48,30 @@
 //   - A quarantined node takes no part any more, because others contradict its log or state (H2).
 //   - An epoch is inherited if it belongs to the predecessor, the ledger that this one continues
 //     after a disaster recovery (D1).
+//   - A voter is a member that votes. An observer receives the log, and does not vote.
+//   - A term-start is the first entry of a term. A config entry changes the membership, and is the
+//     last entry of its epoch.
+//   - The pool holds the entries that wait to be proposed. The window limits how far a leader's log
+//     may run ahead of the commit index.
+//   - A record is state that is stored in the log beside the entries, such as a certificate or the
+//     HardState.
+//   - A statement is one signature in a message, with the signer that it must come from.
+//   - A ring holds the newest votes that a node has received of one voter in one term.
+//   - A certificate is detached if it carries the entry headers that are needed to check it without
+//     a log.
+//   - A checkpoint is a log index at which the voters sign the hash of their state. A node whose
+//     peers no longer have the entries that it lacks fetches that state, a snapshot, instead.
+//   - A sync request asks a peer for missing entries, and has nothing to do with syncing a disk.
+//     The source is the one peer that a node asks while it is far behind.
+//   - The mode of a ledger says whether it is halted. A halted ledger accepts no commands. The
+//     administrators number their mode changes, and the code calls that number a nonce.
+//   - A damaged tail is the end of a log from an unreadable, uncommitted entry on (X4).
 //   - A tick is 10 ms. Te is the election timeout, Limits.ElectionTicks.
+//   - Four timers make a node ask for the next term. P1 fires if the leader is silent, P2 if
+//     accepted entries are not committed, P3 if a request waits too long, and P4 if no leader is
+//     elected. A grace period pauses P1 to P3 while the leader sends a slow batch (N13).
+//
+// In the descriptions of encodings, a number in parentheses is the size of a field in bytes.
 //
 // # The same terms in other protocols
 //

@@ -316,6 +316,8 @@ func (c *Core) tryLead() {
 	if c.role != Candidate || c.mayNotSign() || c.hasLed(c.hard.Term) {
 		return
 	}
+	// held collects the messages that can be part of the election. A message that names a position
+	// inside a client batch is left out, because that position could become the base.
 	var held []*NewTerm
 	for _, r := range c.term.newTerms {
 		switch {
@@ -384,7 +386,7 @@ func (c *Core) openTerm(e *ElectionCertificate) {
 	}
 	c.setBase(base, e)
 	// If the truncation has removed the position of HighQC, the certificate of the base replaces
-	// it. The log must always hold that position (F4).
+	// HighQC. The log of a voting node must hold that position (F4).
 	if !c.log.has(c.highQC.Pos) {
 		c.raise(c.baseCertificate())
 	}

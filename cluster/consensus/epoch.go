@@ -100,6 +100,7 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 	if err != nil {
 		panic(fmt.Sprintf("the final entry %s is no membership change: %v", pos, err))
 	}
+	// No entry of the old epoch may follow its config entry.
 	if c.log.tip().Index > pos.Index {
 		c.validator.TruncateTo(pos.Index)
 		c.cut(pos.Index)
@@ -110,6 +111,8 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 	c.past = append(c.past, r)
 	c.writeSynced(r.Record())
 	c.startEpoch(c.newEpoch(r.Next, pos, r))
+	// After an inherited epoch the validator's mode replaces the node's own, because a recovery
+	// ends the predecessor's permanent halt.
 	if before.end != nil {
 		c.adoptMode(true)
 	}

@@ -262,6 +262,8 @@ func (c *Core) accuseInvalid(ae *Append, why error) error {
 
 // checkDoubleVote sends evidence if a voter's votes contradict each other.
 func (c *Core) checkDoubleVote(voter int, vote *juno.SignedVote) {
+	// Two votes can conflict only at an index that both name. So skip the stored votes that lie
+	// entirely below the lowest index of the new one.
 	r, lowest := c.votes[voter].inTerm(vote.Term), vote.Committed.Index
 	for _, p := range [2]*juno.Pos{vote.Accepted, vote.Prepared} {
 		if p != nil {

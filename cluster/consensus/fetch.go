@@ -80,8 +80,9 @@ type peerRequest struct {
 	first uint64 // the tick at which the request was first sent
 	tick  uint64 // the tick at which it was last sent
 	ever  bool   // a request has been sent to this peer, so tick is valid
-	short bool   // it was repeated to the source, and asks for only one entry
-	at    reach  // how far this node had come when it last sent the request
+	// short says that the request is a repetition to the source, and asks for only one entry.
+	short bool
+	at    reach // how far this node had come when it last sent the request
 	// began and heard are the first and the last tick at which bytes of the reply were arriving;
 	// see Core.Arriving. They are 0 if none were.
 	began, heard uint64
@@ -101,9 +102,9 @@ type peerRequest struct {
 const syncTimeoutTicks = 25
 
 // lost reports whether a request that was sent at the tick sent counts as lost. The timeout is
-// twice the peer's usual reply time, so that requests are not all repeated on a busy machine. It is
-// at least syncTimeoutTicks, and otherwise at most most, so that a slow peer cannot make the node
-// wait for as long as it likes.
+// twice the peer's usual reply time, so that requests are not all repeated on a busy machine. The
+// parameter most limits it, so that a slow peer cannot make the node wait for as long as it likes.
+// In any case the timeout is at least syncTimeoutTicks.
 func (a *peerRequest) lost(sent, now, most uint64) bool {
 	return now-sent >= min(max(2*a.took, syncTimeoutTicks), max(most, syncTimeoutTicks))
 }
@@ -238,8 +239,10 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	}
 	repeated := a.nonce != 0
 	if !repeated {
+		// The nonce is odd, so that it is neither 0 nor proofNonce.
 		a.nonce, a.first, a.began, a.heard = c.rand.Uint64()|1, c.ticks, 0, 0
 	}
+	// In an ordinary request, let the peer continue where the last source stopped; see handover.
 	if want == nil && a.claim == nil {
 		c.copyFragment(peer)
 	}
@@ -427,6 +430,7 @@ func (c *Core) checkLag() {
 	hinted := s.hinted
 	s.hinted = false
 	switch {
+	// The node has a source, and asks nobody else.
 	case c.checkSource():
 		s.stuck = 0
 		return
@@ -444,6 +448,7 @@ func (c *Core) checkLag() {
 	case !behind:
 		s.stuck, s.lagging = 0, 0
 		return
+	// The node is behind, but is making progress without help.
 	case moved:
 		s.stuck = 0
 		return

@@ -8,6 +8,9 @@ import (
 	"juno"
 )
 
+// This file has three messages that interrupt normal operation. A Halt stops the commands of the
+// whole ledger, a Revolution replaces the leader, and a Leave says that one node stops voting.
+
 // Halt is the administrators' signed order that the ledger shall accept no commands (H1). It takes
 // effect at once on every node that receives it. It needs no consensus, because not voting never
 // hurts safety. Only a mode entry in the log ends a halt.
@@ -131,6 +134,8 @@ func (c *Core) checkAdmins(all []juno.Approval) error {
 	return nil
 }
 
+// setMode records whether the ledger is halted, and the number of the mode change that says so. It
+// drops the signed order of the previous halt.
 func (c *Core) setMode(halted bool, nonce uint64) {
 	c.hard.Halted, c.hard.ModeNonce, c.lastHalt = halted, nonce, nil
 	c.out.dirtyHard = true
@@ -400,6 +405,7 @@ const leaveTicks = 6000
 
 // stepLeave reports to the operator that another node has left.
 func (c *Core) stepLeave(l *Leave) error {
+	// A leave from an inherited epoch concerns the predecessor, and is signed with its old keys.
 	if c.peer(l.Node) < 0 || c.heritage.end(l.Epoch) != nil {
 		return fmt.Errorf("leave of %s: not a member", l.Node)
 	}

@@ -52,8 +52,7 @@ func (k *Keys) Add(config *juno.EpochConfig) error {
 	return err
 }
 
-// Verify implements Verifier. All signatures under the keys of one membership are checked as one
-// batch.
+// Verify implements Verifier. Consecutive statements of one membership are checked as one batch.
 func (k *Keys) Verify(all []Statement) error {
 	for len(all) > 0 {
 		n := 1
@@ -68,6 +67,7 @@ func (k *Keys) Verify(all []Statement) error {
 	return nil
 }
 
+// sameRing reports whether two statements are verified with the keys of the same single membership.
 func sameRing(a, b *Statement) bool {
 	return a.Epoch == b.Epoch && a.Members == b.Members && !a.Anywhere && !b.Anywhere
 }

@@ -12,8 +12,9 @@ func isAtomic(entries []juno.Entry) bool {
 }
 
 // isLarge reports whether entries are an atomic batch that exceeds the limits of an append. Such a
-// batch cannot be split, and the leader sends nothing while it validates it, so the peers must be
-// warned (N13). Without peers no batch counts as large.
+// batch cannot be split, and the leader sends nothing while it validates it. The peers would take
+// that silence for a failure and elect another leader, so a notice warns them first (N13; see
+// notice.go). Without peers no batch counts as large.
 func (c *Core) isLarge(entries []juno.Entry) bool {
 	if len(c.epoch.peers) == 0 || !isAtomic(entries) {
 		return false
@@ -25,8 +26,10 @@ func (c *Core) isLarge(entries []juno.Entry) bool {
 	return len(entries) > c.limits.BatchEntriesMax || size > c.limits.BatchBytesMax
 }
 
-// large is the state of the leader's newest large batch. Such a batch is in flight alone, because a
-// certificate for a position before it could otherwise need the headers of all its entries.
+// large is the state of the leader's newest large batch. No other batch is in flight together with
+// it. Otherwise the votes of some nodes could name the end of an earlier batch, and the votes of
+// others the end of the large one. A certificate made of those votes would need the header of every
+// entry in between; see Core.certificate.
 type large struct {
 	announced bool       // a notice was sent, and the batch is not proposed yet
 	last      juno.Index // the index of its last entry; 0 until it is proposed
@@ -51,6 +54,7 @@ func (c *Core) proposeNext(entries []juno.Entry) {
 	isLarge := c.isLarge(entries)
 	if isLarge && !b.announced {
 		*b = large{announced: true, since: c.ticks}
+		// Keep sending notices for as long as the followers' budget for grace periods can last.
 		c.leading.slow = slowBatch{after: before, until: c.ticks + c.graceBudget()}
 		c.pool.Requeue(entries)
 		c.sendNotices()

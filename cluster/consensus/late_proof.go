@@ -35,6 +35,8 @@ func (c *Core) askProof() {
 		return
 	}
 	a.tick, a.ever = c.ticks, true
+	// Ask as if the newest committed entry were missing, so that the reply holds its certificate.
+	// The entries are not needed, and 1 byte is the smallest request that is not a recall.
 	c.send([]juno.NodeID{c.epoch.peers[i]}, &SyncRequest{
 		Node: c.id, Nonce: proofNonce, Term: c.hard.Term, Commit: before, From: c.commit.Index,
 		BytesMax: 1,

@@ -389,6 +389,7 @@ func (c *Core) cut(index juno.Index) {
 	tip := c.log.tip().Index
 	c.requeue(c.log.slice(index+1, tip+1))
 	c.log.truncate(index)
+	// Entries that were not passed to the host yet need no truncation on disk.
 	if index < c.out.handed {
 		c.truncateDisk(index)
 	}
@@ -397,6 +398,8 @@ func (c *Core) cut(index juno.Index) {
 // truncateDisk truncates the log to index in the next Ready.
 func (c *Core) truncateDisk(index juno.Index) {
 	o := &c.out
+	// The truncated entries no longer count as written or durable, even once the Readies that hold
+	// them are persisted.
 	o.handed, o.durable = index, min(o.durable, index)
 	for i := range o.written {
 		o.written[i].last = min(o.written[i].last, index)

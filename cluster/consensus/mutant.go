@@ -12,9 +12,9 @@ import (
 
 // Mutant breaks one rule of the protocol on purpose, so that a test can show that the rule is
 // needed, and that breaking it is noticed (docs/SPECIFICATION.md §4.2). The production files do not
-// mention mutants. This file exists only in builds with the tag mutant, and what it defines has an
-// effect only if internal/test/mutate puts the edits of testdata/mutants.edits into the source as
-// well.
+// mention mutants. This file exists only in builds with the tag mutant. For such a build,
+// internal/test/mutate also applies the edits of testdata/mutants.edits to the source, which make
+// the core call the functions below.
 type Mutant uint8
 
 // The mutants.
@@ -195,7 +195,8 @@ func (c *Core) matches(index juno.Index, t juno.Term) bool {
 	return c.log.matches(index, t)
 }
 
-// checkLoosely is juno.QuorumCertificate.Check with the rule missing that the mutant breaks.
+// checkLoosely checks a certificate. The mutants that form invalid certificates need a weaker
+// check, which accepts those. All other cores use juno.QuorumCertificate.Check.
 func (c *Core) checkLoosely(cert *juno.QuorumCertificate) error {
 	switch c.mutant() {
 	case MutantNoTermMatch, MutantAnyTerm, MutantCountMessages, MutantOneRound, MutantNaiveQuorum:
@@ -226,8 +227,8 @@ func (c *Core) checkLoosely(cert *juno.QuorumCertificate) error {
 	return nil
 }
 
-// evaluateOldTerm is what MutantVoteAfterLeave adds to evaluatePrepare: it goes on preparing what
-// a quorum accepted in the term that it left, although it has reported for a later one.
+// evaluateOldTerm is what MutantVoteAfterLeave adds to evaluatePrepare. The node goes on preparing
+// the positions that a quorum accepted in an earlier term, although it has entered a later one.
 func (c *Core) evaluateOldTerm() {
 	term := c.accepted.Term
 	if c.hasAccepted() || !c.everAccepted || term.Epoch() != c.epoch.config.Epoch ||

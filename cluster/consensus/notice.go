@@ -101,9 +101,11 @@ func (c *Core) stepNotice(n *notice) error {
 // above the index after is committed.
 func (c *Core) grantGrace(after juno.Index, ticks uint64) {
 	e := &c.term.grace
+	// The batch of the previous grace period is committed, so its remaining time lapses.
 	if c.commit.Index > e.after {
 		e.until = 0
 	}
+	// A notice of a batch that is already committed grants nothing.
 	if c.commit.Index <= after {
 		e.after, e.until = max(e.after, after), max(e.until, c.ticks+ticks)
 	}

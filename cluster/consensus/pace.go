@@ -3,8 +3,9 @@ package consensus
 import "juno"
 
 // A sync reply may take seconds on a slow link, and the messages on a connection arrive in order.
-// So a node sends no request while a reply is arriving, and sizes its requests by the measured rate
-// (F15).
+// So a node holds its next request back while a reply is arriving, and sizes its requests by the
+// measured rate (F15). The end of this file has the leader's side: it stops sending committed
+// entries to a follower that is fetching them anyway.
 
 const (
 	// replyBytesFirst is how many bytes the first request asks for, and replyBytesMin is the
@@ -92,6 +93,7 @@ func (c *Core) resize(a *peerRequest, m *SyncReply) {
 	took := max(c.ticks-a.first, 1)
 	fits := int(min(uint64(entriesBytes(m.Entries))*timeout/took, syncBytesMax))
 	if took <= timeout {
+		// Keep at least the present size, which is the size of a request that is no repetition.
 		fits = max(fits, c.requestBytes(&peerRequest{}, false))
 	}
 	s.replyBytes = max(fits, replyBytesMin)
@@ -169,10 +171,12 @@ func (c *Core) lacksMuch(p *progress) bool {
 // reached returns the last entry that a follower is known to have.
 func (p *progress) reached() juno.Index { return max(p.accepted, p.commit) }
 
-// noteFetched updates p.fetches from a vote that shows progress. The leader resumes sending entries
-// once the follower accepts appends, or would fetch the rest within Te/4, so that little arrives
-// twice. Any other follower that lacks much is taken to be fetching, even if it has returned before
-// its appends counted as lost.
+// noteFetched updates p.fetches from a vote that shows progress. It clears the flag, so that the
+// leader sends entries again, once the follower accepts appends or would fetch the rest within
+// Te/4. Few entries then arrive twice.
+//
+// It sets the flag if the follower lacks many committed entries. That covers a follower which was
+// away so briefly that retransmit has not counted its appends as lost.
 func (c *Core) noteFetched(p *progress, v *Vote) {
 	reached, accepts := v.Committed.Index, false
 	if v.Accepted != nil && v.Accepted.Index > reached {

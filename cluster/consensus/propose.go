@@ -18,6 +18,7 @@ func (c *Core) propose() {
 			c.leading.delay.holds(c.pool.Len(), c.ticks, &c.limits) {
 			return
 		}
+		// A batch takes at most half of the bytes that may be in flight; see flight.go.
 		bytesMax := min(c.limits.BatchBytesMax, c.leading.capacity.flightBytes()/2)
 		entries := c.pool.Next(c.limits.BatchEntriesMax, bytesMax)
 		if len(entries) == 0 {

@@ -45,8 +45,8 @@ type Ready struct {
 	// Epochs are the memberships that came into force, in order; the last one is in force now. A
 	// host that checks signatures must know all of them.
 	Epochs []*juno.EpochConfig
-	// Certified, if not nil, proves the newest checkpoint; it is in Records too. The log below the
-	// checkpoint before it is no longer needed to catch up (Y4).
+	// Certified, if not nil, proves the newest checkpoint; it is in Records too. Peers then no
+	// longer need the entries up to the previous checkpoint in order to catch up (Y4).
 	Certified *juno.CheckpointCertificate
 	// Snapshot, if not nil, asks the host to fetch a state, because the peers no longer have the
 	// entries that this node needs (Y5).
@@ -74,8 +74,8 @@ type Committed struct {
 	Entries []juno.Entry
 	Pos     juno.Pos // the position of the last entry
 	// Certificate proves Pos, and so all entries before it. It is nil if the node has committed Pos
-	// without one, usually because f+1 voters report it as committed (N9c). A later run then brings
-	// a certificate.
+	// without one, usually because f+1 voters report it as committed (N9c). The certificate of a
+	// later run then proves these entries too.
 	Certificate *juno.QuorumCertificate
 }
 
@@ -249,6 +249,7 @@ func (c *Core) Ready() (Ready, bool) {
 	r := o.ready
 	tip := c.log.tip()
 	r.Truncate = o.truncate
+	// With a damaged tail, the log on disk does not end at the tip in memory; see Ready.Tip.
 	if !c.tail.exists() {
 		r.Tip = tip
 	}

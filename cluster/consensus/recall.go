@@ -33,6 +33,7 @@ func (c *Core) startRecall() {
 	c.recall = recall{asking: true, nonces: make([]uint64, len(c.epoch.voters))}
 	for i := range c.recall.nonces {
 		if i != c.epoch.me {
+			// The nonce is odd, so that it is neither 0 nor proofNonce.
 			c.recall.nonces[i] = c.rand.Uint64() | 1
 		}
 	}
@@ -184,6 +185,7 @@ func (c *Core) forgot(v *juno.SignedVote) bool {
 	case c.log.differs(*v.Accepted):
 		return true
 	}
+	// If the vote has prepared a position, the disk must have a certificate that ranks as high.
 	return v.Prepared != nil &&
 		c.highQC.Rank.Less(juno.Rank{Term: v.Term, Index: v.Prepared.Index})
 }

@@ -35,7 +35,8 @@ type repairing struct {
 
 // repairPass is the progress of one peer through the gaps.
 type repairPass struct {
-	// kind and next are the kind of gap and the first index that the peer has not answered yet.
+	// kind and next are the kind of gap and the first index that the peer has not answered yet. The
+	// kind is 0 for lost entries, and otherwise the kind of the lost records.
 	kind juno.RecordKind
 	next juno.Index
 	// nonce identifies the outstanding request, which is for the gap asked, and is 0 once that is
@@ -133,6 +134,8 @@ func (c *Core) noteGaps() {
 		r.passes = nil
 	}
 	r.gaps, r.changed, r.renew, r.rewrite, r.reported = gaps, c.ticks, 0, 0, false
+	// Peers that are pausing between two passes start again soon. A pass that is under way may have
+	// skipped a new gap, and is marked as stale.
 	for i := range r.passes {
 		p := &r.passes[i]
 		if p.ended > 0 && p.nonce == 0 {
@@ -152,8 +155,9 @@ func (c *Core) knownPositions() []juno.Pos {
 	return []juno.Pos{c.commit, c.highQC.Pos}
 }
 
-// splitGaps returns a copy of gaps that is split at the known positions. The part up to a known
-// position has that position as its proof.
+// splitGaps returns a copy of gaps that is split at the known positions. The Proof of a gap is a
+// position at or after its end, against whose hash the log verifies the fetched entries. The part
+// up to a known position gets that position as its Proof.
 func (c *Core) splitGaps(gaps []optional.Gap) []optional.Gap {
 	gaps = slices.Clone(gaps)
 	for i := 0; i < len(gaps); i++ {
@@ -256,6 +260,8 @@ func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 		p.nonce, p.asked = c.rand.Uint64()|1, g
 	}
 	p.due = c.ticks + c.limits.ElectionTicks<<p.late
+	// The zero Commit marks a repair request; see repair_serve.go. It asks for entries if Want is
+	// set, for the end of the epoch if From is endOfEpoch, and otherwise for a commit certificate.
 	m := &SyncRequest{
 		Node: c.id, Nonce: p.nonce, Term: c.epoch.firstTerm(), From: max(p.next, 1), BytesMax: 1,
 	}
@@ -390,8 +396,10 @@ func (c *Core) peersTried(passes int) (n int) {
 	return n
 }
 
-// recordsTried reports whether the records that are still lost may be given up. Certificates may
-// once f+1 peers, and so a correct one, have been asked. The record that ended an epoch never may.
+// recordsTried reports whether the log may give up the records that are still lost. Lost commit
+// certificates are given up once f+1 peers, and so at least one correct peer, have been tried, or
+// all peers if there are fewer. The record that ended an epoch is not given up while the node lacks
+// that epoch.
 func (c *Core) recordsTried() bool {
 	proofs := slices.ContainsFunc(c.repair.gaps, func(g optional.Gap) bool {
 		return g.Kind == juno.RecordProof

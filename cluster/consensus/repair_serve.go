@@ -15,6 +15,7 @@ import (
 // the request, with its certificate.
 const endOfEpoch juno.Index = math.MaxInt64
 
+// isRepairRequest reports whether m is a repair request. A request for 0 bytes is a recall instead.
 func isRepairRequest(m *SyncRequest) bool { return m.Commit == juno.Pos{} && m.BytesMax > 0 }
 
 // serveRepair answers a repair request from the intact part of this node's log. It sends entries if
@@ -42,6 +43,7 @@ func (c *Core) serveRepair(m *SyncRequest) error {
 // Uncommitted entries are included, even from a damaged tail, because they may be the only intact
 // copy.
 func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry {
+	// The hash is zero if the requester does not know it yet; see optional.Gap.
 	if to.Hash != (juno.Hash{}) && c.log.differs(to) {
 		return nil
 	}
@@ -63,7 +65,8 @@ func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry 
 	return nil
 }
 
-// afterGap returns the next index that may be readable after one that is not.
+// afterGap returns the next index that may be readable after one that is not. It returns the
+// highest possible index if it knows of none.
 func (c *Core) afterGap(index juno.Index) juno.Index {
 	next := juno.Index(math.MaxUint64)
 	if c.repair.port != nil {

@@ -22,6 +22,8 @@ type sentAppend struct {
 	followed bool
 }
 
+// noteInTransit records an append with entries for each voter that it is sent to. Observers are
+// left out, because they send no answers.
 func (c *Core) noteInTransit(to []juno.NodeID, ae *Append) {
 	sent := sentAppend{last: ae.Last.Index, bytes: entriesBytes(ae.Entries)}
 	for _, id := range to {
@@ -57,7 +59,8 @@ func (c *Core) noteRequest(m *SyncRequest) {
 	}
 }
 
-// sending records that entries are sent to the peer now.
+// sending records that entries are sent to the peer now. An answer becomes due now, unless the peer
+// still owes one for earlier entries.
 func (p *progress) sending(now uint64) {
 	p.sent = now
 	if p.next == p.accepted+1 || p.since == 0 {
@@ -65,7 +68,8 @@ func (p *progress) sending(now uint64) {
 	}
 }
 
-// answered records that the peer has accepted more than before.
+// answered records that the peer has accepted more than before. The latency rises at once after a
+// slow answer, and falls by at most a quarter with each fast one.
 func (p *progress) answered(now uint64) {
 	p.latency = max(now-min(p.since, now), p.latency-p.latency/4)
 	p.since, p.resent = now, 0

@@ -173,10 +173,15 @@ func (c *Core) checkRestored() error {
 	case c.lacksAccepted():
 		return fmt.Errorf("log: accepted %s, the log ends at %s", c.accepted.Pos, c.log.tip())
 	}
+	// After a snapshot the log may begin right after the position of HighQC. That certificate then
+	// supplies the header of the entry before the log.
 	if c.highQC.Pos.Index+1 == c.log.lowest() {
 		c.log.anchored(c.highQC.Certificate)
 	}
+	// HighQC lies beyond the log if a snapshot was installed and the entries up to its certificate
+	// have not arrived yet (Y5).
 	c.sync.incomplete = c.highQC.Pos.Index > max(c.log.tip().Index, c.tail.end.Index)
+	// A single voter stores HighQC without a certificate; see commitTo.
 	if p := c.newestProof; p != nil && c.highQC.Certificate == nil && p.Pos == c.highQC.Pos {
 		c.highQC.Certificate = p
 	}

@@ -28,9 +28,11 @@ const searchTimeoutsMax = 3600
 // the next entry. It reports whether the offer must wait for their replies.
 func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits bool) {
 	s, timeout := &c.sync.search, c.limits.ElectionTicks
+	// A new search begins once the commit index has reached the target of the previous one.
 	if c.commit.Index >= s.target {
 		*s = search{target: checkpoint, began: c.ticks}
 	}
+	// Each entry that has arrived gives the peers the full number of rounds for the next one.
 	if s.next != c.commit.Index+1 {
 		s.next, s.rounds, s.roundEnds = c.commit.Index+1, 0, 0
 	}

@@ -119,6 +119,7 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 	if n := len(o.Epochs); n > epochsPerOffer {
 		return nil
 	} else if n > 0 && o.Epochs[n-1].Certificate.Pos.Index == k.Index {
+		// The checkpoint is the end of an epoch, so the record of that epoch has its certificate.
 		return o
 	}
 	if o.Proof = c.proofFrom(k.Index, c.lastFor(epoch)); o.Proof == nil {
@@ -263,6 +264,9 @@ func (c *Core) Installed() error {
 		c.startEpoch(c.epoch)
 		c.closeGate()
 	}
+	// The offered certificate becomes HighQC. A certificate for the checkpoint itself also supplies
+	// the header of the entry before the new log. Without Proof, the last epoch record has that
+	// certificate; see SnapshotOffer.
 	if o.Proof != nil {
 		c.highQC = HighQC{Rank: o.Proof.Rank(), Pos: o.Proof.Pos, Certificate: o.Proof}
 		c.out.dirtyHighQC = true

@@ -203,11 +203,14 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	}
 	r := &SyncReply{Node: c.id, Nonce: m.Nonce, Commit: c.commit}
 	budget := min(m.BytesMax, c.limits.SyncBytesMax)
+	// In an inherited epoch, a wanted position asks for the headers that lead to it; see
+	// inherit.go.
 	if m.Want != nil && c.heritage.end(m.Term.Epoch()) != nil {
 		r.Links = c.links(m.From, *m.Want, budget)
 		c.send([]juno.NodeID{m.Node}, r)
 		return nil
 	}
+	// The log no longer has the entries, so offer a snapshot.
 	if m.From < c.log.lowest() {
 		r.Snapshot = c.offer(m)
 		c.send([]juno.NodeID{m.Node}, r)
@@ -266,6 +269,7 @@ func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.
 		for i := range more {
 			budget -= juno.EntryBytes(&more[i])
 		}
+		// The entries up to this certificate do not all fit, or cannot all be read.
 		if budget < 0 || next+juno.Index(len(more)) <= proof.Pos.Index {
 			if proven == nil {
 				return more, proof

@@ -67,6 +67,7 @@ func (c *Core) readTail() {
 		return
 	}
 	c.out.dirtyVote = true
+	// Count the votes that the entries now match. An inherited epoch has no votes.
 	if c.epoch.end == nil {
 		c.evaluate()
 	}

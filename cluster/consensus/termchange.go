@@ -166,6 +166,8 @@ func (c *Core) leaveFor(t juno.Term) {
 		return // commit the accepted entries first; commitTo then checks the term changes again
 	}
 	c.enterTerm(t)
+	// The new leader's log will end at the base of the term. So measureOffset may take its first
+	// append as fresh, if that arrives soon.
 	c.term.clock = termClock{following: true, shownAt: c.ticks}
 	c.wantNewTerm()
 }
