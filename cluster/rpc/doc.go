@@ -32,6 +32,17 @@
 // command again gets the original result, which is called a replay, even if another key signed the
 // command. A command that the node does not accept gets a Verdict instead.
 //
+// # Other terms
+//
+//   - An epoch is the period during which one membership of the cluster is in force. The genesis
+//     names the first membership, and each epoch change proves the next one.
+//   - A certificate is the signed votes of a quorum of nodes for a position of the log. It is
+//     detached if it can be checked without the log. See package consensus.
+//   - A reading (juno.Reading) is a node's signature over a read request, the position at which it
+//     read, and the hash of the result.
+//   - A scope is the set of accounts that a client with limited access may read.
+//   - A legacy session belongs to a client of release 0.1.0; see Server.ServeLegacy.
+//
 // # Frames
 //
 // A request is version (1), kind (1), session (8), number (uvarint), timeout in milliseconds

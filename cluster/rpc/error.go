@@ -168,10 +168,11 @@ func (e *Error) AsQuery() error {
 // of earlier releases simply display it as part of the hint.
 var stateInHint = regexp.MustCompile(`(?:^|; )SQLSTATE ([0-9A-Z]{5})$`)
 
-// stateReplaced marks a CodeRefused that is an outcome.ErrReplaced. Earlier releases would reject a
-// new code.
+// stateReplaced is the SQLSTATE that marks a CodeRefused as an outcome.ErrReplaced. That error has
+// no code of its own, because clients of earlier releases would reject an unknown code.
 const stateReplaced = "58000"
 
+// withState appends a SQLSTATE to a hint, in the form that stateInHint matches.
 func withState(hint, state string) string {
 	if state == "" {
 		return hint
@@ -179,6 +180,7 @@ func withState(hint, state string) string {
 	return strings.TrimPrefix(hint+"; SQLSTATE "+state, "; ")
 }
 
+// cutState undoes withState. The state is empty if the hint has none.
 func cutState(hint string) (rest, state string) {
 	found := stateInHint.FindStringSubmatch(hint)
 	if found == nil {

@@ -6,15 +6,15 @@ import (
 	"juno"
 )
 
-// ServeLegacy is Serve for a client of release 5d3b088. Such a client sends the same requests as
+// ServeLegacy is Serve for a client of release 0.1.0. Such a client sends the same requests as
 // later ones, but reads only answer sheets of version 2, and fewer forms of receipts. It treats any
-// other frame as evidence against the node. Clients of release ddd072e do the same with a sheet of
+// other frame as evidence against the node. Clients of release 0.2.0 do the same with a sheet of
 // version 2, so no version suits both, and the caller must distinguish them by their connection.
 func (s *Server) ServeLegacy(client juno.PublicKey, frame []byte, reply func([]byte)) {
 	s.serve(&frameIn{client: client, frame: frame, reply: reply, legacy: true})
 }
 
-// legacyReceipt reduces a receipt to the parts that a client of release 5d3b088 can verify. That
+// legacyReceipt reduces a receipt to the parts that a client of release 0.1.0 can verify. That
 // release requires the certificate and the answers to belong to the last epoch in the receipt, and
 // knows neither programs nor witnesses. The entry stays proven. A result that the client could not
 // verify is left out.

@@ -5,7 +5,8 @@ import "time"
 // Version is the version of all frames.
 const Version = 1
 
-// Limits of the protocol. A frame that breaks one is refused as malformed.
+// These constants are the limits and times of the protocol. The parsers refuse a frame in which a
+// field exceeds its limit.
 const (
 	// FrameBytesMax bounds every frame. It is enough for a batch with 1 MiB of commands, for a
 	// genesis with the maximum number of clients, and for the largest epoch change.

@@ -87,6 +87,8 @@ func (a *assembler) add(name assemblyName, p *Part) (whole []byte, wait time.Dur
 		return nil, 0, errPartOrder
 	}
 	x.frame, x.heard = append(x.frame, p.Data...), now
+	// Delay the acknowledgement until all parts of the key so far would have arrived at
+	// keyPartRate.
 	k := a.keys[client]
 	wait = max(0, k.due.Sub(now)) + time.Duration(len(p.Data))*time.Second/keyPartRate
 	k.due = now.Add(wait)

@@ -87,6 +87,7 @@ func (a *resultSender) init(s *Server) {
 	a.term, a.upto = state.Term, state.Head.Pos
 }
 
+// ring wakes the goroutine. It does not block: if a signal is already pending, that one is enough.
 func (a *resultSender) ring() {
 	select {
 	case a.wake <- struct{}{}:
@@ -125,6 +126,7 @@ func (a *resultSender) replay(
 	a.ring()
 }
 
+// run signs and sends everything that is queued, one round at a time, until the server stops.
 func (a *resultSender) run() {
 	var spare []juno.AnswerItem
 	for {
@@ -193,6 +195,8 @@ type sheetTarget struct {
 	number   uint64
 }
 
+// addStep adds the results of the entries that clients have requested. Other entries, such as batch
+// heads, have no juno.Ask and are skipped.
 func (b *sheetBatch) addStep(s *step) {
 	for i := range s.entries {
 		e := &s.entries[i]
@@ -215,6 +219,7 @@ func audienceOf(e *juno.Entry) calltag.Audience {
 	if e.Type != juno.EntryCommand {
 		return 0
 	}
+	// The tag is carried in the command's field Expires; see package calltag.
 	c, _ := juno.ParseCommandHead(e.Payload) // it cannot fail, because AskOf has parsed it
 	return calltag.AudienceOf(uint64(c.Expires))
 }
@@ -233,6 +238,7 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	if known && at < 0 {
 		return
 	}
+	// The size is an estimate, with 64 bytes for the item's fixed fields.
 	size := 64 + len(item.Result.Value) + len(item.Result.Message)
 	if known && len(b.sheets[at].Items) < juno.AnswersMax && b.bytes[at]+size <= sheetBytesMax {
 		items := b.sheets[at].Items
@@ -261,6 +267,8 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	b.bytes, b.to = append(b.bytes, size), append(b.to, t)
 }
 
+// send signs the sheets and sends them. Legacy sessions read another version of a sheet, which
+// needs a signature of its own; see ServeLegacy.
 func (b *sheetBatch) send() {
 	if len(b.sheets) == 0 {
 		return
@@ -314,7 +322,8 @@ func (b *sheetBatch) recycle() []juno.AnswerItem {
 
 // asksOf returns the first request id of a submission, and the juno.Ask of each of its commands.
 // With an error it still returns as much as it could parse, so that the verdict can name all
-// requests of a refused batch.
+// requests of a refused batch. If no request id can be parsed it returns 1, because a verdict must
+// not name request 0.
 func asksOf(s *Submission) (juno.RequestID, []juno.Ask, error) {
 	if s.Type != juno.EntryBatchHead {
 		ask, ok := juno.AskOf(&juno.Entry{Type: s.Type, Payload: s.Payload})

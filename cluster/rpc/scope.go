@@ -57,8 +57,10 @@ func (s *Server) checkSigners(c *session, asks []juno.Ask) *Error {
 		if asks[i].Key == c.key || checkedBefore {
 			continue
 		}
+		// Pass a context that is already cancelled, so that asReader fails instead of waiting. The
+		// handling of frames must not block, and the client retries after CodeBusy.
 		now, cancel := context.WithCancel(s.stop)
-		cancel() // asReader must not block the handling of frames
+		cancel()
 		ctx, err := s.asReader(now, c)
 		if err != nil {
 			return newError(CodeBusy)

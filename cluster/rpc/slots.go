@@ -51,6 +51,7 @@ func (s *slots) share(key juno.PublicKey) *budget.Client {
 	return s.byKey[key].share
 }
 
+// give returns a slot that take has taken.
 func (s *slots) give(key juno.PublicKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -61,7 +62,9 @@ func (s *slots) give(key juno.PublicKey) {
 	}
 }
 
-// slotsFor returns the pool of slots from which a request needs one.
+// slotsFor returns the pool of slots from which a request needs one. Administrators have a pool of
+// their own. So do the brief requests, which run no SQL and should not be refused because long
+// statements have taken all slots.
 func (s *Server) slotsFor(c *session, r Request) *slots {
 	if c.admin {
 		return s.admins

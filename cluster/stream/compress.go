@@ -26,7 +26,9 @@ var (
 	encoder = network.Shared(func() *zstd.Encoder {
 		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest),
 			zstd.WithWindowSize(256<<10), zstd.WithSingleSegment(true), zstd.WithEncoderCRC(false))
-		e.EncodeAll([]byte{0}, nil) // the first call completes the encoder
+		// The encoder finishes its setup at its first use. That must happen here; see
+		// network.Shared.
+		e.EncodeAll([]byte{0}, nil)
 		return e
 	})
 	decoder = network.Shared(func() *zstd.Decoder {
@@ -91,6 +93,7 @@ type compressCache struct {
 	next   int
 }
 
+// compression is one frame with its compressed form, which packed computes at its first call.
 type compression struct {
 	plain  []byte
 	packed func() []byte
@@ -98,6 +101,8 @@ type compression struct {
 
 func (c *compressCache) pack(frame []byte) []byte { return c.find(frame).packed() }
 
+// find returns the cache's element for a frame. If there is none, it adds one in place of the
+// oldest.
 func (c *compressCache) find(frame []byte) *compression {
 	c.mu.Lock()
 	defer c.mu.Unlock()

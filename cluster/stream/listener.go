@@ -63,6 +63,7 @@ func localAddress(listen string) (kind, address string, err error) {
 	if err != nil {
 		return "", "", fmt.Errorf("expected host:port: %w", err)
 	}
+	// An empty host means all IPv4 addresses; see wire.Config.Listen.
 	if host == "" {
 		return "tcp4", listen, nil
 	}
@@ -128,6 +129,8 @@ func (l *listener) serve(conn net.Conn) {
 	if old, ok := channel.(optional.LegacyChannel); ok {
 		line.legacy = old.Legacy()
 	}
+	// Wrap the channel, from the inside out, to compress frames, to count the bytes of an
+	// incomplete frame, and to filter out heartbeats.
 	channel = &frames{Channel: measured{l.t.compress(channel), socket}}
 	socket.setLive()
 	done := make(chan struct{})
@@ -168,6 +171,7 @@ func (l *listener) read(
 	var session *wire.Session
 	for {
 		frame, err := channel.Read(l.FrameMax(session))
+		// A nil frame tells the listener that the session has sent an invalid one.
 		if no := (*FrameError)(nil); errors.As(err, &no) && session != nil {
 			l.t.do(func() { l.Receive(session, nil) })
 		}

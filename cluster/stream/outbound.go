@@ -44,6 +44,7 @@ func (c *outbound) RetryNow() {
 		c.Pause = 0
 		c.hurry()
 	}
+	// Unless the link is up, remember that the peer is. Link.Down then shortens the next pause.
 	c.PeerUp = !c.Up()
 }
 
@@ -155,6 +156,8 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 		"connections?", wire.ErrUnreachable, causeOf(err))
 }
 
+// refused returns the error for a node that does not admit the local key. A signed hello means that
+// an external signer holds the key, which old releases do not support.
 func (c *outbound) refused() error {
 	release := ""
 	if c.Hello.Signature != (juno.Signature{}) {
@@ -233,6 +236,8 @@ func (c *outbound) carry(s *socket, channel Channel) error {
 		case err != nil:
 			return fmt.Errorf("%w: the remote end closed it: %w", wire.ErrLost, causeOf(err))
 		}
+		// OnFrame is nil on a link to a peer, whose only valid frame is a second answer that
+		// revokes the session.
 		if c.OnFrame == nil {
 			err = wire.ErrClosed
 			c.t.do(func() { err = c.Rejected(frame) })

@@ -88,7 +88,8 @@ func ReadBytes(r io.Reader, n int) ([]byte, error) {
 	}
 }
 
-// heartbeatsMax is how many heartbeats may come within HeartbeatTTL. Both ends together send five.
+// heartbeatsMax is how many heartbeats may arrive within HeartbeatTTL. A correct end sends only
+// about one in each HeartbeatEvery.
 const heartbeatsMax = 100
 
 // frames wraps a channel, and filters out its heartbeats.

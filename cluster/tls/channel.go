@@ -51,6 +51,8 @@ func (h *handshaker) Accept(
 		return admit(key)
 	}))
 	err := c.HandshakeContext(ctx)
+	// The other end does not speak TLS. Send it an alert, by which wire.CheckTransport recognizes a
+	// TLS listener.
 	if foreign := (tls.RecordHeaderError{}); errors.As(err, &foreign) {
 		_, _ = conn.Write(wire.TLSRefusal) // the other end may already be gone
 	}

@@ -33,7 +33,9 @@ func newCertificate(key juno.PrivateKey) (tls.Certificate, error) {
 }
 
 // newConfig returns the TLS configuration for one side, with its own certificate. admit is called
-// with the key that the other side has proven. If it returns an error, the handshake fails.
+// with the key in the other side's certificate. If it returns an error, the handshake fails. The
+// key is proven only once the handshake has succeeded, because TLS verifies the other side's
+// signature after that call.
 func newConfig(own tls.Certificate, admit func(wire.HandshakeKey) error) *tls.Config {
 	return &tls.Config{
 		Certificates: []tls.Certificate{own},
@@ -54,7 +56,7 @@ func newConfig(own tls.Certificate, admit func(wire.HandshakeKey) error) *tls.Co
 	}
 }
 
-// proofOf returns the key that the other side of a connection has proven.
+// proofOf returns the key in the certificate of the other side of a connection.
 func proofOf(state *tls.ConnectionState) (wire.HandshakeKey, error) {
 	if len(state.PeerCertificates) == 0 {
 		return wire.HandshakeKey{}, errors.New("the remote end has no certificate")

@@ -33,9 +33,10 @@ func (p principal) serves() bool { return p.client || p.admin }
 // allowlist holds the keys that may connect. It is indexed twice: the handshake knows only the
 // HandshakeKey, and the hello then names the ed25519 key. It is safe for concurrent use.
 //
-// Over ZeroMQ two ed25519 keys, P and -P, have the same HandshakeKey. An attacker gains nothing by
-// registering -P, because the handshake needs the secret of P. The owner of P could send a hello as
-// -P, but that is an identity which another client has registered and cannot use.
+// Over ZeroMQ an ed25519 key P and its negation -P have the same HandshakeKey. An attacker gains
+// nothing by registering -P, because the handshake needs the secret of P. The owner of P could then
+// send a hello as -P, but would only act as a client that the attacker has registered and cannot
+// use.
 type allowlist struct {
 	identify   Identify
 	cluster    juno.ClusterID
@@ -136,6 +137,7 @@ func (a *allowlist) setRole(role string, keys []juno.PublicKey, set func(*princi
 	for _, p := range next {
 		a.proofs[p.proof] = false
 	}
+	// Only clients and administrators may use an external signer, so only they get a guest key.
 	for _, p := range next {
 		if p.serves() {
 			a.proofs[p.guest] = true

@@ -44,6 +44,8 @@ func budgetOf(descriptors, each, peers int) (budget, error) {
 			"least %d for %d peers: raise the limit (ulimit -n, LimitNOFILE=)", descriptors, want,
 			peers)
 	}
+	// Newcomers get up to a quarter of what is left, and clients and administrators together up to
+	// half. One address may have between a quarter and half of the newcomers.
 	b := budget{newcomers: min(NewcomersMax, left/4), admins: min(AdminConnsMax, left/16)}
 	b.perAddress = max(b.newcomers/4, min(b.newcomers/2, NewcomersPerAddressMax))
 	b.clients = min(ClientConnsMax, left/2-b.admins)

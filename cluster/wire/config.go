@@ -67,7 +67,7 @@ type Config struct {
 	// nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// ServeLegacy, if not nil, is called instead of Serve for clients that connect in the way of
-	// release 5d3b088. The Line of such a client has a method Legacy that returns true.
+	// release 0.1.0. The Line of such a client has a method Legacy that returns true.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks, and
 	// when one fails for a new reason. The executor calls it, like Deliver.

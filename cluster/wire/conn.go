@@ -39,6 +39,7 @@ func Dial(
 	if _, err := identify(cfg.Key.Public()); err != nil {
 		return nil, fmt.Errorf("dial %s: DialConfig.Key: %w", cfg.Address, err)
 	}
+	// A client's requests all use the lane of commands.
 	var lanes [LaneCount]int
 	lanes[LaneCommands] = cfg.QueueBytesMax
 	c := &Conn{}
@@ -66,6 +67,7 @@ func Dial(
 	}
 	c.link.out = c.transport.Connect(c.link)
 	ctx, stop := context.WithCancel(context.Background())
+	// With an external signer, the link starts only once the hello is signed; see external.go.
 	if c.stopSigning = &stop; cfg.Key.External() {
 		message := helloMessage(&c.link.Hello, cfg.Server)
 		c.signing.Go(func() { c.signHello(ctx, &cfg, message) })

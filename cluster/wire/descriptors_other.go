@@ -2,5 +2,6 @@
 
 package wire
 
-// descriptorLimit returns how many descriptors the process may have.
+// descriptorLimit returns how many descriptors the process is assumed to have, since this system
+// reports no limit.
 func descriptorLimit() int { return unlimitedDescriptors }

@@ -22,6 +22,8 @@
 //   - A newcomer is an inbound connection whose hello has not been accepted yet. A [Session] is one
 //     whose hello was accepted.
 //   - The allowlist holds the public keys that may connect.
+//   - A proof, in the names of this package, is the [HandshakeKey] that a handshake authenticates.
+//   - An external signer, such as an SSH agent, signs with a key whose secret it does not reveal.
 //   - The executor is a part of the transport. It runs one function at a time, so the state that
 //     it owns needs no lock.
 //
@@ -49,7 +51,7 @@
 //
 //	who                    | limit
 //	-----------------------|-----------------------------------------------------------------
-//	a connection           | five seconds until a valid hello; one more after a refused one
+//	a connection           | five seconds until a valid hello; one second after a refused one
 //	an address             | 64 newcomers; then the oldest is closed
 //	all addresses          | 256 newcomers; then the oldest of the busiest address is closed
 //	a client's key         | ConnsPerClientMax, RequestBytesMax a frame, RequestRateMax a second

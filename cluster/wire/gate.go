@@ -254,7 +254,8 @@ func (g *Gate) tick(now time.Time) (next time.Time) {
 }
 
 // setPeers computes the limits again for a new number of peers. If too few descriptors are left, it
-// keeps the old limits and returns an error.
+// keeps the old limits and returns an error. libzmq.Descriptors is the number of file descriptors
+// that one connection takes in this build.
 func (g *Gate) setPeers(peers int) error {
 	b, err := budgetOf(descriptorLimit(), libzmq.Descriptors, peers)
 	if err != nil {

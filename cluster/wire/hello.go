@@ -66,6 +66,8 @@ func ParseHello(b []byte) (h Hello, version uint8, err error) {
 	h.From, h.To = juno.NodeID(d.U32()), juno.NodeID(d.U32())
 	copy(h.Key[:], d.Fixed(juno.PublicKeyBytes))
 	h.Software = d.Text(SoftwareBytesMax)
+	// Only a client's hello may end with a signature. A zero signature is refused, so that each
+	// hello has only one encoding.
 	if h.Purpose == PurposeClient && d.Rest() == juno.SignatureBytes {
 		if copy(h.Signature[:], d.Fixed(juno.SignatureBytes)); h.Signature == (juno.Signature{}) {
 			d.Fail("signature is zero; expected none instead")

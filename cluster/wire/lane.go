@@ -48,6 +48,7 @@ func (q *Queue) Pop() []byte {
 	q.head++
 	q.Bytes -= len(frame)
 	switch {
+	// The queue is empty. Reuse its array, unless a burst has made that large.
 	case q.head == len(q.frames):
 		q.frames, q.head = q.frames[:0], 0
 		if cap(q.frames) > queueKeptMax {
@@ -118,7 +119,8 @@ func (o *Outbox) Pop() (frame []byte, ok bool) {
 	return nil, false
 }
 
-// SetConnected lifts the lower limits of a disconnected outbox. mustSchedule is as in Push.
+// SetConnected records that the connection is up, so that the lanes may hold BytesMax instead of
+// disconnectedBytesMax. mustSchedule is as in Push.
 func (o *Outbox) SetConnected() (mustSchedule bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

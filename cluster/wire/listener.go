@@ -40,6 +40,7 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 	if _, err := identify(cfg.Key.Public()); err != nil {
 		return nil, fmt.Errorf("listen: Config.Key: %w", err)
 	}
+	// libzmq.Descriptors is the number of file descriptors that one connection takes in this build.
 	b, err := budgetOf(descriptorLimit(), libzmq.Descriptors, len(cfg.Peers))
 	if err != nil {
 		return nil, fmt.Errorf("listen on %s: %w", cfg.Listen, err)
@@ -107,6 +108,7 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 		} else {
 			l.cfg.Serve(s.key, frame, s.reply)
 		}
+	// Count and drop a node's frame that is invalid, or whose sender is no longer a peer.
 	case frame == nil || !s.authorized:
 		l.Gate.refuse(refusedFrame, nil, 0)
 	default:
@@ -238,6 +240,7 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	l.sessions[s] = true
 	c.session.Store(s)
 	l.reauthorize(s)
+	// The peer has just connected, so it is up. Connect to it without waiting for the backoff.
 	if s.peer != nil {
 		for _, c := range s.peer.outbound {
 			c.RetryNow()

@@ -44,6 +44,8 @@ func CheckTransport(ctx context.Context, address string, ours juno.Transport) er
 		return nil
 	}
 	var first [1]byte
+	// Send the beginning of ZeroMQ's greeting. A ZeroMQ listener answers with its own greeting, and
+	// a TLS listener with TLSRefusal.
 	if _, err := io.WriteString(conn, zmtpSignature); err != nil {
 		return nil
 	}

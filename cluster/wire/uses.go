@@ -21,6 +21,7 @@ type keyUse struct {
 
 // fill adds the credit that has accrued since the last call.
 func (u *keyUse) fill(now time.Time) {
+	// Limit the time, so that the product below cannot overflow after a long pause.
 	passed := min(now.Sub(u.filled), time.Minute)
 	u.credit = min(u.rate, u.credit+int(passed.Seconds()*float64(u.rate)))
 	u.filled = now

@@ -110,6 +110,8 @@ func (c *channel) readCommand(name string, least, most int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The other end may send an ERROR instead of any command. One byte with the length of the
+	// reason follows the name.
 	if len(b) > len(commandError) && string(b[:len(commandError)]) == commandError {
 		return nil, fmt.Errorf("%w: %q", stream.ErrRefused, b[len(commandError)+1:])
 	}
@@ -252,6 +254,7 @@ func (c *channel) Beat() error {
 		}
 		return c.write(sealedCommand, []byte(pong))
 	}
+	// ZMTP gives the time to live in tenths of a second.
 	const tenth = time.Second / 10
 	ttl := binary.BigEndian.AppendUint16(nil, uint16(wire.HeartbeatTTL/tenth))
 	return c.write(sealedCommand, []byte(ping), ttl)

@@ -39,9 +39,9 @@
 // curve key from the ed25519 public key alone, and the secret of every key computed that way is a
 // public function of the same scalar. A key of a separate domain would have to be published,
 // signed, stored and rotated. The shared scalar is acceptable because the two uses never meet.
-// Ed25519 hashes the products of the scalar with a nonce derived from the other half of
-// SHA-512(seed), and reveals nothing of them. CURVE uses X25519 only through HSalsa20 and never
-// reveals a raw shared point. Every signature of Juno is over bytes that begin with a domain tag.
+// An Ed25519 signature hides the scalar behind a secret nonce, which is derived from the message
+// and the other half of SHA-512(seed). CURVE uses X25519 only through HSalsa20 and never reveals a
+// raw shared point. Every signature of Juno is over bytes that begin with a domain tag.
 // Joint security of exactly this pair has been proven (E. Thormarker, "On using the same key pair
 // for Ed25519 and an X25519 based KEM", IACR ePrint 2021/509). The keys P and -P have the same u;
 // the allowlist of package wire says why that is harmless.

@@ -40,6 +40,8 @@ const (
 	serverAt      = mechanismEnd
 )
 
+// newGreeting returns the greeting of one end. server is 1 for the listening end, and otherwise 0.
+// The first ten bytes are the signature: 0xff, eight bytes of padding, and 0x7f.
 func newGreeting(server byte) (g [greetingBytes]byte) {
 	g[0], g[8], g[9] = 0xff, 1, 0x7f
 	g[versionAt], g[versionAt+1] = 3, 1
@@ -61,6 +63,7 @@ func (c *channel) greet(conn net.Conn) (err error) {
 		if have, err = conn.Read(theirs[:]); err != nil {
 			return err
 		}
+		// libzmq's first write is the signature alone, which ends where the version begins.
 		c.legacy, ours = have == versionAt, newGreeting(1)
 	}
 	if _, err := conn.Write(ours[:]); err != nil {
@@ -78,6 +81,7 @@ func (c *channel) greet(conn net.Conn) (err error) {
 	if _, err := io.ReadFull(conn, theirs[have:]); err != nil {
 		return err
 	}
+	// RFC 37 tells ZMTP 1.0 from later versions by the lowest bit of the signature's last byte.
 	if theirs[9]&1 == 0 || theirs[versionAt] < 3 ||
 		!bytes.Equal(theirs[mechanismAt:mechanismEnd], ours[mechanismAt:mechanismEnd]) {
 		return errForeign
@@ -87,8 +91,8 @@ func (c *channel) greet(conn net.Conn) (err error) {
 
 var _ optional.LegacyChannel = (*channel)(nil)
 
-// Legacy reports whether the client connected through libzmq. Release 5d3b088 is the only one that
-// does. Nothing else that its clients send distinguishes them from the clients of release ddd072e.
+// Legacy reports whether the client connected through libzmq. Release 0.1.0 is the only one that
+// does. Nothing else that its clients send distinguishes them from the clients of release 0.2.0.
 func (c *channel) Legacy() bool { return c.legacy }
 
 // These are the names of the handshake commands, each preceded by its length, and the sizes of the
@@ -129,9 +133,11 @@ const (
 // refusedReason is the status of the authentication (ZeroMQ RFC 27) for a key that is not admitted.
 const refusedReason = "400"
 
-// nonce is a prefix of 16 bytes with a number, or of 8 bytes with a random part.
+// nonce is the nonce of a box. It is a text of 16 bytes followed by a counter of 8, or a text of 8
+// bytes followed by 16 random ones.
 type nonce = [24]byte
 
+// numbered returns the nonce that consists of prefix and n.
 func numbered(prefix string, n []byte) (all nonce) {
 	copy(all[copy(all[:], prefix):], n)
 	return all
@@ -227,6 +233,7 @@ func (h *handshaker) Accept(
 		return nil, curveKey{}, err
 	}
 	plain, first, ok := openNumbered(hello[2+paddingBytes+keyBytes:], "CurveZMQHELLO---", &shared)
+	// The first two bytes of a HELLO are the version of CURVE, 1.0.
 	if !ok || hello[0] != 1 || hello[1] != 0 {
 		return nil, curveKey{}, errBox
 	}
@@ -273,6 +280,9 @@ func (c *channel) readInitiate(
 	if !ok || subtle.ConstantTimeCompare(initiate[:cookieBytes], cookie) != 1 {
 		return curveKey{}, errBox
 	}
+	// The client's long-term key is followed by the vouch, the inner box of an INITIATE. A client
+	// can make that box only with the secret of the key. The box names the client's transient key
+	// and this server, so it is valid for no other connection.
 	proof = curveKey(plain)
 	vouch := plain[keyBytes:][:vouchBytes]
 	shared, err := agree(&proof, ours.secret)

@@ -30,10 +30,13 @@ const (
 	// queuedBytesMax is how many bytes may wait inside libzmq before Write blocks. It is small
 	// because libzmq's queue does not respect the priority of lanes.
 	queuedBytesMax = 64 << 10
-	// A frame as short as a heartbeat may yield no message, because libzmq answers heartbeats by
-	// itself and holds back the parts of an unfinished message. unansweredMax bounds such frames
-	// within HeartbeatTTL. idleFramesMax bounds them in a row, to three days of heartbeats or 16
-	// MiB of parts.
+	// The next two constants limit the frames that are given to libzmq without a message coming
+	// out. Such frames are normal: libzmq answers heartbeats by itself. But it also holds back the
+	// parts of an unfinished message, which would fill its memory, and the relay cannot tell an
+	// encrypted short part from a heartbeat.
+	//
+	// unansweredMax limits these frames within HeartbeatTTL. idleFramesMax limits them in a row, to
+	// three days of heartbeats or 16 MiB of parts.
 	unansweredMax = 100
 	idleFramesMax = 1 << 18
 )
@@ -62,7 +65,7 @@ type relay struct {
 
 // open exchanges the greetings with the remote end, and then separately with a new libzmq socket.
 // The remote end thus sees the greeting of a current release instead of libzmq's, and a client of
-// release 5d3b088 can be recognized. server is nil on the listening side.
+// release 0.1.0 can be recognized. server is nil on the listening side.
 func (l *library) open(ctx context.Context, conn net.Conn, server *curveKey) (*relay, error) {
 	own := clientSide
 	if server == nil {
@@ -128,6 +131,7 @@ func (l *library) Accept(
 	if _, err := r.inner.in.Peek(1); err != nil { // libzmq has refused the command INITIATE
 		return nil, proof, err
 	}
+	// If libzmq has accepted the INITIATE, it has already reported the client's key.
 	select {
 	case proof = <-r.Proven:
 	default:
@@ -191,6 +195,7 @@ func (r *relay) Read(most int) ([]byte, error) {
 		case more:
 			return nil, &stream.FrameError{Problem: "a message of several parts; expected one"}
 		case frame != nil:
+			// A message that is longer than a heartbeat is the long frame that was awaited.
 			r.long = r.long && len(frame) <= heartbeatBytesMax
 			r.unanswered, r.idle = max(r.unanswered-1, 0), 0
 			return frame, nil
@@ -206,10 +211,14 @@ func (r *relay) await(most int) error {
 	var late <-chan time.Time
 	var arrived <-chan error
 	switch {
+	// Give libzmq no further frame until it returns a message, and fail if it returns none in time.
 	case r.long || r.unanswered >= unansweredMax || r.idle >= idleFramesMax:
 		late = time.After(wire.HeartbeatTTL)
+	// The next frame has begun to arrive.
 	case !r.peeking && r.outer.in.Buffered() > 0:
 		return r.feed(most)
+	// A read cannot be part of a select, so another goroutine waits for the next byte. It outlives
+	// this call if libzmq has a message first.
 	case !r.peeking:
 		r.peeking = true
 		go func() {

@@ -44,7 +44,8 @@ func metadata(socketType string, offers ...[2]string) []byte {
 	return b
 }
 
-// checkMetadata parses the peer's properties. Its Socket-Type is optional, but must suit ours.
+// checkMetadata parses the other end's properties, and notes whether it offers compression. Its
+// Socket-Type is optional, but must be one that may talk to the type ours.
 func (c *channel) checkMetadata(b []byte, ours string) error {
 	malformed := &stream.FrameError{Problem: "malformed metadata in the handshake"}
 	for len(b) > 0 {

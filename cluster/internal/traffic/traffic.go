@@ -11,7 +11,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// EntryBytes returns the bytes of the entries that a message brings.
+// EntryBytes returns the encoded size of the entries in an append or a sync reply. It returns 0 for
+// other messages.
 func EntryBytes(m consensus.Message) (size int) {
 	var entries []juno.Entry
 	switch m := m.(type) {
