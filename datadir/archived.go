@@ -11,7 +11,8 @@ import (
 )
 
 // Archived records which entries of the ledger were read back from an archive: the entries after
-// After, up to and including the entry at To. With log_kept = archived, only those may be dropped.
+// After, up to and including the entry at To. With log_kept = archived, the node drops only such
+// entries from its log.
 type Archived struct {
 	After juno.Index
 	To    juno.Pos

@@ -53,8 +53,10 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
 	last, err := d.fill(source, counted)
-	// Mark the copy as a backup. The exceptions are a clients' directory, and a cluster's node
-	// whose log is empty: its copy has forgotten no vote, and may run.
+	// Mark the copy as a backup, so that it is not started as if it were the original: a voter that
+	// runs from a copy has forgotten its later votes. The exceptions are a clients' directory, and
+	// a cluster's node whose log is empty. The copy of such a node has forgotten no vote, and may
+	// run.
 	_, errLog := fsys.Stat(d.LogPath())
 	singleNode := errLog == nil && recovery.Alone(d.Genesis)
 	if err == nil && (last > 0 || singleNode) {
@@ -73,6 +75,9 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 
 // fill copies the files of source into d, and returns the index of the last copied entry.
 func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
+	// Remove the default settings that beginOn has written, so that the copy has the source's file
+	// or none. The other small files say which node this is, who has written the ledger, and
+	// whether it is halted or was replaced by a recovery. Each of them may be missing.
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
@@ -94,6 +99,8 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	// The file "held" records how far the log has reached. Read it before the log is copied. A
 	// running node advances both, so a later reading could be beyond the copy's end.
 	known := held.Read(d.fsys, source.Path, d.Genesis.ID())
+	// A clients' directory has no log, and is complete now. checkReaches refuses a node's directory
+	// that is known to have lost its log.
 	if _, err := d.fsys.Stat(source.LogPath()); errors.Is(err, fs.ErrNotExist) {
 		return 0, checkReaches(0, known)
 	}
@@ -118,8 +125,9 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	return tip.Index, d.copyChangedKeys(source)
 }
 
-// noteArchiveOf records in the copy which folder the source's setting archive names, if that may
-// hold the ledger's archive.
+// noteArchiveOf records in the copy the absolute path of the folder that the source's setting
+// archive names, if that may hold the ledger's archive. The setting may be a relative path, which
+// would name another folder from the copy's location.
 func (d *Directory) noteArchiveOf(source *Directory) error {
 	// Invalid settings name no archive.
 	settings, _ := source.Settings(os.LookupEnv)
@@ -137,8 +145,10 @@ func (d *Directory) noteArchiveOf(source *Directory) error {
 	return known.Write(d.fsys, d.Path)
 }
 
-// awaitProof gives a running node the time to write its last certificate, unless a restore can sign
-// that certificate itself. It ignores errors, because copying the log reports them.
+// awaitProof gives a running node the time to write the certificate of its last entry, which is the
+// proof that the entry is committed. It does not wait in a single-node ledger that has its node's
+// key, because a restore can sign that certificate itself. It ignores errors, because copying the
+// log reports them.
 func (d *Directory) awaitProof() {
 	if _, err := d.NodePublic(); err == nil && recovery.Alone(d.Genesis) {
 		return

@@ -241,6 +241,7 @@ func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool
 	} else if errors.Is(err, ErrNoKey) { // an external key has no file
 		err = nil
 	}
+	// missing is nil if the client has a next key already.
 	if next, missing := d.NextPublic(name); err == nil && missing == nil && next != f.Public {
 		err = fmt.Errorf("a change of the key of %s to key %s is pending: finish it first, with "+
 			"juno key rotate", name, next.ID())
@@ -308,6 +309,8 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	for _, suffix := range []string{nextSuffix + keySuffix, keySuffix} {
 		for _, name := range names {
 			f, err := loadKey(from.fsys, from.Path, name, suffix)
+			// A damaged node key is skipped like a missing one, so that the clients' keys can still
+			// be saved.
 			lostNodeKey := name == nodeKeyName && suffix == keySuffix &&
 				errors.Is(err, ErrDamagedKey)
 			if errors.Is(err, ErrNoKey) || lostNodeKey {

@@ -17,7 +17,8 @@ type Options struct {
 	// Clients are the names of clients that get a key each. The first is an operator, who may
 	// issue money; empty means one operator called "operator".
 	Clients []string
-	// Open makes the ledger as permissive as the prototype (juno.Genesis.Open).
+	// Open selects the behavior of the Juno prototype, in which anyone may debit any account and
+	// there is no overdraft limit (juno.Genesis.Open).
 	Open bool
 	// Created is the time written into the genesis; 0 is now.
 	Created juno.Millis
@@ -44,8 +45,9 @@ type Options struct {
 	Rules uint8
 }
 
-// DefaultCheckpointEvery is how many entries lie between two checkpoints. With this interval a
-// large state gets a snapshot only at some of them. Restarts do not depend on it.
+// DefaultCheckpointEvery is the default number of entries between two checkpoints. With this
+// interval, a node with a large state takes a snapshot only at some of the checkpoints. The time
+// that a restart takes does not depend on it.
 const DefaultCheckpointEvery = 250_000
 
 // Place describes one node of a new cluster.
@@ -170,6 +172,7 @@ func (c *creation) resume() (all []*Directory) {
 			return nil
 		}
 	}
+	// Leave out Options.Home, which comes first if there is one.
 	return all[len(all)-len(c.places):]
 }
 

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// These are names of release 0.1.0. See docs/UPGRADING.md.
 
 // Deprecated: use [Directory.ClientNames].
 func (d *Directory) Names() ([]string, error) { return d.ClientNames() }

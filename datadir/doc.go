@@ -31,7 +31,9 @@
 //	socket       where a gateway or server that has the directory open accepts commands
 //	LOCK         locked by the process that has the directory open
 //
-// A clients' directory has the genesis, keys and epochs, but no node key and no log.
+// A clients' directory has the genesis, keys and epochs, but no node key and no log. An epoch is
+// the time between two changes of the membership. An archive is a copy of the log in a folder or a
+// bucket. A log is shortened once it has dropped its oldest entries.
 //
 // While a directory is being made, it is unfinished: it has the file UNFINISHED, and [Open] refuses
 // it. The next [Create] or [Begin] clears a directory that a crash has left unfinished.

@@ -36,6 +36,8 @@ func (d *Directory) Epochs() ([]juno.EpochChange, error) {
 		return nil, err
 	}
 	all, err := d.readEpochs()
+	// A ledger that was recovered from another one inherits that ledger's changes through its
+	// genesis.
 	return d.Genesis.Epochs(all), err
 }
 

@@ -68,6 +68,7 @@ func loadKey(fsys vfs.FS, path, name, suffix string) (*keyfile.File, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("key of %s: %w (%s)", name, ErrNoKey, file)
 	}
+	// Only the keys of clients and administrators may be in an SSH agent.
 	if err == nil && name == nodeKeyName && suffix != adminSuffix && f.Form == keyfile.Agent {
 		return nil, fmt.Errorf("%s: %w", file, keyfile.ErrNodeAgent)
 	}

@@ -47,6 +47,7 @@ func (d *Directory) NodeID() (juno.NodeID, error) {
 	if rest, ok := strings.CutPrefix(text, nodeFileHeader); ok {
 		_, err = fmt.Sscanf(rest, "id %d\n", &id)
 	}
+	// Formatting the id again refuses any other spelling, and any text after it.
 	if err != nil || fmt.Sprintf("%sid %d\n", nodeFileHeader, id) != text || id == 0 {
 		return d.nodeByKey(file)
 	}
@@ -72,7 +73,8 @@ func (d *Directory) nodeByKey(file string) (juno.NodeID, error) {
 }
 
 // LogBegun reports whether the log was created with the directory, so that a missing log must have
-// been lost. Releases that did not create the log then wrote no file "node" either.
+// been lost. It tests for the file "node": the releases that created the log only at the first
+// start did not write that file.
 func (d *Directory) LogBegun() bool {
 	_, err := d.fsys.Stat(filepath.Join(d.Path, nodeFileName))
 	return !errors.Is(err, fs.ErrNotExist)
@@ -93,6 +95,9 @@ func (d *Directory) onlyNode(file string) (juno.NodeID, error) {
 	if err != nil {
 		return 0, err
 	}
+	// Without administrators the membership can never change, so a single voter stays the only
+	// node. With administrators, other nodes may have joined since, and only the key shows that
+	// this is the voter of the genesis.
 	alone := len(config.Voters) == 1 && len(config.Observers) == 0
 	if alone && (config.AdminThreshold == 0 || key == only.Public) {
 		return only.ID, nil

@@ -15,10 +15,12 @@ import (
 	"juno/vfs"
 )
 
-// The file keys/NAME.requests has the end of a client's request numbers that have been handed out,
-// as 20 digits and a newline. All programs that use the directory take their numbers from it, under
-// a lock. If two programs sent equal payments under the same number, the ledger would take the
-// second for a retry of the first, and never make it. Losing the file loses only that protection.
+// The ledger identifies a command by its client and its request number, and executes it only once.
+// The file keys/NAME.requests has the first number of a client that no program has taken so far,
+// called the end, as 20 digits and a newline. All programs that use the directory take their
+// numbers from it, under a lock. If two programs sent equal payments under the same number, the
+// ledger would take the second for a retry of the first, and never make it. Losing the file loses
+// only that protection.
 //
 // A new end overwrites the old one. It is synced only by Reserve, whose caller stores the numbers
 // to use them after a restart. Take needs no sync: after a power failure no program has a number
@@ -87,6 +89,8 @@ func (r *Reservations) Take(
 	}
 	defer func() { <-r.semaphore }()
 	first := max(r.next, from)
+	// Go to the file if this program has too few numbers left, or if another program has taken
+	// newer ones since.
 	if r.dir != nil && (first+juno.RequestID(count) > r.end || count > 0 && !r.current()) {
 		var err error
 		if first, err = r.refill(ctx, first, count); err != nil {
@@ -171,6 +175,7 @@ func (r *Reservations) refill(
 	ctx context.Context, from juno.RequestID, count int,
 ) (first juno.RequestID, err error) {
 	f, err := r.dir.lockRequests(ctx, r.name)
+	// In a read-only directory, the numbers cannot be recorded (see Take).
 	if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) {
 		taken, err := r.dir.takenRequests(r.name)
 		return max(from, taken), err

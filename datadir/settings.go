@@ -86,10 +86,12 @@ const (
 	queryRowsMax     = 1_000_000_000
 )
 
-// The cache of the archive holds at least a few of its chunks.
+// These are the limits of archive_cache_bytes. The smallest cache still holds a few chunks of the
+// archive.
 const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
 
-// The files of an empty ledger have about 10 MiB, because they are allocated in advance.
+// These are the limits of size_bytes_max. The files of an empty ledger take about 10 MiB, because
+// they are allocated in advance.
 const sizeBytesMin, sizeBytesMax = 16 << 20, 1 << 46
 
 // DefaultSettings returns the settings that an empty file gives.
@@ -239,6 +241,7 @@ var settingNames = []string{
 	"size_bytes_max",
 }
 
+// set parses and checks the value of one setting, and stores it in s.
 func (s *Settings) set(name, value string) (err error) {
 	switch name {
 	case "snapshots_kept":
@@ -339,6 +342,7 @@ func (d *Directory) put(name, value string) error {
 		at, lines = len(lines), append(lines, "")
 	}
 	lines[at] = name + " = " + value
+	// Remove any later lines that set the same name, because two different values are an error.
 	lines = append(lines[:at+1], slices.DeleteFunc(lines[at+1:], sets)...)
 	return vfs.WriteFile(d.fsys, file, []byte(strings.Join(lines, "\n")+"\n"))
 }
@@ -351,6 +355,8 @@ func parseWitnesses(text string) ([]Witness, error) {
 		if len(words) == 0 {
 			continue
 		}
+		// The error of ParseNoteKey may quote its input. A URL in the place of the key may contain
+		// a secret, so it is refused here.
 		if len(words) != 2 || strings.Contains(words[0], "://") && !isNoteKey(words[0]) {
 			return nil, errors.New("want KEY URL, KEY URL, …; a witness's operator says both")
 		}
@@ -368,6 +374,7 @@ func parseWitnesses(text string) ([]Witness, error) {
 		}
 		all = append(all, Witness{key, words[1]})
 	}
+	// Check the keys as a set, in the way that a verifier would.
 	w := verify.Witnesses{Least: 1}
 	for _, each := range all {
 		w.Keys = append(w.Keys, each.Key)

@@ -52,8 +52,9 @@ func (d *Directory) archiveFolder(value string) string {
 	if len(folders) == 1 {
 		return folders[0]
 	}
-	// An archive that is not mounted must keep its name, or the directory would forget its fence:
-	// the record that another directory has replaced it as the writer.
+	// If no folder has the archive, it may just not be mounted. Prefer the folder that the
+	// directory has used before, known.Archive. Under another name the directory would forget its
+	// fence: the record that another directory has replaced it as the writer.
 	known, _ := lineage.ReadKnown(d.fsys, d.Path) // a damaged file fences under every name
 	chosen := folders[0]
 	for _, folder := range folders {

@@ -132,12 +132,16 @@ func (c *columnReader) load() error {
 	if c.size == 0 {
 		encoding = format.DeltaLengthByteArray
 	}
+	// Accept only the kind of page that WriteParquet writes, with sizes that fit together. The
+	// definition levels come first and are not compressed, so both sizes include them.
 	if h.Type != format.DataPageV2 || v2.Encoding != encoding ||
 		v2.RepetitionLevelsByteLength != 0 || v2.IsCompressed.Valid && !v2.IsCompressed.V ||
 		rows <= 0 || rows > c.rows || levels < 0 || levels > packed || levels > unpacked {
 		return wrongf("a page is not as juno dataset writes it")
 	}
-	// Count capacities, because the buffers stay as large as the largest page so far.
+	// Enforce the memory limit before anything is allocated. Count capacities, because the buffers
+	// stay as large as the largest page so far. Each row takes one byte for its level and four for
+	// its length.
 	before := c.bytes
 	c.bytes = int64(max(packed, cap(c.packed))) + int64(max(unpacked, cap(c.content))) +
 		5*max(rows, int64(cap(c.levels))) // a level and a length for each
@@ -196,6 +200,8 @@ func (c *columnReader) header() (*format.PageHeader, error) {
 func appendLevels(all []bool, b []byte, rows int) ([]bool, int) {
 	count := 0
 	for len(all) < rows {
+		// Each run begins with a varint. Its lowest bit tells a repeated value (0) from packed bits
+		// (1). The other bits are the number of rows or of packed bytes, which must not be 0.
 		head, n := binary.Uvarint(b)
 		if n <= 0 || len(b) == n || head < 2 {
 			return nil, -1
@@ -254,6 +260,9 @@ func appendDeltas(all []int32, b []byte, count int) (_ []int32, rest []byte, ok 
 	if w.uvarint() != blockValues || w.uvarint() != parts || w.uvarint() != uint64(count) {
 		return nil, nil, false
 	}
+	// The first number is stored as it is. Each later block has the smallest difference between two
+	// consecutive numbers, the bit width of each of its parts, and then the amounts by which the
+	// differences exceed the smallest.
 	last := zigzag(w.uvarint())
 	all = slices.Grow(all, count)
 	if count > 0 {
@@ -281,6 +290,7 @@ func appendDeltas(all []int32, b []byte, count int) (_ []int32, rest []byte, ok 
 	return all, w.rest, !w.bad
 }
 
+// zigzag decodes a signed number from the zigzag encoding: 0, 1, 2 and 3 stand for 0, -1, 1 and -2.
 func zigzag(n uint64) int64 { return int64(n>>1) ^ -int64(n&1) }
 
 // bitsAt returns the little-endian number of width bits, at most 32, that begins at bit at.

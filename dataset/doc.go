@@ -38,5 +38,7 @@
 // caller has verified; then a complete dataset needs no signature.
 //
 // In the source, "the library" is the Parquet package that writes the files, and the "bounds" of a
-// column are the minimum and maximum in a row group's statistics.
+// column are the minimum and maximum in a row group's statistics. An atomic batch is a run of
+// entries that apply all or not at all. The rules version selects the behavior of a ledger, and a
+// release cannot run a ledger whose rules version is newer than its own.
 package dataset

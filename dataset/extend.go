@@ -16,18 +16,24 @@ import (
 	"juno/objects"
 )
 
-// A file that is not full has a row group for each of some fixed ranges of entries. An update
-// copies the bytes of the complete groups, encodes the rows of the last one again, and queries only
-// the new entries. A full file has the large groups that query engines prefer, so its rows are
-// encoded once more. Either way its bytes do not depend on how many updates have written it.
+// This file extends the newest file of a log table without querying its old rows again.
+//
+// A file that is not full is divided into fixed ranges of entries, and no row group spans two
+// ranges. An update copies the bytes of the groups whose range is complete, encodes the rows of the
+// last range again, and queries only the new entries. A full file has the large row groups that
+// query engines prefer, so its rows are encoded once more. Either way the bytes of a file do not
+// depend on how many updates have written it.
 
 const (
-	// rangesMax and rangeEntriesMin bound the number of those ranges, and with it the footer.
+	// A file is divided into about rangesMax ranges, which bounds the size of its footer. A range
+	// has at least rangeEntriesMin entries.
 	rangesMax, rangeEntriesMin = 64, 256
-	// earlierBytesMax bounds a file that is extended. It is read into memory, so that nobody can
-	// change it between the check of its hash and the signature over its successor.
+	// earlierBytesMax is the size of the largest file that is extended. The file is read into
+	// memory, so that nobody can change it after its hash is checked and before the new version is
+	// signed.
 	earlierBytesMax = 256 << 20
-	indexColumn     = "log_index"
+	// indexColumn is the column of a log table that has the index of a row's entry.
+	indexColumn = "log_index"
 )
 
 // grouping is the number of entries whose rows share a row group: with 256, entries 1 to 256 are
@@ -41,7 +47,8 @@ func (g grouping) rangeOf(index int64) int64 {
 	return (index - 1) / int64(g)
 }
 
-// appendOnly reports whether later entries leave the rows of a file as they are.
+// appendOnly reports whether later entries are known to leave the rows of a file unchanged. That is
+// true of the default log tables.
 func (f *File) appendOnly() bool { return f.From > 0 && slices.Contains(Tables, f.Table) }
 
 // groupingOf returns the grouping of a file. It is 0 for a file that is never extended: a full one,
@@ -76,6 +83,7 @@ func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) && !tooLong(err) {
 		return nil, err
 	}
+	// A missing or oversized file has no content here, so it fails this check too.
 	if sha256.Sum256(content) != listed.SHA256 { // rule: extend-hash
 		return nil, nil
 	}
@@ -86,8 +94,8 @@ func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 	return &earlier{in, content, listed.To}, nil
 }
 
-// takeComplete removes the leading row groups that each cover one finished range. It returns those
-// groups, and the file's bytes up to their end.
+// takeComplete removes the leading row groups that each lie within one finished range. It returns
+// those groups, and the file's bytes up to their end.
 func (e *earlier) takeComplete(g grouping) (groups []format.RowGroup, content []byte) {
 	for ; len(e.groups) > 0; e.groups = e.groups[1:] {
 		next := e.groups[0]
@@ -116,7 +124,7 @@ func (e *earlier) entriesOf(g *format.RowGroup) (first, last int64, ok bool) {
 }
 
 // extend writes a file that begins with the rows of old, which may be nil, and returns the number
-// of all rows. See rowsOf for cut.
+// of all rows. cut is true if the file may end inside an atomic batch (see rowsOf).
 func (u *updater) extend(
 	ctx context.Context, to io.Writer, f *File, old *earlier, cut bool,
 ) (int64, error) {

@@ -15,8 +15,8 @@ import (
 // are negative, and queries would miss rows. This file therefore rewrites the footer, without
 // bounds for decimals and without page indexes.
 
-// boundsBytesMax is how long a value may be that is a bound of a row group. Longer ones make the
-// footer large, and are of no use.
+// boundsBytesMax is the length of the longest value that is kept as a bound of a row group. Longer
+// values would make the footer large.
 const boundsBytesMax = 256
 
 // magic begins and ends a Parquet file.
@@ -76,7 +76,8 @@ func (f *footerWriter) addCopied(footer *format.FileMetaData) {
 	footer.RowGroups = slices.Insert(footer.RowGroups, 0, f.copied...)
 }
 
-// close ends the file that the library writes to f.
+// close closes out, the library's writer that writes to f. It holds back the page indexes and the
+// footer that out then writes, and writes the rewritten footer in their place.
 func (f *footerWriter) close(out interface {
 	io.Closer
 	Flush() error
@@ -90,6 +91,8 @@ func (f *footerWriter) close(out interface {
 		return err
 	}
 	b := f.tail.Bytes()
+	// A file ends with the footer, the footer's length and the magic. end becomes the offset of the
+	// footer in b, and the loop below lowers it to the offset of the first page index.
 	end := len(b) - trailerBytes
 	end -= int(binary.LittleEndian.Uint32(b[end:]))
 	footer, protocol := format.FileMetaData{}, &thrift.CompactProtocol{}

@@ -61,10 +61,10 @@ type File struct {
 // manifestVersion is the version of the encoding that is signed.
 const manifestVersion = 1
 
-// appendBody appends the bytes that are signed: version (1), software, from (8), head (40), entries
-// of a file (8), decimals (4), number of files, and for each its path, table, from (8), to (8),
-// rows (8), bytes (8) and hash (32). Texts and numbers without a length are as in juno.AppendText
-// and juno.AppendUvarint.
+// appendBody appends the bytes that are signed, with these sizes in bytes: version (1), software,
+// from (8), head (40), entries per file (8), decimals (4), number of files, and for each file its
+// path, table, from (8), to (8), rows (8), bytes (8) and hash (32). The fields without a size are
+// encoded by juno.AppendText and juno.AppendUvarint.
 func (m *Manifest) appendBody(b []byte) []byte {
 	b = juno.AppendText(append(b, manifestVersion), m.Software)
 	b = juno.AppendPos(juno.AppendU64(b, uint64(m.From)), m.Head)
@@ -160,7 +160,7 @@ func Read(ctx context.Context, from objects.Store) (*Manifest, error) {
 // tooLong reports whether a store has refused to open a file for its length.
 func tooLong(err error) bool { return errors.As(err, new(interface{ TooLong() })) }
 
-// tables returns the sorted names of the tables whose rows belong to entries.
+// tables returns the sorted names of the dataset's log tables.
 func (m *Manifest) tables() []string {
 	has := map[string]bool{}
 	for i := range m.Files {

@@ -42,7 +42,7 @@ func (p *manifestParser) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// allow lets the next item have so many bytes.
+// allow limits the next item to the given number of bytes.
 func (p *manifestParser) allow(bytes int64) { p.end = p.decoder.InputOffset() + bytes }
 
 func parseManifest(in io.Reader) (*Manifest, error) {
@@ -54,6 +54,7 @@ func parseManifest(in io.Reader) (*Manifest, error) {
 	if p.failed != nil {
 		return nil, p.failed
 	}
+	// Report a newer format first, because it would explain any other error.
 	err = cmp.Or(newer.Format(j.Format, manifestFormat), err)
 	if err == nil {
 		err = p.manifest.take(&j)
@@ -65,6 +66,8 @@ func parseManifest(in io.Reader) (*Manifest, error) {
 	return &m, nil
 }
 
+// fields reads the manifest's JSON object. It appends the files to p.manifest, and puts the other
+// fields into j.
 func (p *manifestParser) fields(j *manifestJSON) error {
 	fields := map[string]any{
 		"format": &j.Format, "ledger": &j.Ledger, "software": &j.Software, "from": &j.From,

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// parquetGroupRows is how many rows a row group has: what is held in memory, and what a
-	// reader can skip.
+	// parquetGroupRows is the largest number of rows in a row group. The writer holds one group in
+	// memory, and a group is the unit that a reader can skip.
 	parquetGroupRows = 128 << 10
 	// parquetWriteRows is how many rows the library takes at a time.
 	parquetWriteRows = 64
@@ -33,7 +33,8 @@ const (
 	keyIndex  = "juno.log_index" // the entry at which its rows were read
 )
 
-// parquetField is one column of a Parquet file.
+// parquetField describes one column of a Parquet file. If decimal is true, it is the DECIMAL column
+// that accompanies a column of exact amounts.
 type parquetField struct {
 	source  int // the column of the query result
 	kind    juno.ValueKind
@@ -119,7 +120,8 @@ func (w *tableWriter) finish(rows juno.Rows) (int64, error) {
 	return w.count, errors.Join(rows.Err(), w.file.close(w.out))
 }
 
-// prepare makes space in the batch for a row of an entry, in the row group of that entry's range.
+// prepare is called before a row of the entry at index is added to the batch. It writes the batch
+// if that is full. If the entry begins a new range of the grouping, it also ends the row group.
 func (w *tableWriter) prepare(index int64) error {
 	next := w.grouping.rangeOf(index)
 	if next == w.current && len(w.batch) < parquetWriteRows {
@@ -139,8 +141,9 @@ func (w *tableWriter) writeBatch() error {
 	return err
 }
 
-// parquetSchema gives every column a type. The struct is the library's only way to a schema whose
-// columns keep their order.
+// parquetSchema returns the fields and the Parquet schema for the columns of a query result. scale
+// is Table.Decimals. The schema is derived from a struct type that is built at run time, because
+// the library sorts the columns of a group by name, but keeps the order of a struct's fields.
 func parquetSchema(columns []juno.Column, scale int) ([]parquetField, *parquet.Schema) {
 	var fields []parquetField
 	var members []reflect.StructField

@@ -7,8 +7,10 @@ import (
 	"juno"
 )
 
-// pendingTables are state tables that a dataset has from the first pending entry on. Their rows
-// change until the pending entry ends, so they cannot be in files that are never written again.
+// pendingTables have the pending entries, which are journal entries that reserve money until they
+// are captured, voided or expire. A dataset has these tables once the ledger has had such an entry.
+// They are state tables, because a row changes when its pending entry ends, and a full file of a
+// log table is never written again.
 var pendingTables = []string{"pending_entries", "pending_postings"}
 
 // stateTablesAt returns the state tables of a dataset that ends with an entry.
@@ -26,7 +28,7 @@ func stateTablesAt(ctx context.Context, l Ledger, at juno.Index) ([]string, erro
 }
 
 // queryFor returns the query for a file's rows, in a form that the ledger's release can run. A
-// release without pending entries has fewer columns in its journal.
+// release without pending entries has fewer columns in its table journal.
 func (f *File) queryFor(ctx context.Context, l Ledger) (juno.Query, error) {
 	q := f.query()
 	if f.Table != journalTable || f.From == 0 {

@@ -117,7 +117,8 @@ func checkFooter(r io.ReaderAt, size int64) error {
 	return nil
 }
 
-// columnsOf returns names and types of columns as one text.
+// columnsOf returns the names and the types of a schema's columns as one text, by which schemas are
+// compared.
 func columnsOf(s *parquet.Schema) (text string) {
 	for _, field := range s.Fields() {
 		text += fmt.Sprintf("%s %s, ", field.Name(), field.Type())
@@ -133,9 +134,10 @@ func unreadable(err *error) {
 	}
 }
 
-// row returns the next row, nil at the end. It is the caller's until the next call.
+// row returns the next row, or nil at the end. The row is valid until the next call.
 func (f *parquetFile) row() (parquet.Row, error) {
 	for f.rows == 0 {
+		// A row group has ended. It must have had exactly as many NULLs as its statistics declare.
 		for _, c := range f.readers {
 			if c.bounds.nulls != 0 { // rule: bounds-nulls
 				return nil, wrongf("programs miss rows that are there: %s", hiding)
@@ -180,7 +182,7 @@ func (f *parquetFile) begin(g *format.RowGroup) error {
 	return nil
 }
 
-// logColumns are the columns of the table log, as columnsOf has them.
+// logColumns are the columns of the table log, in the format of columnsOf.
 const logColumns = "log_index INT(64,true), term STRING, leader STRING, kind STRING, " +
 	"payload_hash STRING, hash STRING, prev_hash STRING, bytes INT(64,true), " +
 	"committed_at TIMESTAMP(isAdjustedToUTC=true,unit=MILLIS), "
@@ -237,7 +239,7 @@ type link struct {
 	prev, hash juno.Hash
 }
 
-// linkOf reads the columns that at names, in the order of linkColumns.
+// linkOf decodes a row of the table log. at has the position of each of linkColumns in the row.
 func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 	var errs [5]error
 	text := func(i int) string { return string(row[at[i]].ByteArray()) }
@@ -251,10 +253,11 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 	return l, errors.Join(errs[:]...)
 }
 
-// compare checks that the rows of a file equal the rows of the ledger Checks.Against. If the file
-// has the columns of an earlier release, it compares with that release's query. With transit it
-// asks for the rows as release eb8a9c4 showed them. It has the rows computed from the log, as an
-// independent check on the column blocks from which the file was written.
+// compare checks that the rows of a file equal the rows of the ledger Checks.Against. If transit is
+// true, it asks for the rows as release 0.3.0 showed them (see compareWithTransit).
+//
+// The ledger computes the rows from its log, and not from the column blocks, its cache for long
+// scans. The file may have been written from those blocks, so this is an independent check.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
 	current, err := f.queryFor(ctx, v.Against)
 	if err != nil {
@@ -267,6 +270,8 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 	}
 	defer func() { rows.Close() }()
 	fields, schema := parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
+	// If the file has other columns than the current query, try the queries of releases 0.3.0 and
+	// 0.2.0, in that order. A function returns nil if its release cannot have written the file.
 	for _, earlier := range []func() (juno.Rows, error){
 		func() (juno.Rows, error) { return fewerColumns(ctx, v.Against, f, transit) },
 		func() (juno.Rows, error) { return released(ctx, v.Against, f) },
@@ -306,6 +311,8 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 			return err
 		}
 		for i := range record {
+			// A ledger that begins with a snapshot has NULL where it lacks the history. Such a
+			// difference does not show that the file is wrong, so this error is no errWrong.
 			if record[i].IsNull() != got[i].IsNull() &&
 				v.report.Manifest.beforeSnapshot(f, schema.Fields()[i].Name()) {
 				return fmt.Errorf("row %d, column %s cannot be compared: the ledger, or the one "+

@@ -15,8 +15,10 @@ import (
 // because it reuses the memory of texts and numbers: a dataset has billions of them.
 type recorder struct {
 	fields []parquetField
-	unit   *big.Int // 10^scale of the DECIMAL columns
-	small  int64    // unit, if it fits
+	// unit is 10^scale, for the scale of the DECIMAL columns. small is the same number, or 0 if it
+	// does not fit into an int64.
+	unit   *big.Int
+	small  int64
 	values []parquet.Value
 	bytes  []byte
 
@@ -71,6 +73,8 @@ func (r *recorder) copy(row parquet.Row) parquet.Row {
 	return slices.Clip(r.values[first:])
 }
 
+// add appends the value of a column to the current row. In an optional column, the definition level
+// is 0 for NULL and 1 for any other value.
 func (r *recorder) add(column int, v parquet.Value) {
 	defined := 1
 	if v.IsNull() {
@@ -110,6 +114,8 @@ const (
 // time is like juno.ParseMillis, with a fast path for a time in the same minute as the last one.
 func (r *recorder) time(text string) (juno.Millis, error) {
 	if len(text) == instantDigits && text[:minuteDigits] == r.minute {
+		// Only the seconds and the milliseconds remain, as in "59.000Z". Their five digits, read as
+		// one number, are the milliseconds since the start of the minute.
 		n, ok := juno.Millis(0), text[19] == '.' && text[23] == 'Z' && text[17] < '6'
 		for _, i := range [...]int{17, 18, 20, 21, 22} {
 			n, ok = 10*n+juno.Millis(text[i]-'0'), ok && text[i] >= '0' && text[i] <= '9'
@@ -139,6 +145,8 @@ func (r *recorder) decimal(v *juno.Value) parquet.Value {
 	if err != nil {
 		return parquet.NullValue()
 	}
+	// The fast path needs no big numbers. The fraction is in lowest terms, so it fits exactly only
+	// if its denominator divides the unit.
 	if num, den, ok := a.Fraction(); ok && r.small != 0 {
 		if r.small%den != 0 {
 			return parquet.NullValue()

@@ -11,12 +11,17 @@ import (
 	"juno/internal/query"
 )
 
-// Files of release ddd072e lack the columns of journal entries, show a contract's payment as two
-// transfers through sys:transit, and name the key of an account's creator as its owner. A dataset
-// keeps such files when it is continued. They are compared with these queries, which compute the
-// same rows from the current tables. ?1 and ?2 are the entries [From, To) of the file.
+// This file has the queries with which files of earlier releases are verified. A dataset keeps such
+// files when it is continued, so these queries compute the same rows from the current tables. Their
+// parameters are the entries [From, To) of the file.
+//
+// The files of release 0.2.0 differ from the current ones in three ways. They lack the columns of
+// journal entries. They show a contract's payment as two transfers through the clearing account
+// sys:transit. And they name the key of an account's creator as its owner. The names that begin
+// with "released" refer to that release.
 
-// transitOperations are the operations of programs that went through sys:transit.
+// transitOperations defines o, the operations of contracts that release 0.2.0 showed as transfers
+// to or from sys:transit. takes is true if the money goes into sys:transit.
 const transitOperations = `WITH o AS MATERIALIZED (
 	SELECT log_index, op, kind, account, currency, amount, actor, committed_at,
 		kind IN ('debit', 'mint') AS takes
@@ -48,8 +53,9 @@ SELECT log_index, op, log_index || '.' || op, 'sys:transit', currency, iif(takes
 	actor, committed_at
 FROM o ORDER BY 1, 2, 6 DESC`
 
-// releasedAccount are the columns of an account a, with the guard that it has at the end of the
-// file. An account with a guard, or of an open ledger, shows the key of its creator at entry @at.
+// releasedAccount selects the columns of an account a, with the guard (the rule for who may debit
+// it) that it has at the end of the file. For an account with a guard or without an owner's key,
+// owner_key is the key that its creator had at an entry. The caller replaces @at by that entry.
 const releasedAccount = `WITH k AS MATERIALIZED (SELECT * FROM keys)
 SELECT a.name, a.currency, a.balance, a.balance_minor,
 	iif(a.guard IS NULL AND a.owner_key IS NOT NULL OR a.opened_index IS NULL, a.owner_key,
@@ -60,6 +66,7 @@ SELECT a.name, a.currency, a.balance, a.balance_minor,
 	a.floor, (SELECT guard FROM accounts WHERE name = a.name LIMIT 1) AS guard, a.status,
 	a.opened_index, a.opened_at, a.updated_index, a.updated_at, a.version`
 
+// releasedQueries has the queries of release 0.2.0 for the tables that have changed since.
 var releasedQueries = map[string]string{
 	"transfers":  releasedTransfers,
 	"postings":   releasedPostings,
@@ -72,8 +79,8 @@ FROM accounts_history a WHERE a.log_index >= ?1 AND a.log_index < ?2 AND (a.curr
 	(SELECT kind FROM commands WHERE log_index = a.log_index) <> 'program')`,
 }
 
-// released returns the rows that release ddd072e wrote into a file, nil if the table has not
-// changed since, or if the entries have rules that this release could not run.
+// released returns the rows that release 0.2.0 wrote into a file. It returns nil if the table has
+// not changed since, or if the ledger had a rules version that this release could not run.
 func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	q := f.query()
 	if q.Text = releasedQueries[f.Table]; q.Text == "" {
@@ -86,7 +93,8 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
-// beforeAtomic has the queries of release eb8a9c4 for the tables that have gained columns since.
+// beforeAtomic has the queries of release 0.3.0, the last one before juno.RulesAtomic, for the
+// tables that have gained columns since.
 var beforeAtomic = map[string]string{
 	"transfers": transfersWithoutIDs,
 	"accounts": `SELECT name, currency, balance, balance_minor, owner_key, floor, guard, status,
@@ -101,8 +109,9 @@ const transfersWithoutIDs = `SELECT transfer_id, log_index, op, source, target, 
 	amount_minor, kind, reference, memo, actor, committed_at, date, entry
 FROM transfers WHERE log_index >= ? AND log_index < ?`
 
-// fewerColumns returns the rows of a file with the columns of release eb8a9c4; nil if the table has
-// no others, and if the entries have rules that this release could not run.
+// fewerColumns returns the rows of a file with the columns of release 0.3.0. It returns nil if the
+// table has gained no column since, or if the ledger had a rules version that this release could
+// not run.
 func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (juno.Rows, error) {
 	q := f.query()
 	q.Text = beforeAtomic[f.Table]
@@ -116,10 +125,11 @@ func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (ju
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true, Transit: transit}.Encode())
 }
 
-// compareWithTransit is for a file that differs from the current rows, as the error differs says.
-// It compares the file with the rows of release eb8a9c4, in which several accounts pay several
-// others through sys:transit. It returns differs unless the whole file has those rows, and that
-// release could run its entries.
+// compareWithTransit is called for a file that differs from the current rows, and differs is that
+// error. Release 0.3.0 showed a journal entry in which several accounts pay several others as
+// transfers through sys:transit. If that release could have written the file, compareWithTransit
+// compares the file again, with rows in that form. It returns nil if they match, and differs if
+// they do not.
 func (v *verifier) compareWithTransit(
 	ctx context.Context, r io.ReaderAt, f *File, differs error,
 ) error {
@@ -137,8 +147,8 @@ func (v *verifier) compareWithTransit(
 	return err
 }
 
-// mayHaveTransit reports whether the rows of a file may be from a node of release eb8a9c4, and
-// differ from the current ones.
+// mayHaveTransit reports whether a file may have the transfers through sys:transit that release
+// 0.3.0 showed, and so differ from the current rows.
 func mayHaveTransit(ctx context.Context, ledger Ledger, f *File) (bool, error) {
 	if f.Table != "transfers" && f.Table != "postings" {
 		return false, nil
@@ -146,7 +156,8 @@ func mayHaveTransit(ctx context.Context, ledger Ledger, f *File) (bool, error) {
 	return rulesBelow(ctx, ledger, f.To-1, juno.RulesJournal+1)
 }
 
-// beforeJournal reports whether a ledger had the rules of a release without journal entries.
+// beforeJournal reports whether the ledger's rules version at an entry was too old for journal
+// entries.
 func beforeJournal(ctx context.Context, ledger Ledger, at juno.Index) (bool, error) {
 	return rulesBelow(ctx, ledger, at, juno.RulesJournal)
 }

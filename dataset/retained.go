@@ -8,14 +8,16 @@ import (
 	"juno"
 )
 
-// lacksHistory returns an error if a ledger is known not to hold the entries from an index on. A
-// ledger that does not answer is left to the queries that need it.
+// lacksHistory returns an error if a ledger is known to lack the entry from, because its log begins
+// later. It ignores a failure of its own query, unless ctx has ended: the queries that need the
+// history report such a failure themselves.
 func lacksHistory(ctx context.Context, l Ledger, from juno.Index) error {
 	rows, err := l.Query(ctx, juno.Query{Text: "SELECT log_index FROM log LIMIT 1"})
 	if err != nil {
 		return ctx.Err()
 	}
 	defer rows.Close()
+	// If the log has no rows, it begins after the head.
 	first := rows.Head().Index + 1
 	if row, ok := rows.Next(); ok {
 		first = juno.Index(row[0].Integer)
@@ -30,11 +32,13 @@ func lacksHistory(ctx context.Context, l Ledger, from juno.Index) error {
 const fullLedger = "a node that holds the whole log, or a ledger made by juno restore from a " +
 	"complete archive"
 
-// historyColumns of accounts are NULL where the entry lies before a ledger's snapshot.
+// historyColumns are the columns of the table accounts that describe an earlier entry. They are
+// NULL if the ledger begins with a snapshot that is after that entry.
 var historyColumns = []string{"opened_index", "opened_at", "updated_index", "updated_at"}
 
-// beforeSnapshot reports whether a NULL in a column may stand for an entry that either the ledger
-// or the writer of the dataset did not hold. Both hold all entries of a dataset that begins with 1.
+// beforeSnapshot reports whether a NULL in a column may stand for an entry that the ledger or the
+// writer of the dataset did not retain. That cannot happen in a dataset that begins with entry 1,
+// because both then have every entry.
 func (m *Manifest) beforeSnapshot(f *File, column string) bool {
 	return m.From > 1 && f.Table == "accounts" && slices.Contains(historyColumns, column)
 }

@@ -36,6 +36,8 @@ func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 	}
 	has := m.tables()
 	for _, table := range Tables {
+		// A dataset of a ledger without journal entries may be from a release that had no table
+		// journal.
 		needed := table != journalTable || !old
 		if needed && !slices.Contains(has, table) { // rule: dataset-dropped
 			return fmt.Errorf("%s, and lacks the table %s", problem, table), nil
@@ -53,14 +55,16 @@ func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 	return nil, nil
 }
 
-// adopt checks a manifest before this process signs its successor, which lists the same files.
-// Unless this key or a node has signed it, every row is compared with the ledger first.
+// adopt checks the existing manifest before this process signs a new one. The new manifest lists
+// the old files too, so its signature would vouch for them. Unless this key or a node has signed
+// the existing manifest, adopt therefore compares every row with the ledger.
 func (u *updater) adopt(ctx context.Context) error {
 	m := u.manifest
 	if u.Key == nil || len(m.Files) == 0 {
 		return nil
 	}
 	v := &verifier{report: &Report{Manifest: m}}
+	// signature sets v.byNode, but only after head has verified the receipt that names the nodes.
 	if m.Key == u.Key.Public() && v.signature() == nil ||
 		v.head() == nil && v.signature() == nil && v.byNode {
 		return nil
@@ -69,6 +73,7 @@ func (u *updater) adopt(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// Verify reads the manifest again if it has changed during a failed check.
 	if r.Manifest != m {
 		return errors.New("another process is writing the dataset")
 	}

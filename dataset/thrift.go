@@ -20,7 +20,8 @@ const (
 	thriftStruct = 12
 )
 
-// thriftDepthMax is how deep structs may be in each other; Parquet needs half of that.
+// thriftDepthMax limits the nesting of structs and lists. Parquet's metadata needs about half of
+// it.
 const thriftDepthMax = 16
 
 // thriftWalk skips over Thrift values. A truncated value, or a type that Parquet does not use, sets
@@ -71,6 +72,9 @@ func (w *thriftWalk) uvarint() uint64 {
 	return v
 }
 
+// structure skips a struct, which is a sequence of fields that ends with a zero byte. The first
+// byte of a field has its type in the lower four bits. The upper four bits have the difference from
+// the previous field's number, or 0 if the number follows as a varint.
 func (w *thriftWalk) structure(depth int) {
 	for !w.bad {
 		head := w.byte()
@@ -110,6 +114,8 @@ func (w *thriftWalk) value(kind byte, depth int) {
 	}
 }
 
+// list skips a list or a set. Its first byte has the type of the items in the lower four bits. The
+// upper four bits have their number, or 15 if the number follows as a varint.
 func (w *thriftWalk) list(depth int) {
 	head := w.byte()
 	n := uint64(head >> 4)

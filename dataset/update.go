@@ -18,11 +18,11 @@ import (
 )
 
 const (
-	// EntriesPerFileDefault makes files of some tens of megabytes: few enough to open, and small
-	// enough to copy the newest one again and again.
+	// EntriesPerFileDefault gives files of some tens of megabytes. A query then has few files to
+	// open, and the newest file is still small enough to be copied by every update.
 	EntriesPerFileDefault = 250_000
-	// decimalsMin is how many decimal places there are at least: currencies that are made later
-	// have to fit, too.
+	// decimalsMin is the smallest default scale of the DECIMAL columns. The scale is fixed when a
+	// dataset is created, and should also fit currencies that are created later.
 	decimalsMin = 9
 	suffix      = ".parquet"
 )
@@ -34,13 +34,14 @@ var Tables = []string{
 
 const (
 	journalTable = "journal"
-	// journalColumns lack reversed_by, refunded and later tags, which later entries change: a full
-	// file is never written again.
+	// journalColumns are the columns of the table journal that a dataset has. They leave out
+	// reversed_by, refunded and the tags that were set later. Later entries change those values,
+	// and a full file is never written again.
 	journalColumns = "log_index, actor, reference, date, memo, original_tags AS tags, reverses, " +
 		"committed_at, reverses_reference, entry, captures_reference, captures_actor"
 )
 
-// stateTables are written as they are after the newest entry.
+// stateTables are the state tables that every dataset has.
 var stateTables = []string{"accounts", "currencies"}
 
 // Ledger is where the rows come from.
@@ -87,6 +88,7 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	if err := u.begin(ctx, certified); err != nil {
 		return nil, err
 	}
+	// A ledger shows no state inside an atomic batch, so move each index to the end of its batch.
 	u.AsOf = slices.Clone(o.AsOf)
 	for i, at := range u.AsOf {
 		// An error is ignored here, because writing the file meets it again.
@@ -101,6 +103,8 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 			return nil, err
 		}
 	}
+	// Each step writes some files and a manifest. It begins at the start of the file that has the
+	// entry next, because a file that is not full is replaced as a whole.
 	for next := first; next <= certified; next = u.manifest.Head.Index + 1 {
 		begin := u.manifest.fileOf(next)
 		from, to := max(u.manifest.From, begin), begin+u.manifest.stepEntries()
@@ -133,8 +137,9 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 const stepFilesMax = 64
 
 // stepEntries returns how many entries are written before the next manifest. Each manifest needs
-// the state tables anew, and they grow with the history. So a step has about as many entries as
-// they have rows, which keeps the work of a long run linear.
+// new files of the state tables, which grow with the history. A step therefore has about as many
+// entries as those tables have rows, but at least one file and at most stepFilesMax. Otherwise the
+// work of a long run would grow quadratically.
 func (m *Manifest) stepEntries() juno.Index {
 	var rows uint64
 	for _, table := range slices.Concat(stateTables, pendingTables) {
@@ -211,6 +216,8 @@ func hashAt(ctx context.Context, l Ledger, at juno.Index) (juno.Hash, error) {
 	return juno.ParseHash(row[0].Text)
 }
 
+// create sets u.manifest and u.tables for a new dataset, from the options and their defaults. It
+// writes nothing.
 func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	if certified == 0 {
 		return errors.New("no entry is proven yet: there is nothing to write")
@@ -276,7 +283,9 @@ func (m *Manifest) fileOf(index juno.Index) juno.Index {
 	return index - (index-1)%juno.Index(m.EntriesPerFile)
 }
 
-// pathOf returns the one path that a file with such rows may have.
+// pathOf returns the path that a file must have. There are three forms: the file of a log table,
+// the file of a state table at the head, and the file of a state table at a chosen entry. The last
+// two can have the same rows, so f.Path decides between them.
 func (m *Manifest) pathOf(f *File) string {
 	switch {
 	case f.From > 0:
@@ -317,6 +326,7 @@ func (u *updater) moments() (all []File) {
 	return all
 }
 
+// find returns the position of a path in m.Files, or -1.
 func (m *Manifest) find(path string) int {
 	return slices.IndexFunc(m.Files, func(f File) bool { return f.Path == path })
 }
@@ -370,7 +380,8 @@ func (u *updater) write(ctx context.Context, all []File) error {
 	return nil
 }
 
-// fillAll writes the rows of files, as many at once as there are processors.
+// fillAll writes the rows of the files concurrently, with up to one goroutine for each core. all[i]
+// is written to to[i].
 func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -380,6 +391,8 @@ func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) 
 		free <- struct{}{}
 		running.Go(func() {
 			defer func() { <-free }()
+			// The last file ends with the step, and so never inside an atomic batch. A file of a
+			// log table that ends earlier may do so.
 			cut := all[i].From > 0 && all[i].To < all[len(all)-1].To
 			if err := u.fill(ctx, to[i], &all[i], cut); err != nil {
 				stop(fmt.Errorf("%s of %s: %w", all[i].Path, u.To, err)) // the first one counts
@@ -390,7 +403,8 @@ func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) 
 	return context.Cause(ctx)
 }
 
-// fill writes the rows of one file; see rowsOf.
+// fill writes the rows of one file, and sets its count of rows, its size and its hash. cut is true
+// if the file may end inside an atomic batch (see rowsOf).
 func (u *updater) fill(ctx context.Context, w io.Writer, f *File, cut bool) error {
 	old, err := u.earlierOf(ctx, f)
 	if err != nil {

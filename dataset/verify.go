@@ -138,6 +138,7 @@ type verifier struct {
 	byNode bool          // a node has signed the manifest
 }
 
+// run performs the checks in order, and records their findings in v.report.
 func (v *verifier) run(ctx context.Context) error {
 	m, err := v.Manifest, error(nil)
 	if m == nil {
@@ -198,7 +199,9 @@ func (v *verifier) run(ctx context.Context) error {
 	return err
 }
 
-// check notes what came of one check, and returns the number of its finding.
+// check records the outcome of one check, and returns the position of its finding in the report.
+// items is the number of things that were checked. If err is not nil, the check has failed at the
+// entry at.
 func (v *verifier) check(name string, at juno.Index, items uint64, err error) int {
 	m := v.report.Manifest
 	f := juno.Finding{Check: name, From: m.From, To: m.Head.Index + 1, Items: items, OK: true}
@@ -255,7 +258,8 @@ func (v *verifier) signature() error {
 	return nil
 }
 
-// owner returns whose key has signed the manifest, "" if the receipt does not say.
+// owner returns the name of the client or node whose key has signed the manifest, and sets v.byNode
+// for a node. It returns "" if neither the genesis nor a membership in the receipt has the key.
 func (v *verifier) owner() string {
 	m := v.report.Manifest
 	for _, c := range v.proof.Genesis.Clients {
@@ -286,6 +290,8 @@ func (v *verifier) coverage(names []string) error {
 	if err := v.unlisted(names); err != nil {
 		return err
 	}
+	// next has, for each log table, the entry with which its next file must begin. The table log is
+	// entered in advance, so that a dataset without it is refused.
 	next := map[string]juno.Index{"log": m.From}
 	for i := range m.Files {
 		f := &m.Files[i]
@@ -351,7 +357,8 @@ func (v *verifier) unlisted(names []string) error {
 	return nil
 }
 
-// file checks the bytes of a file, and what its rows say.
+// file checks the size and the hash of a file, and its number of rows. It follows the hash chain
+// through a file of the table log, and compares the rows with Checks.Against if that is set.
 func (v *verifier) file(ctx context.Context, f *File) error {
 	r, err := v.from.Open(ctx, f.Path, f.Bytes)
 	if err != nil {

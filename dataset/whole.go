@@ -7,7 +7,8 @@ import (
 )
 
 // wholeAt returns the last entry of the atomic batch that an index is inside of, or else that
-// index: a dataset never ends with a part of one.
+// index. A dataset never ends inside such a batch. The ledger moves a query that is inside a batch
+// to the batch's end, so the head of any query's result gives the answer.
 func wholeAt(ctx context.Context, l Ledger, at juno.Index) (juno.Index, error) {
 	if at == 0 {
 		return 0, nil
@@ -23,8 +24,10 @@ func wholeAt(ctx context.Context, l Ledger, at juno.Index) (juno.Index, error) {
 	return max(at, rows.Head().Index), rows.Err()
 }
 
-// cutRows are the rows of a file that ends inside an atomic batch. The ledger reads them at the end
-// of the batch, which has the same time.
+// cutRows are the rows of a file that may end inside an atomic batch. The ledger then runs the
+// query at the end of the batch, and reports that entry as the head. cutRows reports last, the
+// file's own last entry, instead. The time needs no correction, because all entries of a batch have
+// the same.
 type cutRows struct {
 	juno.Rows
 	last juno.Pos
@@ -37,8 +40,8 @@ func (r cutRows) Head() juno.Head {
 	return head
 }
 
-// rowsOf returns the rows of a file, with its last entry as their head. cut says that an atomic
-// batch may go on in the next file.
+// rowsOf returns the rows of a file, with its last entry as their head. cut is true if an atomic
+// batch may continue in the next file.
 func rowsOf(ctx context.Context, l Ledger, f *File, cut bool) (juno.Rows, error) {
 	q, err := f.queryFor(ctx, l)
 	if err != nil {

@@ -28,10 +28,11 @@ const compareCacheBytes = 32 << 20
 // options with Genesis, Log, Base and FreeBytes. The replay continues up to the entry head, or as
 // far as the store reaches.
 //
-// The finding begins after entry 1 if the store has versions that the log cannot reproduce, because
-// the log no longer has their entries. If the finding is OK, its Detail names anything else that
-// could not be confirmed. An error means that the comparison could not be carried out. With
-// ErrBehind no query would read the store, because opening the ledger rebuilds it.
+// The store may have versions whose entries the log no longer has. They cannot be compared, and the
+// finding's range then begins later than entry 1. If the finding is OK, its Detail names anything
+// else that could not be confirmed. An error means that the comparison could not be carried out.
+// ErrBehind is harmless for queries: they never read such a store, because opening the ledger
+// rebuilds it.
 func CompareWithReplay(
 	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
 ) (f juno.Finding, err error) {
@@ -61,6 +62,8 @@ func CompareWithReplay(
 			return comparedLedger{l}, nil
 		},
 	}
+	// Such a log asks for the state hashes of the replay at some entries, so that its owner need
+	// not execute the log a second time.
 	if w, ok := o.Log.(optional.WatchedLog); ok {
 		c.Stops, c.Reached = w.Stops(), func(p store.Point) { w.Reached(p.Pos, p.StateHash) }
 		c.Executed = w.Executed

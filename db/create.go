@@ -81,6 +81,8 @@ func create(
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
+		// Balances go into their history, references and pending entries into sorted files, and all
+		// other elements into badger.
 		switch f, filed := store.FileSetOf(e.Key); {
 		case store.IsBalance(e.Key):
 			err = balances.Add(history.Change{Key: e.Key, Index: at, Value: e.Value})
@@ -105,6 +107,8 @@ func create(
 	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
 	id := &store.Identity{Version: store.IdentityVersion, Cluster: cluster, Base: base.Pos}
 	for f := range store.FileSets {
+		// accounted are the records by which the sync point refers to the file. An empty set has
+		// none, and so needs no newer version of the store.
 		accounted, failed := files[f].Finish()
 		records, err = append(records, accounted...), errors.Join(err, failed)
 		if accounted != nil {

@@ -132,6 +132,8 @@ func (d *decoder) decodeJournal(c *prepared) {
 			fromLog++
 		}
 	}
+	// The journal entries can be encoded now only if no statement depends on the state. If only
+	// captures do, noteCommand encodes them after execution, and the log need not be read either.
 	c.Moved, c.Captures = fromLog+captures == 0, fromLog == 0 && captures > 0
 	if !c.Moved || d.noMoves {
 		return

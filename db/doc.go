@@ -57,6 +57,11 @@
 // reader's store is the temporary store of a program that reads a directory without writing to it
 // (reader_state.go).
 //
+// The progress says how much of the log the state includes. A request window says which request ids
+// a client has used. The rules version selects the behavior of the state machine, and an upgrade
+// raises it. The mode says whether the ledger is halted, protects its clients' keys, or holds the
+// deadlines of pending entries. Gas is the measure of the work that a command has caused.
+//
 // # What a crash leaves
 //
 // After a process is killed, everything that it wrote is still there. After a power failure,
@@ -75,8 +80,8 @@
 //
 // The results, the state hash and every row are functions of the log. They do not depend on how the
 // entries were batched, on restarts, or on the size of the cache. A failure of the store stops the
-// ledger for good (ErrFailed). So does damage that is found after Open, and the next Open then
-// returns ErrDamaged.
+// ledger for good (ErrFailed). So does damage to the store that is found after Open, and the next
+// Open then returns ErrDamaged. A damaged column block is only rebuilt.
 //
 // # What it does not do
 //

@@ -9,9 +9,9 @@ import (
 )
 
 // Due returns a time before which no pending entry reaches its deadline, as of the newest applied
-// entry. It returns false if no pending entry will ever reach one. From that time on, a leader
-// appends entries of the type juno.EntryNoop until Due returns a later time. Any goroutine may call
-// it.
+// entry. It returns false if no pending entry will ever reach one, or if deadlines are held. From
+// the returned time on, a leader appends entries of the type juno.EntryNoop, which end the pending
+// entries that are due, until Due returns a later time. Any goroutine may call it.
 func (l *Ledger) Due() (juno.Millis, bool) {
 	p, err := state.ParseProgress(l.views.Progress())
 	if err != nil {
@@ -20,8 +20,8 @@ func (l *Ledger) Due() (juno.Millis, bool) {
 	return p.Due()
 }
 
-// DeadlinesHeld reports whether deadlines are held after the newest applied entry. Any goroutine
-// may call it.
+// DeadlinesHeld reports whether deadlines are held after the newest applied entry. While they are
+// held, no pending entry ends at its deadline. Any goroutine may call it.
 func (l *Ledger) DeadlinesHeld() bool {
 	p, err := state.ParseProgress(l.views.Progress())
 	return err == nil && p.DeadlinesHeld()

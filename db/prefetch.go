@@ -193,6 +193,7 @@ func (r *prefetchReader) fill() {
 		r.l.fillSlot(s.key, s.account, s.balance)
 	}
 	for key, value := range r.found {
+		// Accounts and balances were added above, as slots. The other elements are daily sums.
 		if key[0] == journal.BooksKind {
 			r.l.cache.fill([]byte(key), value)
 		}
@@ -208,6 +209,7 @@ func (r *prefetchReader) readSums(balance *element) {
 		return // execution refuses the name
 	}
 	of := journal.BalanceDay{Account: k.Name, Currency: k.Currency}
+	// A balance that has daily sums also has an undated element, whose key has no date.
 	undated, _ := r.element(journal.AppendDailyKey(nil, of))
 	of.Date = cmp.Or(balance.date, r.today)
 	if len(undated) > 0 || of.Date != r.today {
@@ -242,8 +244,12 @@ func (l *Ledger) warm() error {
 	if p.cold < warmMisses || p.unread == nil {
 		return nil
 	}
+	// Read warmElements elements for each miss, but count at most a few windows of misses, so that
+	// one call delays execution only briefly.
 	from, left := p.unread, min(p.cold, 4*windowEntries)*warmElements
 	p.cold, p.unread = 0, nil
+	// The first byte of a key is its kind, and in the key of an account the name follows. So
+	// key[:1] is the prefix of all elements of that kind, and key[1:] is the name.
 	prefix := state.AppendBalancePrefix(nil, string(from[1:]))
 	balances := l.store.NewWalk(prefix[:1], l.executed)
 	defer balances.Close()

@@ -9,9 +9,9 @@ import (
 )
 
 // anchor adds a request anchor to the batch when a client's highest request id enters a new range
-// of store.AnchorRequests ids. The anchor records the index of the entry, and Find searches the log
-// from there. A lower id that the client uses later gets no anchor: it is found after the next
-// higher one.
+// of store.AnchorRequests ids. w is the write to the client's window, and s is that session
+// element. The anchor records the index of the entry, and Find searches the log from there. A lower
+// id that the client uses later gets no anchor: it is found after the next higher one.
 func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 	after, err := state.ParseWindow(w.After)
 	if err != nil {

@@ -21,8 +21,8 @@ func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	return state.Rules(l.store.StateAt(at))
 }
 
-// ProtectNonce returns the result of state.ProtectNonce after the newest applied entry. It waits
-// until that entry is projected.
+// ProtectNonce returns the nonce that the next change of client protection must exceed, after the
+// newest applied entry (see state.ProtectNonce). It waits until that entry is projected.
 func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
 	at := l.Applied()
 	if err := l.projector.await(ctx, at); err != nil {
@@ -31,7 +31,7 @@ func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
 	return state.ProtectNonce(l.store.StateAt(at))
 }
 
-// Mode returns the mode that the applied entries have set.
+// Mode returns the mode after the newest applied entry. It waits until that entry is projected.
 func (l *Ledger) Mode(ctx context.Context) (state.Mode, error) {
 	at := l.Applied()
 	if err := l.projector.await(ctx, at); err != nil {

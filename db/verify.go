@@ -119,6 +119,8 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 	switch r.Kind {
 	case sql.VerifySignatures, sql.VerifyProofs:
 		o.Signatures, o.Proofs = r.Kind == sql.VerifySignatures, r.Kind == sql.VerifyProofs
+		// These checks need no balances, so they can begin at the newest sync point before the
+		// range.
 		point, found, err := l.store.PointAt(r.From-1, false)
 		if err != nil {
 			return nil, err
