@@ -62,6 +62,8 @@ func setupProtect(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// protectDirectory submits the change to the ledger in the party's directory, and returns the index
+// of its entry.
 func protectDirectory(
 	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
 ) (_ juno.Index, err error) {
@@ -95,6 +97,8 @@ func protectCluster(
 	if err != nil {
 		return 0, err
 	}
+	// Look at the settings even if the submission has failed, because the change may have been
+	// committed all the same.
 	submitErr := k.Admin(ctx, juno.KindMode, change.Payload())
 	for {
 		on, since, err := protection(ctx, k)

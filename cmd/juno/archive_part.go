@@ -14,6 +14,8 @@ import (
 // Read as an export, it would seem damaged.
 func refuseLaterPart(ctx context.Context, path string) error {
 	var from, last juno.Index
+	// The name of an archive's file has its first and last entry. A file that begins with entry 1
+	// continues nothing.
 	if n, _ := fmt.Sscanf(filepath.Base(path), "%d-%d.juno", &from, &last); n < 2 || from < 2 {
 		return nil
 	}

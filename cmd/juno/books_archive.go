@@ -20,7 +20,9 @@ type booksArchiver struct {
 	root string
 	o    archiver.Options
 	// open keeps each book's archiver between rounds, because a new one lists the whole archive.
-	open   map[string]*bookArchiver
+	open map[string]*bookArchiver
+	// warned has the warnings about the root that were printed, so that later rounds do not repeat
+	// them.
 	warned []string
 }
 

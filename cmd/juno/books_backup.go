@@ -39,6 +39,7 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 		return fmt.Errorf("back up the names of the books: %w", err)
 	}
 	err = eachBook(ctx, c, books, func(c cli.Console, b bookroot.Book) error {
+		// Without a readable genesis there is no ledger to copy.
 		if b.Genesis == nil {
 			return b.Problem
 		}

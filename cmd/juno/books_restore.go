@@ -145,8 +145,8 @@ func restoreBook(
 	return installTokens(c, waiting, path)
 }
 
-// updateBook appends the entries that a restored book lacks from an archive of --from. It does not
-// change a book that has taken over.
+// updateBook appends the entries that a restored book lacks, from the first archive of --from that
+// is ahead of it. It does not change a book that has taken over.
 func updateBook(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 	newer := slices.IndexFunc(o.Sources, func(source string) (isNewer bool) {
 		if backend.IsCopy(path) && salvage.KindOf(source) == salvage.Archive {

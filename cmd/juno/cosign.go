@@ -93,6 +93,8 @@ func (t *terms) sign(
 		return nil, nil, err
 	}
 	err = t.CheckDeal(ctx, l, text)
+	// The ledger does not accept this text as a deal. Unless --until asks for a deal, fall back to
+	// an ordinary command.
 	if refusal, ok := errors.AsType[*juno.RefusalError](err); ok && t.until == "" {
 		fmt.Fprintf(c.Err, "note: this file cannot wait while %s sends other commands, because it "+
 			"is no deal: %s\n", t.Name, refusal.Message)

@@ -89,6 +89,8 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if o.To, err = objects.Open(d.to, vfs.OS{}); err != nil {
 			return err
 		}
+		// An export or an archive is restored into a temporary ledger first. No key signs such a
+		// dataset.
 		if d.connect == "" && salvage.KindOf(path) != salvage.Directory && !d.follow {
 			write := func(l *embedded.Ledger) error {
 				o.ID = l.Directory().Genesis.ID()
@@ -116,6 +118,8 @@ func openSource(
 		return nil, nil, err
 	}
 	o.ID = dir.Genesis.ID()
+	// The dataset is signed by the client of --as, or else by the node, or else by the default
+	// client.
 	key, err := dir.NodeKey()
 	if as != "" {
 		key, err = dir.ClientKey(as)

@@ -65,7 +65,8 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 type moduleText struct {
 	name, text string
 	// adopt allows the upgrade of versions that other clients have deployed.
-	adopt   bool
+	adopt bool
+	// bundled is true for a module of a contract that comes with Juno.
 	bundled bool
 }
 
@@ -178,6 +179,8 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if err != nil {
 		return err
 	}
+	// The bundled text calls functions that the ledger's older rules lack. Deploy the earlier text
+	// of the same contract, which package rules2 keeps.
 	if m.bundled && !journal && rules2.Refuses(m.text) {
 		earlier, err := readWith(rules2.Text, []string{m.name})
 		if err != nil {
@@ -201,6 +204,8 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	}
 	if err := outcomeError(&outcomes[0]); err != nil {
 		code := outcomes[0].Result.Code
+		// Under older rules, a call of a newer function fails with one of these codes, whose
+		// message does not name the remedy.
 		if !journal && rules2.Refuses(m.text) &&
 			(code == hopper.CodeUnbound || code == juno.CodeLanguage) {
 			return fmt.Errorf("%w\n%s needs rules version %d: run juno upgrade first", err, m.name,

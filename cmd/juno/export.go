@@ -85,6 +85,8 @@ func setupExport(set *flag.FlagSet) cli.Action {
 }
 
 func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) (err error) {
+	// The writers of parquet and ledger need the open ledger, so they are nil here and are set
+	// below.
 	write, known := map[string]exportWriter{
 		"csv": e.writeCSV, "json": writeJSON, "sql": writeSQL, "parquet": nil,
 		"xlsx": exporter.WriteXLSX, "ledger": nil,
@@ -199,7 +201,8 @@ func (e *exportCall) query() (string, error) {
 	return "SELECT * FROM " + e.table, nil
 }
 
-// at returns the index at which the table is read: the point of --as-of, or else the head.
+// at returns the index at which the table is read: the point of --as-of, or the head if that flag
+// is absent or 0.
 func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Index, error) {
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil

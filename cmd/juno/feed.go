@@ -147,6 +147,8 @@ func feedCluster(ctx context.Context, c cli.Console, path, as string, o feed.Opt
 		return err
 	}
 	defer k.Close()
+	// Follow the head of the cluster's log, and wait until it is known. Otherwise a cluster that
+	// was not reached yet would look empty.
 	k.Track()
 	if err := k.Meet(ctx); err != nil {
 		return err

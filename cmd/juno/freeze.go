@@ -45,6 +45,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			if err != nil {
 				return err
 			}
+			// A single node that is not running cannot be reached over the network, so its
+			// directory is resumed in this process.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
 				return resumeDirectory(ctx, c, party, s, change)
 			}
@@ -114,6 +116,7 @@ func (s *signing) approveMode(
 }
 
 // modeCommand returns the subcommand and flags with which another party signs the same change.
+// numbered is true if the user has chosen the change's number with --number.
 func modeCommand(m *juno.ModeChange, numbered bool) string {
 	text := "resume DIR"
 	switch {
@@ -129,6 +132,8 @@ func modeCommand(m *juno.ModeChange, numbered bool) string {
 	if m.HoldDeadlines {
 		text += " --hold-deadlines"
 	}
+	// A reason with control characters is left out, because it is not safe to print. The other
+	// party need not repeat it.
 	if m.Reason != "" && juno.Clean(m.Reason) == m.Reason {
 		text += " --reason " + shellWord(m.Reason)
 	}
@@ -149,6 +154,7 @@ func submitMode(ctx context.Context, k *backend.Remote, change *juno.ModeChange)
 	return confirmed, nil
 }
 
+// haltOrResume submits an approved halt or resume to a cluster, and prints the outcome.
 func haltOrResume(
 	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
 ) error {

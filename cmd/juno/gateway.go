@@ -106,6 +106,8 @@ func gatewayToDirectory(
 	if err := archive.Prepare(ctx, backendOptions(c), path); err != nil {
 		return err
 	}
+	// Ask any shell that has the directory open to release it. That shell then writes through the
+	// gateway. A backup is not opened for writing yet, so it needs no lock.
 	if !backend.IsBackup(path) {
 		backend.AskForLock(path)
 	}
@@ -141,6 +143,8 @@ func gatewayToBooks(
 func openServed(
 	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {
+	// attach lets other programs write through the directory's socket, and keeps asking the
+	// ledger's witnesses for cosignatures.
 	attach := func(ledger *embedded.Ledger) (detach func()) {
 		unshare := service.Share(log, ledger)
 		unwitness := keepWitnessed(ctx, cli.Console{Err: o.Err}, ledger)
@@ -182,6 +186,8 @@ func gatewayToCluster(ctx context.Context, c cli.Console, path string, o serve.O
 		return err
 	}
 	defer k.Close()
+	// Follow the head of the cluster's log, and wait until it is known. Otherwise a cluster that
+	// was not reached yet would look empty.
 	k.Track()
 	if err := k.Meet(ctx); backend.Transient(err) {
 		fmt.Fprintf(c.Err, "warning: %v\n", err)

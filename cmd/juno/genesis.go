@@ -33,6 +33,8 @@ func setupGenesis(set *flag.FlagSet) cli.Action {
 		if *format != "text" && *format != "json" {
 			return cli.Usagef("--format %.40q: want text or json", *format)
 		}
+		// Update the directory's proofs of membership changes first, so that the newest are
+		// published.
 		if info, err := os.Stat(words[0]); err == nil && info.IsDir() && *publish != "" {
 			if _, err := openUpdated(ctx, c, words[0]); err != nil {
 				return err

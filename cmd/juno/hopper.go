@@ -108,6 +108,8 @@ func setupHopperTest(set *flag.FlagSet) cli.Action {
 func warn(c cli.Console, ran *script.Command) {
 	warning := ran.Warning
 	operator := slices.ContainsFunc(ran.Signers, func(s hopper.Signer) bool { return s.Operator })
+	// The names of the bundled contracts are reserved: only an operator may deploy the first
+	// version.
 	for _, op := range ran.Ops {
 		if op.Kind == hopper.OpDeploy && op.Version == 1 && !operator &&
 			slices.Contains(contracts.Names(), op.Name) {

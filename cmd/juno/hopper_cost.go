@@ -36,6 +36,7 @@ func hopperCost(_ context.Context, c cli.Console, words []string) error {
 	r := script.Runner{
 		Prelude: script.Prelude,
 		Ran: func(c *script.Command) {
+			// Commands are grouped by the function that they call, and deployments by their module.
 			f, gas := c.Form, c.Gas
 			name := f.Name
 			if len(f.List) > 0 {

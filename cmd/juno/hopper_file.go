@@ -30,6 +30,8 @@ func readHopperFile(path string) (string, error) {
 // comment. It does not change string literals.
 func withLineFeeds(text string) (string, error) {
 	out := []byte(text)
+	// quoted and comment say whether position i is in a string or in a comment. decided is true
+	// after the first line end, and convert is true if that was a lone CR.
 	var quoted, comment, decided, convert bool
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -43,6 +45,8 @@ func withLineFeeds(text string) (string, error) {
 		case c == '\n':
 			comment, decided = false, true
 		case c == '\r':
+			// Handle a run of CRs at once. If an LF follows, they are part of that line end, and
+			// stay.
 			rest := strings.TrimLeft(text[i:], "\r")
 			end := len(text) - len(rest)
 			switch {

@@ -64,7 +64,8 @@ type repl struct {
 	// typed has the inputs that have succeeded, for :save.
 	typed []string
 	// tried has the commands that change the state, for :send.
-	tried   []*script.Command
+	tried []*script.Command
+	// refused counts the inputs that have failed, for the exit code.
 	refused int
 }
 
@@ -90,6 +91,7 @@ func hopperRepl(ctx context.Context, c cli.Console, words []string) (err error) 
 	if err := talk.Run(ctx); err != nil {
 		return err
 	}
+	// Try a form that was never closed, so that its error is reported.
 	if r.pending != "" {
 		r.try(r.pending)
 	}

@@ -78,6 +78,8 @@ var importOptions = [][2]string{
 	{"match-days", "how many `days` a row and its entry can be apart (default 5)"},
 }
 
+// importSwitches lists the name and the help of the boolean flags of juno import that are passed to
+// the importer.
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
@@ -148,6 +150,8 @@ func setupImportFile(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// options returns the importer's options. The flags are applied after the rules file, so that they
+// override it.
 func (i *importCall) options() (o importer.Options, err error) {
 	if i.rules != "" {
 		err = bookfile.ReadRules(i.rules, o.Set)
@@ -170,6 +174,8 @@ func (i *importCall) read(
 	if o, err = i.options(); err != nil {
 		return nil, o, err
 	}
+	// o.Place is the ledger's argument in the commands that messages suggest, so it is quoted for a
+	// shell.
 	o.Name, o.Place = filepath.Base(name), path
 	if strings.ContainsAny(path, " \t\"\\$&;()*?") {
 		o.Place = "'" + path + "'"
@@ -177,6 +183,8 @@ func (i *importCall) read(
 	if i.connect != "" {
 		o.Place = "--connect " + o.Place
 	}
+	// The reader of a file asks for the currencies' decimal places only if it needs them, so the
+	// ledger is opened for that on demand.
 	o.File.Scales = sync.OnceValues(func() (map[string]int, error) {
 		readOnly := importer.Options{As: o.As, DryRun: true}
 		ledger, _, closeLedger, err := i.open(ctx, c, path, &readOnly)
@@ -240,6 +248,7 @@ func printable(text string) string {
 }
 
 func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
+	// The number of rows is known only after the file is read, so the limit is set twice.
 	defer limitImportHeap(0)()
 	file, o, err := i.read(ctx, c, path, name)
 	if err != nil {

@@ -136,6 +136,7 @@ func initAlone(
 
 // firstPayment returns example commands for a first payment, which suit the ledger's rules version.
 func firstPayment(g *juno.Genesis) string {
+	// The field Contracts holds the rules version.
 	if g.Contracts < juno.RulesJournal {
 		return `a first payment there:
   CreateCurrency USD 2

@@ -91,7 +91,8 @@ func ledgerToJoin(path, hash, transport string) (*enrol.Ledger, error) {
 	return l, nil
 }
 
-// sayJoined reports each key, and what its owner does next.
+// sayJoined reports each key, and what its owner does next. A client's or administrator's key that
+// is already enrolled needs no further step.
 func sayJoined(c cli.Console, path string, g *juno.Genesis, joined []enrol.Joined) {
 	fmt.Fprintf(c.Out, "ledger %s in %s\n", g.ID(), path)
 	for _, j := range joined {

@@ -149,8 +149,8 @@ type keyClient interface {
 // keyChange makes one change of keys.
 type keyChange func(keyClient) (juno.Outcome, error)
 
-// changeKey makes a change of keys as the named client. If path is a clients' directory, the change
-// goes to its cluster. Otherwise it goes to the ledger in that directory.
+// changeKey makes a change of keys as the named client. If cluster is true or path is a clients'
+// directory, the change goes to its cluster. Otherwise it goes to the ledger in that directory.
 func changeKey(
 	ctx context.Context, c cli.Console, path, name string, cluster bool, change keyChange,
 ) (err error) {

@@ -32,6 +32,8 @@ The passphrase is read from the terminal, or from the file named by JUNO_PASSPHR
 	Setup: convertKey((*keyfile.File).Decrypt, "%s is not encrypted any more\n"),
 }
 
+// convertKey returns the setup of a subcommand that replaces a key file by the result of convert.
+// done is the format of the final message, which gets the file's name.
 func convertKey(
 	convert func(*keyfile.File) (*keyfile.File, error), done string,
 ) func(*flag.FlagSet) cli.Action {

@@ -48,13 +48,17 @@ approve, and any other client can submit the change; otherwise an operator can m
 // keyOpCall is one run of juno key enrol, replace or revoke. Administrators may have to approve
 // these changes.
 type keyOpCall struct {
-	c          cli.Console
-	s          *signing
+	c cli.Console
+	s *signing
+	// path is the directory, and word is the argument after it: the file of a key request, or a key
+	// id.
 	path, word string
 	sender     string // --as
 	cluster    bool   // --connect
 }
 
+// setupKeyOp returns the setup of a subcommand that calls run. word names the argument after the
+// directory in usage errors.
 func setupKeyOp(
 	word string, run func(*keyOpCall, context.Context) error,
 ) func(*flag.FlagSet) cli.Action {
@@ -102,6 +106,8 @@ func (k *keyOpCall) enrol(ctx context.Context) error {
 	return k.finish(ctx, op)
 }
 
+// replace replaces a client's key by the key in the request. oldID is the value of --old. If it is
+// empty, the old key is taken from the file of --with, or else it is the client's newest key.
 func (k *keyOpCall) replace(ctx context.Context, oldID string) error {
 	r, err := k.request()
 	var old juno.KeyID
@@ -138,6 +144,8 @@ func (k *keyOpCall) replace(ctx context.Context, oldID string) error {
 	return k.finish(ctx, juno.NewKeyOp(r, old))
 }
 
+// revoke revokes the key with the id k.word. A change that administrators approve must also name
+// the key's owner and role, which are looked up in the ledger.
 func (k *keyOpCall) revoke(ctx context.Context) error {
 	id, err := juno.ParseKeyID(k.word)
 	switch {
@@ -234,6 +242,7 @@ func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool,
 	// A payload must have a request number. The sender sets the real one.
 	op.Request = 1
 	clients, err := party.Dir.ClientNames()
+	// Only a client can submit a change of keys. sends is true if there is one to do so.
 	p, sends := party.Progress(op.Approvals()), len(clients) > 0 || k.sender != ""
 	switch {
 	case err != nil:

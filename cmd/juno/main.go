@@ -7,11 +7,11 @@
 // action's error becomes the exit code. An error of the type cli.ExitCode means that the action has
 // printed its own message.
 //
-// The comments use these terms, which docs/GLOSSARY.md explains in full:
+// The comments use these terms, most of which docs/GLOSSARY.md explains in full:
 //
 //   - A ledger's directory has its genesis, keys, log and state. A clients' directory has no log or
-//     state, and serves to reach a cluster. The flag --connect names one. In the code,
-//     that flag is often called far, and the connection k.
+//     state, and serves to reach a cluster. The flag --connect names one. In the code, that flag
+//     is often called far, and the connection k.
 //   - The head is the last committed entry. An entry is certified once a quorum has signed for it.
 //   - An export is one file with a ledger's history. An archive is a copy of the log in a folder or
 //     a bucket, and a round is one pass that extends it.
@@ -27,7 +27,16 @@
 //     its sender sends other commands.
 //   - A recovery continues a ledger, the predecessor, as a successor with new nodes and a new hash.
 //   - A verification is pinned to a ledger by --ledger. A known entry is an index and a hash, from
-//     --known, that the verified history must contain.
+//     --known, that the verified history must contain. A check is undecided if the input lacks the
+//     data for it.
+//   - A pending entry reserves money until its deadline, when it expires or is paid. It is overdue
+//     if that deadline has passed and the ledger has not ended it yet.
+//   - A key request is the public file, FILE.pub, with which the owner of a key asks to enrol it.
+//   - A receipt proves one entry or the result of one query. An audit package is a folder with the
+//     books of a period and their receipts.
+//   - A scrub is a pass in which a node rereads its files, to find and repair damage.
+//   - Hopper is the language of contracts. A contract consists of modules, and a form is one
+//     expression in parentheses.
 package main
 
 import (

@@ -54,8 +54,9 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if err != nil {
 		return err
 	}
+	// The change is to be completed in this run, which needs the cluster. Wait for the nodes now,
+	// before a key is generated.
 	if !s.shared() && !party.Reached() {
-		// Wait for the nodes before a key is generated.
 		if err := m.awaitCluster(ctx, c, party); err != nil {
 			return err
 		}
@@ -83,6 +84,7 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 		return err
 	}
 	p := change.Progress()
+	// No administrator has signed, and there is no file in which to pass the change on.
 	if !s.shared() && len(p.Approved) == 0 && !p.Complete() {
 		return needsSignOnly(cosign.ErrNoAdminKey)
 	}
@@ -95,6 +97,8 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	return m.say(c, change)
 }
 
+// awaitCluster waits until a quorum of the nodes responds, and lets the party learn the newest
+// membership from them.
 func (m *membershipCall) awaitCluster(ctx context.Context, c cli.Console, p *cosign.Party) error {
 	k, err := connectParty(ctx, c, p, (*backend.Remote).AwaitQuorum)
 	if errors.Is(err, cosign.ErrNoAdminKey) && m.Action.NewKeyRole() != 0 {
@@ -128,6 +132,7 @@ func (m *membershipCall) change(party *cosign.Party) (*cosign.Change, error) {
 // take effect. It allows for a few elections on a slow network.
 const changeWithin = 30 * time.Second
 
+// submit sends a fully signed change to the cluster, and waits until it is in force.
 func (m *membershipCall) submit(
 	ctx context.Context, c cli.Console, party *cosign.Party, change *cosign.Change,
 ) (err error) {
@@ -144,6 +149,7 @@ func (m *membershipCall) submit(
 	if m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover {
 		peers := k.Nodes(ctx)
 		m.comet = diagnosis.OnCometBFT(peers)
+		// change.Home is the new node's directory, if this party has it.
 		if change.Home != nil {
 			if err := inheritRetention(c, change.Home, k.Members(), peers); err != nil {
 				return err

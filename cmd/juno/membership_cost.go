@@ -42,6 +42,8 @@ func (m *membershipCall) confirmCosts(
 	return nil
 }
 
+// quorumCost returns a warning if the membership next would endanger the quorum, given which nodes
+// respond now. It returns "" if there is nothing to warn of, or if the nodes cannot be reached.
 func quorumCost(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
 ) string {

@@ -128,8 +128,10 @@ func (m *membershipCall) readNodeWords(words []string) (err error) {
 		}
 		words = words[:len(words)-1]
 	}
+	// At most one word is left, the optional NODEDIR.
 	m.NodeDir = strings.Join(words, "")
 	switch {
+	// An action that enrols a key needs a source for it: NODEDIR, --member, or the file of --with.
 	case m.Action.NewKeyRole() != 0 && m.NodeDir+m.member+*m.signing.with == "":
 		return cli.Usagef("want NODEDIR, in which a new key is generated, or --member FILE.pub")
 	case m.Address != "":
@@ -151,10 +153,12 @@ func (m *membershipCall) readRotated(word string) error {
 	} else {
 		m.NodeDir = word
 	}
+	// Without --connect, a change that is passed on in a file is signed in the node's directory.
 	if m.path == "" && m.signing.shared() {
 		m.path = m.NodeDir // the node's owner need not be an administrator
 	}
 	switch dir, err := datadir.Open(word); {
+	// The ledger has no administrators, so its membership can never change.
 	case err == nil && recovery.Alone(dir.Genesis):
 		err = fmt.Errorf("%s has no administrators who could approve a new node key. It gets one "+
 			"with a new identity: juno restore %[1]s COPY --to LAST_INDEX, and then juno recover "+

@@ -173,6 +173,7 @@ func withDownload(
 	}
 	defer scratch.Remove()
 	o := restore.Options{Sources: []string{*path}, Warn: warnTo(c)}
+	// restore.Run requires this function, but there is nothing to inspect here.
 	o.Inspect = func(*embedded.Ledger) error { return nil }
 	*path = filepath.Join(scratch.Path, "copy-of-"+filepath.Base(*path))
 	err = withCluster(ctx, c, name, &o, func() error {

@@ -23,8 +23,10 @@ type phase struct {
 	printer     sync.WaitGroup
 }
 
+// startPhase begins showing the progress of a phase. The caller must call stop once.
 func startPhase(c cli.Console, label string) *phase {
 	s := &phase{bar: shell.NewProgressBar(c.Err, label), quit: make(chan struct{})}
+	// A terminal has the bar, and needs no lines.
 	if file, ok := c.Err.(*os.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
 			return s

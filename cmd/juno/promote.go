@@ -165,6 +165,8 @@ func (p *promotion) useArchive(ctx context.Context, address string) error {
 	return archiver.WriteSetting(dir, address)
 }
 
+// run opens the directory twice. The first time it catches up and runs the checks, and the second
+// time the directory takes over. It then stores the promotion record in the archive.
 func (p *promotion) run(ctx context.Context) (err error) {
 	o, change, err := p.prepare(ctx)
 	if err != nil {
@@ -232,6 +234,7 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 	for _, problem := range inventory.Compare(ctx, ledger.Directory(), ledger.Directory(), 0) {
 		warnTo(p.c)(problem)
 	}
+	// Ask for a confirmation if a recovery has replaced this ledger.
 	if text := ledger.Internal(inside.Key{}).Guard().Last().Superseded(); text != "" {
 		if err := confirmTakeover(p.c, text); err != nil {
 			return o, nil, err
@@ -280,6 +283,8 @@ func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, er
 func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error {
 	guard := ledger.Internal(inside.Key{}).Guard()
 	var failure error
+	// The guard compares the directory with the archive. It does so again after the round, because
+	// only the archive shows whether the record was stored.
 	found := guard.Check(ctx)
 	if found.HasFiles() && !found.IsFenced() {
 		failure = p.round(ctx, ledger, guard.Archive)

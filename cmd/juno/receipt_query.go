@@ -80,7 +80,7 @@ func (f *queryFlags) receipt(
 }
 
 // includeFiles replaces each call of read_csv in a query by the contents of its file, and drops the
-// arguments that only named those files.
+// arguments that only named those files. remote is true if the query goes to a cluster.
 func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool) error {
 	s, err := expand.Scope{Dialect: q.Dialect, Args: q.Args, Remote: remote}.Expand(ctx, q.Text)
 	if err != nil || s.Text == q.Text {

@@ -91,6 +91,8 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 	}
 	if r.Objection != "" {
 		fmt.Fprintf(w, "not reconciled: %s\n", printable(r.Objection))
+		// A balance that proves nothing, because the opening balance was derived from it, is no
+		// failure.
 		return r.Unconfirmed
 	}
 	fmt.Fprintln(w, "reconciled")

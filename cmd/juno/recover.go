@@ -92,8 +92,8 @@ func warnTo(c cli.Console) func(string) {
 	return func(text string) { printWarnings(c, []string{text}) }
 }
 
-// openSources verifies the sources of a recovery. It returns all of them, and the one with whose
-// head the ledger would continue.
+// openSources verifies the sources of a recovery. It returns all of them, and best, the one with
+// whose head the ledger would continue. best is nil if there are no paths.
 func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []string) (
 	all []*successor.Source, best *successor.Source, err error,
 ) {
@@ -110,6 +110,9 @@ func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []st
 	return all, best, err
 }
 
+// inspectSources implements juno recover inspect. It prints the head that a recovery from the
+// sources would have. For a source of a predecessor, it prints the entries that the recovery has
+// lost.
 func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 	dir, err := datadir.Open(words[0])
 	if err != nil {
@@ -150,6 +153,7 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 		}
 		printSources(c, current)
 		printHead(c, dir, best.Head, current)
+		// A copy that was restored to a point in time leaves later entries behind on purpose.
 		if !successor.ModeOf(best, current).Rewound {
 			warnOfArchived(ctx, c, best.Pos.Index, current, words[1:])
 		}
@@ -282,6 +286,7 @@ func openSuccessor(path string) (*datadir.Directory, error) {
 func openSeed(
 	ctx context.Context, c cli.Console, g *juno.Genesis, head juno.Index, paths []string,
 ) (from *successor.Source, err error) {
+	// The loop below may stop at the first source, so check now that the others can be opened.
 	for _, path := range paths[1:] {
 		if _, err := salvage.Open(ctx, path, g.ID(), warnTo(c)); err != nil {
 			return nil, err
@@ -296,6 +301,8 @@ func openSeed(
 	return from, err
 }
 
+// seedNode implements juno recover seed. It copies the predecessor's history, up to the head of the
+// recovery, into the directory of a new node.
 func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	dir, err := openSuccessor(words[0])
 	if err != nil {
@@ -310,6 +317,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	archiver.InheritRound(dir, words[1], warnTo(c))
+	// The source has entries after the head, which the recovered ledger lacks.
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {
 			warnTo(c)(err.Error())

@@ -102,8 +102,8 @@ func printRecoveryMode(c cli.Console, mode recovery.Mode) {
 	}
 }
 
-// warnOfOldClients prints a note if the recovery has a mode, because releases before 0.5.0 cannot
-// read such a genesis.
+// warnOfOldClients prints a note if any field of the recovery's mode is set, because releases
+// before 0.5.0 cannot read such a genesis.
 func warnOfOldClients(c cli.Console, mode recovery.Mode) {
 	if mode == (recovery.Mode{}) {
 		return

@@ -40,6 +40,9 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	fmt.Fprintf(c.Out, ", from %s\n", h.Source)
 	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
 		"administrators.")
+	// held is the last entry that any source has, with or without a certificate. damaged is the
+	// last entry after the head that a source has lost to damage. A source that may have lost the
+	// end of its log says as little about the newest entries as a backup does.
 	var damaged, held juno.Index
 	backups, otherEngine := "", false
 	for _, s := range all {
@@ -50,6 +53,8 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 		}
 	}
 	known, err := dir.Epochs()
+	// Print the most certain statement about a loss. A single voter acknowledges entries before it
+	// certifies them, so its uncertified entries count too.
 	switch {
 	case err == nil && len(known) > len(h.Epochs):
 		fmt.Fprintf(c.Err, "warning: entries are lost for certain: %s knows that entry %d, a "+
@@ -123,6 +128,8 @@ var errLostEntries = errors.New("entries of the superseded ledger were lost: tel
 func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successor.Source) error {
 	lost, err := s.Lost(ctx, r)
 	var fork juno.Index
+	// Without the recovery's head, the source's log cannot show for certain which of its entries
+	// were kept. Its archive may still prove that it has forked.
 	if !lost.HasHead {
 		fork = forkFromArchive(ctx, c, s.Source)
 	}

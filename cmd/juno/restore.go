@@ -175,11 +175,13 @@ func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, er
 	return words, errors.Join(refuseEmpty(set, "connect"), checkReader(set))
 }
 
+// setupImport is the setup of juno snapshot import.
 func setupImport(set *flag.FlagSet) cli.Action {
 	return restoreAction(set, &restore.Options{}, runRestore)
 }
 
-// restoreAction adds the flags that juno restore and juno snapshot import share.
+// restoreAction adds the flags that juno restore and juno snapshot import share. The returned
+// action takes the words SOURCE and DIR, completes o, and calls restoreTo.
 func restoreAction(
 	set *flag.FlagSet, o *restore.Options,
 	restoreTo func(ctx context.Context, c cli.Console, path string, o restore.Options) error,
@@ -298,6 +300,8 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 	return err
 }
 
+// refuseSource is refuse with the advice to use another copy. It leaves that out for a source from
+// a later release, which is not damaged.
 func refuseSource(c cli.Console, source string, err error) error {
 	code := refuse(c, source, err, "text")
 	if !errors.Is(err, juno.ErrNewer) {
@@ -323,6 +327,7 @@ type restored struct {
 func (r *restored) print(c cli.Console) {
 	pinned := ""
 	switch {
+	// The note is for a ledger whose identity was not checked. A terminal gets its longer form.
 	case r.Verdict.Pinned || r.isBook:
 	case shell.IsTerminal(c.Out):
 		pinned = " (its hash was not compared with one that you expect; --ledger does that)"
@@ -355,6 +360,8 @@ func (r *restored) print(c cli.Console) {
 	r.printNext(c)
 }
 
+// printNext prints how the operator makes the copy accept writes. r.Rewound is true if the copy
+// ends at the point of --to, and r.CanWrite if it has the node's key.
 func (r *restored) printNext(c cli.Console) {
 	const readOnly = "it is read-only, because a write would fork the ledger; to continue it: "
 	switch dir := shellWord(r.path); {

@@ -142,11 +142,13 @@ func (f *follower) step(ctx context.Context) error {
 		return f.checkSetting()
 	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
 		return nil // the caller ends the command
+	// These errors end the command: any error in a directory that has taken over but is not the
+	// primary, and a refusal that is not transient. Before the first success, so does any other
+	// error that is not transient, because it is most likely a mistake in the command.
 	case f.hasTakenOver(), !f.isTransient(err) && (first || isRefusal(err)):
 		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
 			abandoned.follows = true
 		}
-		// Before the first success, an unknown error is most likely a mistake in the command.
 		return explainFailure(f.c, f.path, f.options, err)
 	}
 	f.failing = true

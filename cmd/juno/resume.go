@@ -56,9 +56,9 @@ func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bo
 	o.warnOfContracts(c.Err, holds)
 }
 
-// isEmbedded reports whether a party's directory belongs to the only node of a ledger, which
-// administrators cannot reach over the network. If the ledger has administrators, the directory
-// must have the node's key and must not be in use.
+// isEmbedded reports whether a party's directory is to be resumed in this process, and not over the
+// network. That is so if the ledger has one voter and no administrators. With one voter and
+// administrators, the directory must also have the node's key, and must not be in use.
 func isEmbedded(party *cosign.Party) bool {
 	m := party.Members()
 	if len(m.Voters) > 1 || m.AdminThreshold == 0 {
@@ -71,7 +71,7 @@ func isEmbedded(party *cosign.Party) bool {
 	return err == nil && lock.Close() == nil
 }
 
-// resumeDirectory makes a directory the only writer, and holds or releases its deadlines.
+// resumeDirectory makes a directory the primary, and holds or releases its deadlines.
 func resumeDirectory(
 	ctx context.Context, c cli.Console, party *cosign.Party, s *signing, change *juno.ModeChange,
 ) error {

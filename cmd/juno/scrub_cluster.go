@@ -31,6 +31,8 @@ type nodeScrub struct {
 	err          error
 }
 
+// scrubCluster starts a scrub on every node of a cluster, waits for them all, and prints a line for
+// each. It connects as the client with the given name.
 func scrubCluster(ctx context.Context, c cli.Console, path, name string) error {
 	k, err := connect(ctx, c, path, name)
 	if err != nil {

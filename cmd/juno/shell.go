@@ -109,6 +109,8 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if *far != "" || backend.IsClientDirectory(path) {
 			return s.runConnected(ctx, c, path, how)
 		}
+		// quorum is the default of --read, but a node's own directory is read by quorum only if the
+		// flag is really given.
 		byQuorum := false
 		set.Visit(func(f *flag.Flag) { byQuorum = byQuorum || f.Name == "read" })
 		return s.runHere(ctx, c, path, byQuorum && how == client.Quorum)

@@ -41,6 +41,8 @@ func statusOfCluster(
 	s := look()
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
+	// final is what the cluster had committed at the first look. Lag is measured against it,
+	// because a busy cluster keeps committing.
 	for final := s.Committed(); s.Transient(final) && waiting.Err() == nil; {
 		select {
 		case <-waiting.Done():

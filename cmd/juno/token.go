@@ -89,6 +89,7 @@ func (t *tokenFlags) create(c cli.Console, name, role string) error {
 	if err != nil {
 		return err
 	}
+	// The line's optional fields go before the role, so they are added to its front.
 	if limit.Limited() {
 		role = caller.FormatLimit(limit) + " " + role
 	}
@@ -123,7 +124,7 @@ func (t *tokenFlags) create(c cli.Console, name, role string) error {
 func parseExpiry(text string) (string, error) {
 	at, err := journal.ParseTime(text)
 	if _, notDate := journal.ParseDate(text); notDate == nil {
-		// ParseTime rounds this up to the next midnight.
+		// A date means the end of that day. ParseTime rounds this time up to the next midnight.
 		at, err = journal.ParseTime(text + "T23:59:59.9999Z")
 	}
 	switch {
@@ -165,6 +166,7 @@ func (t *tokenFlags) continuesLine(out io.Writer) bool {
 	if err == nil {
 		return len(text) > 0 && text[len(text)-1] != '\n'
 	}
+	// The file cannot be read. If it is standard output, at least its size is known.
 	if redirection(out) == "" {
 		return false
 	}

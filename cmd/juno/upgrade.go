@@ -168,6 +168,7 @@ func upgradeCluster(
 	nodes := k.Client.Status(within)
 	cancel()
 	var obstacles []error
+	// done stays true if every voter reports that the ledger already has the new rules.
 	done := true
 	for i := range nodes {
 		n := &nodes[i]

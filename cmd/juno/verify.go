@@ -92,6 +92,7 @@ func memoryFlag(set *flag.FlagSet) func() int64 {
 		if !givenFlags(set)["memory"] {
 			return 0
 		}
+		// The cap keeps the conversion to bytes from overflowing.
 		return int64(min(*memory, 1<<20) << 30)
 	}
 }
@@ -200,6 +201,9 @@ func (v *verifyCall) check(
 	if err := want.against.extend(verdict); err != nil {
 		return refuse(c, path, err, v.format)
 	}
+	// A ledger's directory gets further checks, which its log cannot decide: whether its keys can
+	// sign, whether the archive has the entries that the log has dropped, and whether it is out of
+	// date.
 	if dir, err := datadir.Open(path); err == nil && verdict.Verified() {
 		warnOfKeys(ctx, c, dir)
 		if verdict.Start.Index > 0 {
@@ -275,6 +279,7 @@ func printJSON(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
+// pathKind is the kind of thing that juno verify is given.
 type pathKind int
 
 const (
@@ -394,6 +399,9 @@ func report(
 		}
 	default:
 		wrong := printFindings(c.Out, v.Findings)
+		// v.Missing names something that is not proven, although nothing wrong was found in it. For
+		// example, state/ could not be compared, or the history begins with a state that only one
+		// node claims.
 		if errors.Is(v.Missing, files.ErrNotCompared) {
 			fmt.Fprintf(c.Out, "BAD unchecked  %s; --state=false skips this check\n",
 				juno.Clean(v.Missing.Error()))

@@ -92,7 +92,8 @@ func (o *otherLedger) resolveKnown(all []juno.Pos) (rest []juno.Pos, _ error) {
 	return rest, nil
 }
 
-// shares returns an error unless the ledger has the position at. A nil ledger accepts any position.
+// shares returns an error unless the ledger has the position at, so that both have the same history
+// up to there. A nil ledger accepts any position.
 func (o *otherLedger) shares(at juno.Pos) error {
 	if o == nil {
 		return nil
@@ -177,6 +178,7 @@ func (v *verifyCall) withAgainst(
 			// An entry after the verified ones may never be committed.
 			head: min(verdict.Held.Index, ledger.Head().Index),
 		}
+		// done closes the restored ledger, if restoreWhole has made one.
 		done := func() error { return nil }
 		other.restoreWhole = sync.OnceFunc(func() {
 			if whole, closeIt, err := withArchived(ctx, c, ledger, o); err != nil {

@@ -50,7 +50,8 @@ func (v *verifyCall) verifyReceipt(
 		}
 		successor = published.Genesis
 	}
-	// With a successor, --ledger names either of the two ledgers.
+	// With a successor, --ledger names either of the two ledgers. If it names the successor, the
+	// receipt itself is verified without a pin, and must then be in the successor's history.
 	pinned, pinnedSuccessor := want.pinned, juno.ClusterID{}
 	if successor != nil && successor.ID() == pinned {
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
@@ -83,6 +84,7 @@ func (v *verifyCall) verifyReceipt(
 	return printReceiptReport(c, proven.receiptReport, compared, v.format)
 }
 
+// proveReceipt parses and verifies the receipt of a query or of an entry.
 func proveReceipt(text []byte, pinned juno.ClusterID) (*provenReceipt, error) {
 	if juno.IsQueryReceipt(text) {
 		r, err := juno.ParseQueryReceipt(text)

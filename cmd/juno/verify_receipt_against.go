@@ -44,6 +44,7 @@ func (o *otherLedger) compareReceipt(
 	var same bool
 	var err error
 	switch entry, _ := r.receiptReport.(*verify.Report); {
+	// The receipt is a query receipt.
 	case entry == nil:
 		var verdict ties.Verdict
 		verdict, err = o.compareRows(ctx, c, r.query)
@@ -52,6 +53,7 @@ func (o *otherLedger) compareReceipt(
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}
+	// The entry is a command, and the receipt has its result.
 	case entry.Result != nil && entry.Request != 0:
 		what = "result"
 		same, err = o.sameResult(ctx, r.at.Index, entry.Result)
@@ -72,6 +74,8 @@ func (o *otherLedger) compareReceipt(
 	return fmt.Sprintf("%s, and gives the same %s\n%s", proven, what, o.describeKnown()), nil
 }
 
+// compareRows runs the query of a receipt on the ledger, at the receipt's entry and with its
+// settings, and compares the rows.
 func (o *otherLedger) compareRows(
 	ctx context.Context, c cli.Console, r *juno.QueryReceipt,
 ) (ties.Verdict, error) {
@@ -91,6 +95,7 @@ func (o *otherLedger) compareRows(
 	verdict, err := ties.Compare(run, juno.Query{
 		Text: text, Args: r.Args, At: r.At, Whole: true, Shared: true,
 	}, r.Rows)
+	// A receipt has its warnings as comments in its SQL text. Print only the others.
 	printWarnings(c, slices.DeleteFunc(warnings,
 		func(warning string) bool { return strings.Contains(r.SQL, warning) }))
 	return verdict, err
