@@ -45,7 +45,9 @@ type Options struct {
 	// those that are a plain OK. The check of balances needs them if Replay is not set.
 	Results func(from, to juno.Index) (map[juno.Index]juno.Result, error)
 
-	Known    []juno.Pos      // positions that the chain must go through
+	// Known lists positions that the chain must go through. Each is compared when its entry is
+	// given, so a position beyond the last entry is not a fault; To reports missing entries.
+	Known    []juno.Pos
 	Recorded []RecordedState // state hashes that the replay must meet
 	Workers  int             // goroutines that verify signatures; 0: one per core
 	// StateBytesMax limits the memory of each state that the audit builds for a Replay; 0 means no
@@ -88,6 +90,7 @@ func New(o Options) (*Auditor, error) {
 	if o.StateAt == (juno.Pos{}) {
 		o.StateAt = o.Start
 	} else if o.StateAt != o.Start {
+		// The state is valid only for a chain that goes through its position.
 		o.Known = append(slices.Clip(o.Known), o.StateAt)
 	}
 	if o.Proofs && o.Members == nil {
@@ -156,12 +159,15 @@ func (o *Options) prefix(view state.View) (*state.Prefix, error) {
 	if err != nil {
 		return nil, fmt.Errorf("audit: state at the start: %w", err)
 	}
+	// An entry that records a recovery of the cluster is valid only if the genesis lists it.
 	p.Inherit(o.Genesis)
 	want := o.Genesis.IDOf(p.Config().Epoch)
 	if cluster := p.Keyring().Cluster(); p.Last() != o.StateAt.Index || cluster != want {
 		return nil, fmt.Errorf("audit: state of entry %d in cluster %s, want that of entry %d in "+
 			"cluster %s", p.Last(), cluster.Short(), o.StateAt.Index, want.Short())
 	}
+	// Recalled fails if the state lies inside a client's batch, whose earlier entries are needed to
+	// validate the rest.
 	if err := p.Recalled(); err != nil {
 		return nil, fmt.Errorf("audit: state at the start: %w", err)
 	}
@@ -234,7 +240,8 @@ func (a *Auditor) link(e *juno.Chained, link *juno.EntryHeader) {
 			})
 		case hash != e.Hash:
 			keep(&a.chain, fault{e.Index, e.Hash.String(), hash.String(), detailHash})
-		// The next case has no body, because outOfOrder records the fault itself.
+		// The first entry that is given has no header before it, so its order is not checked. The
+		// case has no body, because outOfOrder records the fault itself.
 		case a.before.Type.Valid() && a.outOfOrder(*link, e.Index):
 		case e.Index >= a.chain.From && a.options.before(e.Index):
 			a.chain.Items++
@@ -257,6 +264,7 @@ func (a *Auditor) outOfOrder(header juno.EntryHeader, index juno.Index) bool {
 	return false
 }
 
+// known compares a known position with the hash that the log has at its index.
 func (a *Auditor) known(p juno.Pos, hash juno.Hash) {
 	if p.Hash != hash {
 		keep(&a.chain, fault{p.Index, p.Hash.String(), hash.String(), detailKnown})
@@ -343,8 +351,8 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 	return findings, cmp.Or(err, a.tooNew(findings))
 }
 
-// compareBooks compares the balances with the postings, provided that all entries before To have
-// been posted.
+// compareBooks compares the balances with the postings. If entries before To are missing or could
+// not be executed, it records that as the fault instead.
 func (a *Auditor) compareBooks(b *books, end juno.Index) error {
 	if to := a.options.To; to != 0 && end != to {
 		keep(&b.finding, fault{end, "the postings of all entries", "nothing", detailMissing})

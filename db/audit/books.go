@@ -15,7 +15,8 @@ const CheckBalances = "balances"
 // balancesFunc yields balances in any order.
 type balancesFunc = func(yield func(account, currency string, amount juno.Amount) bool) error
 
-// books adds up the postings of every account.
+// books is the check of balances. It adds up the postings of every account, beginning with the
+// balances of the state at the start, and compares the sums with Options.Balances.
 type books struct {
 	finding juno.Finding
 	below   state.View // the state before the first entry
@@ -58,9 +59,13 @@ func (b *books) entry(e *juno.Entry, r *juno.Result) error {
 	return nil
 }
 
+// post adds an amount, which is negative for a debit, to the sum of an account.
 func (b *books) post(name, currency string, amount juno.Amount, index juno.Index) error {
 	if name == state.TransitAccount {
-		return nil // it has no balance; the sums of the currencies cover it
+		// The transit account stands for money that a program has withdrawn and not yet deposited.
+		// It has no stored balance. If money stayed there, the balances of its currency would not
+		// add up to zero, which compare reports.
+		return nil
 	}
 	before, _, _, err := b.holds(name, currency)
 	if err != nil {
@@ -155,6 +160,8 @@ func (b *books) missing(all balancesFunc) error {
 	})
 }
 
+// wrong records a balance that differs from its postings. The fault is placed at last, the log
+// index of its last posting, or at the first checked entry if it has no posting.
 func (b *books) wrong(name, currency string, last juno.Index, expected, actual string) {
 	keep(&b.finding, fault{
 		max(last, b.finding.From), expected, actual,

@@ -36,8 +36,8 @@ type joint struct {
 	last  juno.Pos
 }
 
-// NewChain returns a check of the entries that follow start, up to but not including to. The chain
-// must go through the known positions.
+// NewChain returns a check of the entries that follow start, up to but not including to. If a range
+// contains the index of a known position, it must have that position's hash there.
 func NewChain(start juno.Pos, to juno.Index, known ...juno.Pos) *Chain {
 	return &Chain{
 		finding: juno.Finding{Check: CheckChain, From: start.Index + 1, To: to, OK: true},
@@ -50,6 +50,8 @@ func (c *Chain) Stretch(entries []juno.Chained) {
 	if len(entries) == 0 {
 		return
 	}
+	// The first entry is not checked here, because the hash before it is in another range. Finish
+	// checks it.
 	var bad *fault
 	for i := 1; i < len(entries) && bad == nil; i++ {
 		bad = follows(entries[i-1].Pos(), &entries[i])
@@ -109,6 +111,8 @@ func (c *Chain) Finish() juno.Finding {
 	at := c.start
 	for _, j := range c.joints {
 		if j.first.Index != at.Index+1 {
+			// The ranges have a gap or overlap. The check after the loop reports the entry after at
+			// as missing, unless at is the last entry that was expected.
 			break
 		}
 		if hash := j.link.Chain(at.Hash, j.first.Index); hash != j.first.Hash {

@@ -2,7 +2,8 @@ package audit
 
 import "juno"
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// These names were released in Juno 0.1.0, and are kept so that programs still compile. See
+// docs/UPGRADING.md.
 
 // Deprecated: use [juno.Chained].
 type Chained = juno.Chained

@@ -7,6 +7,12 @@
 //
 // # Concepts
 //
+// A position is the index of a log entry with its chain hash, which covers all entries up to it. An
+// epoch is a period with one membership, a fixed set of voting nodes; a Config entry ends it. A
+// commit certificate is the votes of a quorum for a position. The state is what executing the log
+// gives: a set of elements, each a key and a value. An atomic batch is a head entry followed by
+// commands that are all applied or all refused.
+//
 // A [Finding] is the outcome of one check over a range of entries: how many items were checked,
 // and, if something is wrong, the first wrong entry, what was expected there and what was found.
 //
@@ -29,9 +35,11 @@
 //
 // # Guarantees
 //
-// Entries that pass were signed by the clients, in that order, and committed by quorums of the
-// memberships that follow from the genesis or the state that the caller trusts. A check reports
-// only its first fault, which does not stop the other checks.
+// If the chain, signatures and proofs pass, the checked commands were signed by their clients. The
+// entries up to [Auditor.Proven] were also committed, in that order, by quorums of the memberships
+// that follow from the genesis or the state that the caller trusts. Later entries are no fault,
+// but nothing proves that they were committed. A check reports only its first fault, which does not
+// stop the other checks.
 //
 // # What it does not do
 //

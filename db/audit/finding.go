@@ -9,5 +9,6 @@ type fault struct {
 	detail           string
 }
 
-// keep records a fault in a finding, unless that has a fault at an earlier entry.
+// keep records a fault in a finding, unless the finding has a fault at the same or an earlier
+// entry.
 func keep(f *juno.Finding, bad fault) { f.Fail(bad.index, bad.expected, bad.actual, bad.detail) }

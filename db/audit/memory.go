@@ -14,9 +14,10 @@ import (
 // elements: each takes some forty bytes beyond its key and value, and no pointer that the garbage
 // collector must follow.
 //
-// Elements are records in blocks of memory: length of the key (2), length of the value (4),
-// capacity for the value (4), key, value. A reference to a record is its block and its offset
-// there, plus 1.
+// Elements are records in blocks of memory. A record has the length of the key (2 bytes), the
+// length of the value (4), the capacity for the value (4), the key and the value. A reference to a
+// record holds the number of its block in the high bits, and its offset in that block plus 1 in the
+// low bits, so no reference is 0.
 type Memory struct {
 	below  state.View // the state underneath, or nil
 	seed   maphash.Seed
@@ -26,7 +27,7 @@ type Memory struct {
 	// orders is indexed by the first byte of the key, which is the element's kind. Most elements
 	// are of kinds that are never scanned, and so never sorted.
 	orders [256]keyOrder
-	// used is the memory that it takes, and bytesMax its limit; 0 means no limit.
+	// used is the number of bytes counted so far, and bytesMax its limit; 0 means no limit.
 	used, bytesMax int64
 	reserve        func(bytes int64) error // see Options.Reserve
 }
@@ -48,7 +49,8 @@ const (
 	// memoryOrderBytes is what an element takes in its keyOrder, and in a copy of it.
 	memoryOrderBytes = 24
 	// memoryAdmitsFactor is how many times its own size an element takes in a state.Prefix that is
-	// built from it. That holds keys and request windows, decoded and in maps.
+	// built from the state. A Prefix keeps the elements that decide which entries are valid, such
+	// as the keys of clients, decoded and in maps (see state.Kind.Admits).
 	memoryAdmitsFactor = 5
 )
 
@@ -126,6 +128,7 @@ func (m *Memory) Put(key, value []byte) error {
 			copy(valueOf(r), value)
 			return nil
 		}
+		// The value has outgrown its record, so it gets a new one. The old record is not reused.
 		next, err := m.add(key, value)
 		if err == nil {
 			m.table[i] = next

@@ -9,8 +9,8 @@ import (
 	"juno/internal/storage/executor"
 )
 
-// memoryExecutor executes on a Memory, for an audit that was given no executor. It shares only the
-// state machine with a node, so tests compare the two.
+// memoryExecutor executes entries on a Memory, for an audit that was given no executor. It runs the
+// same state machine as a node, but uses none of a node's storage.
 type memoryExecutor struct {
 	state   *Memory
 	hash    state.SetHash
@@ -19,6 +19,8 @@ type memoryExecutor struct {
 	effects state.Effects
 }
 
+// newMemoryExecutor returns an executor that begins at the state view. It reads all elements of
+// that state once, to compute their hash.
 func newMemoryExecutor(view state.View, o *Options) (*memoryExecutor, error) {
 	x := &memoryExecutor{state: o.newMemory(o.StateBytesMax), machine: state.NewMachine()}
 	x.state.below = view
@@ -40,8 +42,8 @@ func (x *memoryExecutor) ApplySome(entries []juno.Entry) ([]juno.Result, error) 
 	if err != nil {
 		return nil, &executor.EntryError{Index: entries[0].Index, Err: err}
 	}
-	// Fold must come before Put, because the old values that it reads are in the memory that Put
-	// overwrites.
+	// Fold collects the entry's changes for a later update of the state hash. It must come before
+	// Put, because the old values that it reads are in the memory that Put overwrites.
 	x.changes.Fold(&x.effects)
 	for i := range x.effects.Writes {
 		w := &x.effects.Writes[i]
@@ -55,6 +57,9 @@ func (x *memoryExecutor) ApplySome(entries []juno.Entry) ([]juno.Result, error) 
 	return []juno.Result{result}, nil
 }
 
+// apply executes the first of the entries. If that entry is the head of an atomic batch, the
+// machine first looks at the whole batch, to decide whether all its commands are applied or all are
+// refused.
 func (x *memoryExecutor) apply(entries []juno.Entry) (juno.Result, error) {
 	if last := executor.AtomicEnd(&entries[0]); last > 0 {
 		err := x.machine.Decide(x.state, func(yield func(*juno.Entry) bool) {

@@ -27,7 +27,8 @@ func (m *Memory) compareKey(ref uint64, key []byte) int {
 
 func (m *Memory) compareRefs(a, b uint64) int { return m.compareKey(a, keyOf(m.record(b))) }
 
-// sort makes a run of the fresh keys.
+// sort makes a run of the fresh keys, and merges it with the shortest runs until each run is again
+// more than twice as long as the next.
 func (m *Memory) sort(o *keyOrder) {
 	run, n := o.fresh, len(o.runs)
 	if len(run) == 0 {
@@ -78,7 +79,8 @@ func (m *Memory) keys(prefix, from []byte) func() []byte {
 	}
 }
 
-// Scan implements state.View.
+// Scan implements state.View. It merges the elements of m with the elements of the state
+// underneath. If both have a key, the value in m wins.
 func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
 	next := m.keys(prefix, from)
 	own, stopped, failed := next(), false, error(nil)

@@ -92,7 +92,8 @@ func (p *pool) keep(f *juno.Finding, bad fault) {
 	keep(f, bad)
 }
 
-// add queues a signature over an envelope. It waits while all workers are busy.
+// add queues the signature of an envelope for verification, with the bytes that it signs. When that
+// fills a job, add sends the job, and waits if the workers' queue is full.
 func (p *pool) add(s item, cluster juno.ClusterID, e *juno.Envelope) {
 	j := p.fill
 	s.start, s.signature = len(j.messages), e.Signature
@@ -103,6 +104,7 @@ func (p *pool) add(s item, cluster juno.ClusterID, e *juno.Envelope) {
 	}
 }
 
+// send passes the job that is being filled to the workers, and begins the next one.
 func (p *pool) send() {
 	p.jobs <- p.fill
 	select {

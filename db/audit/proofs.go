@@ -71,6 +71,7 @@ func (p *proofs) fail(at juno.Index, expected string, err error) {
 func (p *proofs) entry(e *juno.Chained, header juno.EntryHeader) {
 	p.window.add(e, header)
 	if e.Type == juno.EntryConfig {
+		// Only the first Config entry of an epoch ends it.
 		if _, twice := p.ends[e.Term.Epoch()]; !twice {
 			p.ends[e.Term.Epoch()] = e.Pos()
 		}
@@ -211,8 +212,9 @@ func (p *proofs) finish() {
 	p.send()
 	for epoch := uint32(1); p.members.Of(epoch) != nil; epoch++ {
 		at := p.members.Of(epoch).Begin()
-		// at is where the memberships say that the previous epoch ended. on is where the log ends
-		// it: at its Config entry or, if none was seen, at the log's own entry with that index.
+		// at is where the proven memberships say that the previous epoch ended, and on is where the
+		// log ends it. If the log has shown no Config entry of that epoch, the log's entry with the
+		// same index is compared, as long as the window still has it.
 		on, held := p.ends[epoch-1]
 		if h, near := p.window.HashAt(at.Index); near && !held {
 			on, held = juno.Pos{Index: at.Index, Hash: h}, true
@@ -224,7 +226,8 @@ func (p *proofs) finish() {
 	}
 }
 
-// claim notes a certificate of an epoch that nobody has proven.
+// claim notes a certificate of an epoch whose membership is not proven. conclude reports it as a
+// fault.
 func (p *proofs) claim(epoch uint32, c *juno.QuorumCertificate) {
 	u := p.unknown[epoch]
 	if u == nil {
@@ -250,6 +253,7 @@ func (p *proofs) conclude() {
 			why = fmt.Sprintf("no quorum of epoch %d committed entry %d, which names its voters",
 				epoch-1, end.Index)
 		}
+		// The fault is placed at the first entry that is known to belong to the unproven epoch.
 		keep(&p.finding, fault{
 			at, fmt.Sprintf("a proven membership of epoch %d", epoch),
 			fmt.Sprintf("only the word of %s, in %d certificates",

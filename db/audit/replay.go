@@ -71,7 +71,9 @@ func newReplay(view state.View, o *Options) (*replay, error) {
 	return r, nil
 }
 
-// begin prepares the execution.
+// begin prepares the execution. The caller of the audit may supply an executor and signed
+// checkpoints by passing an executor.State as Options.State. Otherwise the entries are executed in
+// memory.
 func (r *replay) begin(view state.View, o *Options) (err error) {
 	given, _ := view.(executor.State)
 	r.executor, r.checkpoints = given.Executor, cmp.Or(given.Checkpoints, &executor.Checkpoints{})
@@ -86,6 +88,7 @@ func (r *replay) begin(view state.View, o *Options) (err error) {
 	slices.SortFunc(r.recorded, func(a, b RecordedState) int {
 		return cmp.Compare(a.Index, b.Index)
 	})
+	// A state hash may have been recorded for the starting state itself.
 	r.meet(o.StateAt)
 	return r.failed
 }
@@ -142,6 +145,7 @@ func (r *replay) run() {
 // take collects an entry for the executor, which gets an atomic batch once all of it is there.
 func (r *replay) take(e *juno.Chained) {
 	r.waiting, r.size = append(r.waiting, e.Entry), r.size+len(e.Payload)
+	// Outside an atomic batch, the entry may be the head of the next one. AtomicEnd is 0 if not.
 	if e.Index > r.atomicEnd {
 		r.atomicEnd = executor.AtomicEnd(&e.Entry)
 	}
@@ -155,7 +159,8 @@ func (r *replay) take(e *juno.Chained) {
 	}
 }
 
-// execute executes the entries that wait.
+// execute executes the waiting entries before the position whole, and empties waiting. The entries
+// of an incomplete atomic batch are therefore dropped, which happens only at the end of the audit.
 func (r *replay) execute() {
 	for rest := r.waiting[:r.whole]; len(rest) > 0 && r.running(); {
 		results, err := r.executor.ApplySome(rest)
@@ -184,8 +189,10 @@ func (r *replay) computeHash() bool {
 	return r.running()
 }
 
-// meet compares the state after an entry with the states recorded up to it. An atomic batch has no
-// state before its end, so a record from inside a batch counts as a difference.
+// meet compares the state after the entry at with the recorded states up to that entry, and passes
+// its hash to the checkpoints. It executes the waiting entries only if one of them needs the hash.
+// An atomic batch has no state before its end, so a record from inside a batch counts as a
+// difference.
 func (r *replay) meet(at juno.Pos) {
 	due := func() bool { return len(r.recorded) > 0 && r.recorded[0].Index <= at.Index }
 	if !due() && !r.checkpoints.Wants(at.Index) || !r.computeHash() {

@@ -11,8 +11,8 @@ import (
 // CheckSignatures is the name of the check of validity and signatures.
 const CheckSignatures = "signatures"
 
-// validity checks that every entry is valid after the log before it, and queues its signature for
-// verification.
+// validity is the check of signatures. It checks that every entry is valid after the log before it,
+// and queues the entry's signature for verification.
 type validity struct {
 	finding juno.Finding
 	prefix  *state.Prefix
@@ -56,6 +56,8 @@ func (v *validity) entry(e *juno.Entry) {
 func (v *validity) signature(e *juno.Entry) {
 	envelope, signed, err := juno.ClientEnvelope(e)
 	if err != nil || !signed {
+		// Two kinds of entries count as checked although nothing is queued for them: a command of a
+		// batch, which its head signs, and a key operation, whose signatures Prefix.Append checks.
 		if err == nil && (e.Type == juno.EntryCommand || e.Type == juno.EntryKeyOp) {
 			v.finding.Items++
 		}
@@ -63,6 +65,7 @@ func (v *validity) signature(e *juno.Entry) {
 	}
 	signer, known := v.prefix.Keyring().Lookup(envelope.Key)
 	if !known {
+		// Prefix.Append refuses an entry with an unknown key.
 		return
 	}
 	v.finding.Items++
@@ -86,8 +89,10 @@ func (v *validity) refuse(e *juno.Entry, err error) {
 // forget marks all entries as committed, so that the prefix frees the data for undoing them.
 func (v *validity) forget() { v.prefix.Committed(v.prefix.Last()) }
 
-// tooNew returns a juno.ErrNewer if voters have committed an entry of a later release, and nothing
-// is wrong before it. An unknown version that no certificate covers stays a finding.
+// tooNew returns an error that wraps juno.ErrNewer if the audit stopped at an entry that needs a
+// later release of Juno, a certificate proves that entry, and nothing is wrong before it. The log
+// may then be correct, and this release cannot check it. Without a certificate the entry may be
+// forged, so it stays an ordinary fault.
 func (a *Auditor) tooNew(findings []juno.Finding) error {
 	v, proven := a.valid, a.Proven()
 	if v == nil || v.newer == nil || !a.chain.OK || proven == nil ||

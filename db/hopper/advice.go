@@ -12,9 +12,11 @@ import (
 // first parse. The advice is not part of the outcome that nodes agree on.
 func (m *machine) advise(e *Error) {
 	if e.Code == CodeRequire || e.Code == CodeFail {
-		return // the program has given its own message
+		// The program has given its own message.
+		return
 	}
 	if m.limits != nil && strings.Contains(e.Message, outsideScope) {
+		// The usual hint for the code would not help: the sender's scope is the cause.
 		return
 	}
 	e.Message = articles.Replace(e.Message)
@@ -29,6 +31,8 @@ func (m *machine) advise(e *Error) {
 			return
 		}
 		if e.Code == CodeUnbound {
+			// An unknown name that is an argument, and resembles no function, may be a text without
+			// its quotes.
 			called := around == nil || around.List[0] == at
 			if e.Advice = forTests(at.Name); e.Advice != "" {
 				return
@@ -38,6 +42,8 @@ func (m *machine) advise(e *Error) {
 			}
 			return
 		}
+		// Find the call whose signature to show. That is usually the list around the wrong
+		// argument, but an error of arity is reported at the call itself.
 		if around == nil || e.Code == CodeArity && len(at.List) > 0 {
 			around = at
 		}
@@ -136,6 +142,7 @@ func forTests(name string) string {
 	return ""
 }
 
+// isForm reports whether Forms describes a special form with the given name.
 func isForm(name string) bool {
 	return slices.ContainsFunc(Forms(), func(f Function) bool { return f.Name == name })
 }

@@ -81,6 +81,9 @@ func (m *machine) literal(t *typ, cell *juno.Value) (string, bool) {
 	case juno.Integer, juno.Boolean, juno.LogIndex:
 		text = NewInt(cell.Integer).String()
 	}
+	// The value is written as a literal of the parameter's type, whatever its SQL type is. For
+	// example, the SQL text '12.50' becomes 25%2 for a Rat. The text of the call is then parsed and
+	// checked like any command.
 	switch t.kind {
 	case kindText:
 		var b strings.Builder

@@ -181,7 +181,8 @@ func (c *checker) unite(pos Pos, t, u *typ, what string) *typ {
 const twoBranches = "one branch gives a %s, another one a %s"
 
 // expr compiles a form and returns its code and its type. want is the expected type, or nil. It is
-// only a hint that decides the types of literals and lambdas: the result may have another type.
+// a hint, which for example makes the literal 1 a Rat and gives the parameters of a lambda their
+// types. The result may have another type; check enforces one.
 func (c *checker) expr(f *Form, want *typ) (code, *typ) {
 	run, t := c.form(f, want)
 	if len(t.parts) > 0 && t.count() > typeSizeMax {
@@ -212,6 +213,8 @@ func (c *checker) form(f *Form, want *typ) (code, *typ) {
 	return c.call(f, want)
 }
 
+// literal compiles a literal. An integer has the type Int, but becomes a Rat where a Rat is wanted,
+// and a Nat where a Nat is wanted and it is not negative.
 func (c *checker) literal(f *Form, want *typ) (code, *typ) {
 	v, t, pos := f.Value, typeOf(f.Value), f.Pos
 	if n, ok := v.(Int); ok && want != nil {
@@ -225,6 +228,7 @@ func (c *checker) literal(f *Form, want *typ) (code, *typ) {
 	return constant(pos, v), t
 }
 
+// constant returns code that yields v.
 func constant(pos Pos, v Value) code {
 	return func(f *frame) Value {
 		f.m.charge(pos, 1)
@@ -300,6 +304,8 @@ func (c *checker) use(pos Pos, v *variable, borrow bool) (code, *typ) {
 			c.used = append(c.used, v)
 		}
 	}
+	// up is the number of lambdas between the variable's declaration and this use, and so the
+	// number of frames to go up at run time.
 	slot, up := v.slot, c.scope.level-v.scope.level
 	if up == 0 {
 		return func(f *frame) Value {

@@ -168,6 +168,8 @@ func (c *checker) logic(f *Form, _ *typ) (code, *typ) {
 	for i, e := range f.List[1:] {
 		runs[i] = c.check(e, typeBool)
 		if k == nil {
+			// The later operands may be skipped. The fork therefore begins with an empty branch, so
+			// that end refuses an operand that uses a linear variable.
 			k = c.fork()
 			k.end(f.Pos, typeBool)
 			continue
@@ -190,6 +192,8 @@ func (c *checker) logic(f *Form, _ *typ) (code, *typ) {
 func (c *checker) require(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 2, 2)
 	test, k := c.check(f.List[1], typeBool), c.fork()
+	// The message is evaluated only if the condition is false, so it must not use a linear
+	// variable. The first, empty branch makes the second end refuse that.
 	k.end(f.Pos, typeUnit)
 	text := c.check(f.List[2], typeText)
 	k.end(f.Pos, typeUnit)
@@ -203,6 +207,7 @@ func (c *checker) require(f *Form, _ *typ) (code, *typ) {
 	}, typeUnit
 }
 
+// failForm types (fail text).
 func (c *checker) failForm(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 1, 1)
 	text, pos := c.check(f.List[1], typeText), f.Pos
@@ -258,6 +263,8 @@ type clause struct {
 	first int
 }
 
+// matching returns the code of a match: it evaluates value and runs the first clause for its
+// variant.
 func matching(pos Pos, value code, all []clause) code {
 	return func(f *frame) Value {
 		f.m.charge(pos, 2)
@@ -290,6 +297,7 @@ type variant struct {
 	matched bool
 }
 
+// variants returns the cases of the type t that a match must cover. f is the matched expression.
 func (c *checker) variants(f *Form, t *typ) []*variant {
 	switch t.kind {
 	case kindOption:
@@ -329,6 +337,7 @@ func (c *checker) pattern(p *Form, t *typ, of []*variant) string {
 		return name
 	}
 	for _, v := range of {
+		// The pattern may qualify the variant with the name of its module.
 		if v.name != name && (t.data == nil || t.data.module+"."+v.name != name) {
 			continue
 		}
@@ -359,6 +368,7 @@ func (c *checker) declareParts(names []*Form, fields []field) {
 			if t.linear() { // rule: linear-match-part
 				c.fail(n.Pos, CodeUnused, "_ would lose a %s", t)
 			}
+			// The field gets no variable, but needs a slot, because matching copies all fields.
 			c.scope.slots++
 			with[at(i)] = c.fresh()
 			continue

@@ -54,6 +54,8 @@ func (fn *function) sign(params []param, result *typ) {
 	}
 }
 
+// speaksOfParam reports whether the type depends on a parameter, as (Asset c) does on c. Its index
+// is then a placeholder such as "@0".
 func (t *typ) speaksOfParam() bool {
 	return strings.HasPrefix(t.index, "@") || slices.ContainsFunc(t.parts, (*typ).speaksOfParam)
 }
@@ -147,6 +149,7 @@ func (c *checker) call(f *Form, want *typ) (code, *typ) {
 	return callFunction(f.Pos, fn, a.runs), result
 }
 
+// callNative returns the code of a call of a built-in function. runs computes the arguments.
 func callNative(pos Pos, fn *function, in context, runs []code) code {
 	return func(f *frame) Value {
 		m := f.m
@@ -158,6 +161,8 @@ func callNative(pos Pos, fn *function, in context, runs []code) code {
 	}
 }
 
+// callFunction returns the code of a call of a module's function. runs computes the arguments that
+// are not implicit.
 func callFunction(pos Pos, fn *function, runs []code) code {
 	places, title := fn.places, fn.title()
 	return func(f *frame) Value {
@@ -271,8 +276,10 @@ func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 	if fn.speaks {
 		a.indices = make(map[string]string)
 	}
+	// The type variable b is the accumulator and the result of fold. It begins as the wanted type,
+	// so that the start value 0 is a Rat where a Rat is wanted.
 	if fn.name == "fold" && want != nil && !want.open() {
-		a.types = map[string]*typ{"b": want} // so that 0 is a Rat where one is wanted
+		a.types = map[string]*typ{"b": want}
 	}
 	types := make([]*typ, len(args))
 	for _, functions := range []bool{false, true} {
@@ -285,6 +292,8 @@ func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 			if fn.speaks {
 				a.indices[at(place(i))] = c.index(e)
 			}
+			// If the type of the parameter is known, the argument is checked against it. Otherwise
+			// the argument's own type determines the rest of it.
 			if !t.open() {
 				a.runs[i], types[i] = c.check(e, t), t
 				continue
@@ -297,6 +306,8 @@ func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 			c.infer(e.Pos, t, types[i], a)
 		}
 	}
+	// Coerce last, because a later argument may have widened a type variable, for example from Int
+	// to Rat.
 	for i, e := range args {
 		a.runs[i] = c.coerce(e.Pos, a.runs[i], types[i], a.resolve(fn.params[place(i)].typ))
 	}

@@ -20,6 +20,7 @@ func (c *checker) typ(f *Form, params map[string]string) *typ {
 	return t
 }
 
+// anyTyp is typ without the limit on the size of the whole type.
 func (c *checker) anyTyp(f *Form, params map[string]string) *typ {
 	if f.Kind == FormName {
 		if t := simple[f.Name]; t != nil {
@@ -165,6 +166,9 @@ func (c *checker) construct(f *Form, _ *typ) (code, *typ) {
 	if len(given) != len(k.fields) {
 		c.fail(f.Pos, CodeArity, "%s has %d fields, not %d", k.name, len(k.fields), len(given))
 	}
+	// The fields may be given in any order. places has the declared position of each. with maps the
+	// placeholder of each field to the type index of its value, for the field types that depend on
+	// it.
 	places, with := make([]int, len(given)), make(map[string]string, len(given))
 	for i, g := range given {
 		places[i] = c.fieldPlace(g, k.fields)
@@ -216,6 +220,7 @@ func (c *checker) with(f *Form, _ *typ) (code, *typ) {
 	var runs []code
 	for _, g := range f.List[2:] {
 		place := c.fieldPlace(g, fields)
+		// Replacing a field on which another field's type depends would make that type wrong.
 		if fields[place].spoken { // rule: index-with
 			c.fail(g.Pos, CodeIndex, "the type of another field speaks of %s: make a new record",
 				g.head())
@@ -244,6 +249,8 @@ func (c *checker) borrow(f *Form, _ *typ) (code, *typ) {
 		v = c.variable(f.List[1].Name)
 	}
 	if v == nil {
+		// The argument is no variable, which is an error. It is compiled only to choose the
+		// message.
 		_, t := c.expr(f.List[1], nil)
 		if t.linear() {
 			c.fail(f.Pos, CodeDiscard, "a %s would be lost here; give it a name first", t)

@@ -56,6 +56,7 @@ func reservedName(name string) bool {
 	return value || specialForm(name) != nil || name == "else" || name == "_"
 }
 
+// misplaced refuses a module or a declaration that stands where an expression is expected.
 func (c *checker) misplaced(f *Form, _ *typ) (code, *typ) {
 	c.fail(f.Pos, CodeSyntax, "(%s …) cannot stand here: modules stand by themselves, and "+
 		"declarations in a module", f.head())
@@ -88,6 +89,7 @@ func (c *checker) body(pos Pos, forms []*Form, want *typ) (code, *typ) {
 		runs[i], never = run, never || t.kind == kindNever
 	}
 	final, t := c.expr(forms[last], want)
+	// If an earlier form never returns, as (fail "…") does, neither does the body.
 	if never {
 		t = typeNever
 	}
@@ -124,6 +126,7 @@ func (c *checker) let(f *Form, want *typ) (code, *typ) {
 	}, t
 }
 
+// bind types one binding of a let, and returns code that stores its value in the frame.
 func (c *checker) bind(b *Form) code {
 	if b.Kind != FormList || len(b.List) < 2 || len(b.List) > 3 {
 		c.fail(b.Pos, CodeSyntax, "want (NAME VALUE), (NAME TYPE VALUE) or ((NAME NAME) VALUE)")
@@ -143,6 +146,8 @@ func (c *checker) bind(b *Form) code {
 	} else {
 		run, t = c.expr(value, nil)
 	}
+	// A variable that is not linear shares the type index of its value. If d is bound to the
+	// variable c, for example, (Asset d) and (Asset c) are the same type.
 	index := ""
 	if !t.linear() {
 		index = c.index(value)
@@ -154,6 +159,7 @@ func (c *checker) bind(b *Form) code {
 	}
 }
 
+// bindTuple types the binding ((a b) e), which takes a tuple apart.
 func (c *checker) bindTuple(names, value *Form) code {
 	run, t := c.expr(value, nil)
 	if t.kind != kindTuple || len(t.parts) != len(names.List) {
@@ -187,6 +193,8 @@ func (c *checker) lambda(f *Form, want *typ) (code, *typ) {
 				len(wanted)-1)
 		}
 	}
+	// before is the number of the last fresh index outside the lambda. The types of its parameters
+	// and its result must not depend on a later one.
 	outer, outside, before := c.scope, len(c.vars), *c.ids
 	c.scope = &scope{level: outer.level + 1}
 	parts := make([]*typ, 0, len(params.List)+1)
@@ -226,11 +234,14 @@ func (c *checker) lambda(f *Form, want *typ) (code, *typ) {
 	return func(f *frame) Value {
 		f.m.charge(pos, 2)
 		f.m.hold(pos, frameBytes)
+		// The closure refers to this frame and may outlive the call, so the frame's memory stays
+		// counted.
 		f.kept = true
 		return &closure{slots: inner.slots, body: body, up: f}
 	}, &typ{kind: kindFn, parts: append(parts, t)}
 }
 
+// list types (list e…). The elements are coerced to their common type.
 func (c *checker) list(f *Form, want *typ) (code, *typ) {
 	element := typeNever
 	if want != nil && want.kind == kindList {
@@ -265,6 +276,7 @@ func evaluate(f *frame, runs []code) []Value {
 	return all
 }
 
+// tuple types (tuple a b…). A number is coerced to the numeric type that is wanted in its position.
 func (c *checker) tuple(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 2, tupleMax)
 	runs := make([]code, len(f.List)-1)
@@ -287,6 +299,7 @@ func (c *checker) tuple(f *Form, want *typ) (code, *typ) {
 	}, t
 }
 
+// some types (some e).
 func (c *checker) some(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 1, 1)
 	var run code

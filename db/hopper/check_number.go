@@ -19,6 +19,7 @@ func numberForm(name string) special {
 func (c *checker) arithmetic(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 2, -1)
 	op := f.head()
+	// The wanted type is passed on to the operands as a hint, unless the result cannot have it.
 	hint := want
 	if want != nil && (!want.number() || op == "-" && want.kind == kindNat) {
 		hint = nil
@@ -112,6 +113,8 @@ func (m *machine) checkNumber(pos Pos, v interface {
 	if v.tooLarge() {
 		m.fail(pos, CodeNumSize, "the result needs more than %d bits", numberBitsMax)
 	}
+	// A number of up to two words is not charged, which includes every Rat whose parts fit into 64
+	// bits.
 	if n := v.limbs(); n > 2 {
 		m.allocate(pos, 8*n)
 	}
@@ -147,8 +150,8 @@ func (c *checker) sign(f *Form, want *typ) (code, *typ) {
 	}, t
 }
 
-// comparison types (= a b), (< a b) and their like. Numbers of two types are compared as rational
-// ones.
+// comparison types (= a b), (< a b) and the other comparisons. Both operands are coerced to their
+// common type, so an Int and a Rat are compared as two Rats.
 func (c *checker) comparison(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 2, 2)
 	op := f.head()
@@ -211,6 +214,7 @@ func (m *machine) weight(pos Pos, v Value) int64 {
 			parts = []Value{v.Some}
 		}
 	case *Signed:
+		// The key takes 32 bytes, and the signature 64.
 		return 96 + m.weight(pos, v.Value)
 	case *Guard:
 		return 16 + v.bytes()

@@ -88,12 +88,14 @@ func (m *machine) row(pos Pos, i Item, fields int) *Record {
 		return nil
 	}
 	n := m.weight(pos, r)
+	// Every read costs gas, but the row's memory is counted only when the command first loads it.
 	if m.charge(pos, n/32); first {
 		m.hold(pos, n)
 	}
 	return padded(r, fields)
 }
 
+// padded returns r, or a copy of it that is filled up with none to the given number of fields.
 func padded(r *Record, fields int) *Record {
 	if len(r.Fields) < fields {
 		next := *r
@@ -134,6 +136,7 @@ func (c *checker) readRow(f *Form, _ *typ) (code, *typ) {
 		case op == "fetch":
 			return r
 		}
+		// Only take! and delete! get here. Both remove the row.
 		m.write(pos, i, nil, 0)
 		m.touch(pos, module)
 		m.did(pos, Op{Kind: OpDelete, Item: i})
@@ -156,6 +159,8 @@ func (c *checker) writeRow(f *Form, _ *typ) (code, *typ) {
 		m := f.m
 		i, r := m.item(pos, module, t.name, key(f)), row(f).(*Record)
 		m.charge(pos, 5)
+		// put! accepts either case. update! needs an existing row, and insert! and store! a free
+		// key.
 		if op != "put!" {
 			found := m.read(pos, i) != nil
 			if op == "update!" && !found {
@@ -191,6 +196,7 @@ func (c *checker) scan(f *Form, _ *typ) (code, *typ) {
 		if !ok || n > scanMax {
 			m.fail(pos, CodeRange, "a scan of more than %d rows", scanMax)
 		}
+		// The charge includes the command's own writes, because rows looks through all of them.
 		m.charge(pos, 20+25*n+int64(len(m.written)))
 		m.newList(pos, int(n))
 		var all List
@@ -226,6 +232,7 @@ func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 			return Option{}
 		}
 		return Option{Some: r.Fields[place]}
+		// The row is no variable, so a field type that depends on another field gets a fresh index.
 	}, optionOf(fields[place].of(fields, c.fresh()))
 }
 

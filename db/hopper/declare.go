@@ -88,7 +88,7 @@ func (c *checker) newName(f *Form) string {
 	return f.Name
 }
 
-// declareUse reads (use NAME) and (use NAME :hash BYTES).
+// declareUse processes (use NAME) and (use NAME :hash BYTES).
 func (c *checker) declareUse(d *Form) {
 	used := c.machine.pinned(d)
 	if c.module.uses[used.name] != nil {
@@ -125,8 +125,9 @@ func (m *module) reaches(name string, seen map[*module]bool) bool {
 	return false
 }
 
-// pinned returns the module that a (use …) form names. If the form has a hash, the module must have
-// that hash, or must list it in (blesses …) as a text that it replaces.
+// pinned returns the module that a (use …) form names. The form may pin the module to one text by
+// giving its hash. The module must then have that hash, or list it in (blesses …), which declares
+// that the current text may replace the pinned one.
 func (m *machine) pinned(f *Form) *module {
 	if len(f.List) != 2 && len(f.List) != 4 || f.List[1].Kind != FormName {
 		m.fail(f.Pos, CodeSyntax, "want (use NAME) or (use NAME :hash BYTES)")
@@ -156,6 +157,8 @@ func (c *checker) declareType(d *Form) {
 		module: c.module.name, name: name,
 		sum: d.head() == "defsum", resource: d.head() == "defresource",
 	}
+	// A record or a resource has one constructor, with the name of the type. A sum has one for each
+	// variant, which the loop below adds.
 	if !t.sum {
 		c.variantOf(d, t, &ctor{name: name, fields: c.fields(d.List[2:])})
 	} else if len(d.List) < 3 || len(d.List)-2 > variantsMax {
@@ -226,6 +229,8 @@ func (t *typ) speaksOfField(fields []field) bool {
 	return is
 }
 
+// declareConstant types (defconst NAME VALUE). The value is not computed here, but each time that
+// code uses the constant.
 func (c *checker) declareConstant(d *Form) {
 	c.arity(d, 2, 2)
 	k := &constantDecl{form: d.List[2]}
@@ -242,7 +247,8 @@ func (c *checker) begin(writes bool) {
 	c.vars, c.byName, c.used, c.scope, c.writes = nil, nil, nil, &scope{}, writes
 }
 
-// declareStart types (init …) or (migrate …).
+// declareStart types (init …), which runs when the module is first deployed, or (migrate …), which
+// runs when it is upgraded.
 func (c *checker) declareStart(d *Form) {
 	place := &c.module.init
 	if d.head() == "migrate" {
@@ -259,6 +265,7 @@ func (c *checker) declareStart(d *Form) {
 	*place = &block{run: run, slots: c.scope.slots}
 }
 
+// declareInvariant types (invariant NAME CONDITION).
 func (c *checker) declareInvariant(d *Form) {
 	c.arity(d, 2, 2)
 	c.begin(false)
@@ -314,6 +321,8 @@ func (c *checker) signature(forms []*Form, result *Form) ([]param, *typ) {
 		before[name] = at(i)
 		params = append(params, p)
 	}
+	// Each implicit parameter needs an explicit one whose type carries its value. In ({c Text}
+	// (money (Asset c))), c is the currency of money.
 	for i := range params {
 		if p := &params[i]; p.implicit {
 			p.from = slices.IndexFunc(params, func(q param) bool {
@@ -329,6 +338,8 @@ func (c *checker) signature(forms []*Form, result *Form) ([]param, *typ) {
 	return params, c.typ(result, before)
 }
 
+// functionBody compiles the body of fn, which d declares. Inside the body, each placeholder of the
+// signature is replaced by the type index of the parameter's variable.
 func (c *checker) functionBody(d *Form, fn *function) {
 	c.begin(fn.writes)
 	indices := map[string]string{}

@@ -26,6 +26,17 @@
 // names the module, and over what it is passed: an asset, or the evidence (Auth k) that key k
 // signed.
 //
+// The state consists of items ([Item]): accounts, balances, currencies, named guards, modules and
+// the rows of their tables. An account with a floor must not fall below zero, or below a limit that
+// the ledger sets. A command may have a scope, which confines its sender to some accounts and
+// modules. An account outside the scope is hidden: the command can only pay into it.
+//
+// A ledger has a rules version, and a command must give the same outcome under it for ever. Version
+// 3 (juno.RulesJournal) adds reserved names and the terms of accounts, such as a status and a
+// ceiling on the balance. Version 4 (juno.RulesAtomic) adds the rules that all payments share. The
+// State supplies them through optional interfaces (policy.go, payment.go), so a test such as
+// m.payments != nil asks for the rules version.
+//
 // # Passes
 //
 // [Read] parses a text into forms. The checker (check*.go, declare.go) checks their types and
@@ -33,11 +44,19 @@
 // when it is deployed, and again when an interpreter first loads it. Read exec.go first, then
 // check.go.
 //
+// A comment such as "let types (let …)" means that the method checks the types of that form and
+// compiles it. It returns a closure of the type code, which takes the frame that holds the current
+// variables, and the type of the closure's result. Its parameter want is the expected type, or nil.
+// The checker and the machine report an error by panicking in a method named fail, so code after
+// such a call does not run; the interpreter recovers the panic.
+//
 // # Cost
 //
 // Gas is the unit of cost. An operation whose work can grow is charged by the size of its operands,
 // usually before it runs. The same command costs the same gas on every node, whatever an
-// interpreter has cached.
+// interpreter has cached. The numbers that are passed to charge are gas, and the numbers that are
+// passed to allocate and hold are bytes, with 16 for a reference to a value. They are part of the
+// language: changing one would change the outcome of commands in existing logs.
 //
 // # Guarantees
 //

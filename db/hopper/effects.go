@@ -20,11 +20,14 @@ const effectsVersion = 1
 // piece and never deleted.
 const EffectsBytesMax = 768 << 10
 
-// AppendEffects appends the canonical bytes: version (1), number of operations, operations, number
-// of changes, changes. An operation is kind, account, target, currency, name (texts), amount (a
-// value, unit where there is none), item, value, version (uvarint). An item is kind (1) and three
-// texts. A change is an item, the value before and the value after. Where there is no value there
-// is tagNone.
+// AppendEffects appends the canonical bytes of e: the version of the format (1 byte), the number of
+// operations, the operations, the number of changes, and the changes.
+//
+//   - An operation has five texts (kind, account, target, currency and name), its amount or else
+//     unit, an item, an optional value, and the version of a module (uvarint).
+//   - A change has an item, and the optional values before and after.
+//   - An item has its kind (1 byte) and three texts.
+//   - An optional value is tagNone, or tagSome and the value.
 func AppendEffects(b []byte, e *Effects) []byte {
 	b = appendCount(append(b, effectsVersion), len(e.Ops))
 	for i := range e.Ops {

@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// The first byte of an encoded value. docs/FORMATS.md has the table.
+// These tags are the first byte of an encoded value. The comments list what follows the tag.
+// Lengths and numbers of values are uvarints. docs/FORMATS.md has the table.
 const (
 	tagUnit   = 0x00
 	tagFalse  = 0x01
@@ -119,7 +120,8 @@ func appendMagnitude(b []byte, n uint64) []byte {
 	return b
 }
 
-// appendGuard appends kind (1), and what the kind has: number and keys; name; time; parts.
+// appendGuard appends the kind of a guard (1 byte), and then the fields that this kind uses: N and
+// the keys, the name, the time, or the parts.
 func appendGuard(b []byte, g *Guard) []byte {
 	b = append(b, byte(g.Kind))
 	switch g.Kind {
@@ -152,6 +154,8 @@ func ParseValue(b []byte) (Value, error) {
 	return v, nil
 }
 
+// decoder reads values. After its first error its methods return placeholders, and Done reports
+// that error.
 type decoder struct{ *juno.Decoder }
 
 // rest returns the number of unread bytes. It bounds a count of values, because every value takes
@@ -262,6 +266,7 @@ func (d decoder) rational() Rat {
 	return ratOf(r)
 }
 
+// guard reads a guard. nodes counts the conditions read so far, which also bounds the recursion.
 func (d decoder) guard(nodes *int) *Guard {
 	if *nodes++; *nodes > guardNodesMax {
 		d.Fail("a guard of more than %d conditions", guardNodesMax)
@@ -277,6 +282,7 @@ func (d decoder) guard(nodes *int) *Guard {
 			keys[i] = d.key()
 		}
 		made, err := KeysGuard(n, keys...)
+		// KeysGuard sorts the keys. If that changes the encoding, the bytes were not canonical.
 		if err != nil || string(appendGuard(nil, made)) != string(appendGuard(nil,
 			&Guard{Kind: GuardKeys, N: n, Keys: keys})) {
 			d.Fail("keys of a guard that are not sorted, or not right: %v", err)

@@ -72,7 +72,7 @@ const (
 	CodeRequire = juno.Code("E-REQUIRE")
 	CodeFail    = juno.Code("E-FAIL")
 
-	// Resources.
+	// Limits of a command.
 	CodeGas    = juno.Code("E-GAS")
 	CodeMemory = juno.Code("E-MEM")
 	CodeDepth  = juno.Code("E-DEPTH")

@@ -40,8 +40,9 @@ func (x *Interpreter) Exec(state State, env *Env, text string) (*Outcome, error)
 	return x.exec(state, env, text, (*machine).command)
 }
 
-// ExecHoplite is Exec for a program in the language of the prototype, which package hoplite
-// implements. All its transfers are in the given currency. Its gas is the number of its steps.
+// ExecHoplite is Exec for a program in Hoplite, the language of Juno's 2016 prototype, which
+// package hoplite implements. All its transfers are in the given currency. It uses one gas for each
+// step, and at least one.
 func (x *Interpreter) ExecHoplite(
 	state State, env *Env, text, currency string,
 ) (*Outcome, error) {
@@ -63,6 +64,8 @@ func (x *Interpreter) TestGuard(state State, env *Env, g *Guard) (*Outcome, erro
 	})
 }
 
+// exec calls run with a machine for the text, and returns the outcome. Errors leave run as panics,
+// which exec recovers.
 func (x *Interpreter) exec(
 	state State, env *Env, text string, run func(*machine, string) Value,
 ) (out *Outcome, err error) {
@@ -127,6 +130,8 @@ func (m *machine) ended(p any) (*Outcome, error) {
 // CommandSource names the text of the command in positions.
 const CommandSource = "cmd"
 
+// command parses and runs the forms of a text, and returns the value of the last one. It then
+// checks the invariants of the modules that the command changed.
 func (m *machine) command(text string) (value Value) {
 	forms, err := readInto(m.forms[:], CommandSource, text)
 	if err != nil {
@@ -151,6 +156,8 @@ func (m *machine) command(text string) (value Value) {
 			m.deploy(f, text[f.From:f.To])
 			value = Unit{}
 		case "use":
+			// A command needs no (use …) to call a module. The form only checks that the module
+			// exists, and has the given hash if there is one.
 			m.pinned(f)
 		default:
 			value = m.run(f, nil)
@@ -166,6 +173,8 @@ func (m *machine) hoplite(text, currency string) Value {
 	m.limit = GasMax // hoplite limits its own steps, which replace the gas below
 	steps, err := hoplite.Run(text, func(t hoplite.Transfer) error {
 		amount, in := ratOf(t.Amount), context{}
+		// Before juno.RulesAtomic both accounts must exist, and that is checked before anything
+		// else. Under later rules transfer decides, and may create them.
 		if m.payments == nil {
 			m.account(start, t.Source)
 			m.payee(start, t.Target)

@@ -139,6 +139,8 @@ func (n *node) lines(column int) string {
 	}
 	var b strings.Builder
 	b.WriteByte(n.open)
+	// first is the number of parts that stay on the first line, and indent the column of the
+	// others.
 	first, indent := 1, column+2
 	if n.parts[0].open != 0 {
 		indent = column + 1 // a list of bindings or clauses
@@ -149,6 +151,8 @@ func (n *node) lines(column int) string {
 	for i, p := range n.parts {
 		switch {
 		case i == 0:
+		// A comment that stood beside a form stays there. Another part continues the line if it
+		// belongs on the first line and fits there, unless it is a comment or follows one.
 		case p.beside || i < first && !p.comment && !n.parts[i-1].comment && fitsAt(p, at+1):
 			b.WriteByte(' ')
 			at++
@@ -167,6 +171,7 @@ func (n *node) lines(column int) string {
 			at += len(s)
 		}
 	}
+	// The closing bracket must not become a part of a comment.
 	if last := len(n.parts) - 1; last >= 0 && n.parts[last].comment {
 		b.WriteString("\n" + strings.Repeat(" ", column))
 	}

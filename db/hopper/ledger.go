@@ -18,6 +18,9 @@ const systemPrefix = "sys:"
 // for computed numbers, because a balance is stored permanently.
 const balanceBitsMax = 512
 
+// currency returns the currency with the given code, or fails. Here and below, a ledger under
+// juno.RulesAtomic has m.payments set, and then fails with the refusal that package payment has for
+// all kinds of commands.
 func (m *machine) currency(pos Pos, code string) *Currency {
 	c, ok := m.read(pos, Item{Kind: ItemCurrency, Name: code}).(*Currency)
 	if !ok {
@@ -52,6 +55,7 @@ func (m *machine) payee(pos Pos, name string) *Account {
 	return a
 }
 
+// balance returns the current balance of an account in a currency, which is zero if it has none.
 func (m *machine) balance(pos Pos, account, currency string) Rat {
 	if r, ok := m.read(pos, Item{Kind: ItemBalance, Name: account, Part: currency}).(Rat); ok {
 		return r
@@ -89,7 +93,7 @@ func movable(r Rat) (code juno.Code, message string) {
 	return a.Movable()
 }
 
-// debit takes money out of an account. In is the context of the code that asks for it.
+// debit takes money out of an account, or fails. in is the context of the code that asks for it.
 func (m *machine) debit(pos Pos, in context, name, currency string, amount Rat) {
 	if m.payments != nil {
 		m.take(pos, m.admitPayer(pos, in, name, currency, amount), name, currency, amount)
@@ -136,6 +140,7 @@ func (m *machine) openVault(pos Pos, name string) {
 	}
 }
 
+// setBalance writes a balance, or fails if it is too large to be stored.
 func (m *machine) setBalance(pos Pos, account, currency string, to Rat) {
 	if to.bits() > balanceBitsMax {
 		m.fail(pos, CodeNumSize, "the balance of %s in %s would need more than %d bits", account,
@@ -169,8 +174,7 @@ func vaultName(module, suffix string) string {
 	return "v:" + strings.ReplaceAll(module, "/", ".") + "/" + suffix
 }
 
-// createAccount creates an account with a guard. An account that is named after a key (k: and its
-// digits) must always be guarded by that key alone, so that a payer can rely on the name.
+// createAccount creates an account with a guard and a floor.
 func (m *machine) createAccount(pos Pos, in context, name string, g *Guard) {
 	m.checkName(pos, name)
 	m.checkScope(pos, name)
@@ -184,6 +188,8 @@ func (m *machine) createAccount(pos Pos, in context, name string, g *Guard) {
 	m.did(pos, Op{Kind: OpAccount, Account: name, Value: g})
 }
 
+// checkPrincipal fails if an account is named after a key ("k:" and its digits) and g is not the
+// guard of that key alone. A payer can therefore rely on such a name.
 func (m *machine) checkPrincipal(pos Pos, name string, g *Guard) {
 	if !strings.HasPrefix(name, "k:") {
 		return
@@ -196,6 +202,7 @@ func (m *machine) checkPrincipal(pos Pos, name string, g *Guard) {
 	}
 }
 
+// rotateGuard replaces the guard of an account. The code must satisfy the old guard.
 func (m *machine) rotateGuard(pos Pos, in context, name string, g *Guard) {
 	a := m.account(pos, name)
 	m.checkPrincipal(pos, name, g)
@@ -209,6 +216,8 @@ func (m *machine) rotateGuard(pos Pos, in context, name string, g *Guard) {
 	m.did(pos, Op{Kind: OpRotate, Account: name, Value: g})
 }
 
+// defineGuard gives a guard a name. If the name is in use, the code must satisfy the guard that has
+// it.
 func (m *machine) defineGuard(pos Pos, in context, name string, g *Guard) {
 	m.checkName(pos, name)
 	item := Item{Kind: ItemGuard, Name: name}

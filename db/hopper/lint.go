@@ -15,6 +15,7 @@ func (w Warning) String() string { return w.Pos.String() + ": warning: " + w.Mes
 // can get out of a module, and of modules that nobody can upgrade.
 func Lint(script []*Form) []Warning {
 	var all []Warning
+	// A script begins on a ledger that already has a guard named "ops" (see package script).
 	guards := []string{"ops"}
 	for _, f := range script {
 		if f.head() == "define-guard!" && len(f.List) > 1 {
@@ -78,7 +79,8 @@ func lintVaults(declarations []*Form) string {
 		}
 	}
 	// ways counts the public functions that pay money out, and keys those among them that take an
-	// (Auth k).
+	// (Auth k). If all of them do, the money depends on particular keys, which clients may replace.
+	// holds is set if the module names a vault at all.
 	ways, keys := 0, 0
 	for _, d := range declarations {
 		if d.head() == "defpub" && pays(d, functions, map[string]bool{}) {

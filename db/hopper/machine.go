@@ -77,7 +77,7 @@ type code func(*frame) Value
 type machine struct {
 	state    State
 	policy   policy       // nil before juno.RulesJournal
-	terms    accountTerms // likewise
+	terms    accountTerms // nil before juno.RulesJournal
 	payments paymentRules // nil before juno.RulesAtomic
 	limits   limits       // nil unless the command has a scope
 	env      *Env
@@ -224,7 +224,8 @@ type Op struct {
 	Version  int
 }
 
-// MovesMoney reports whether the operation has an amount.
+// MovesMoney reports whether the operation has an amount. An operation without one has the zero
+// Rat, whose denominator is 0; the amount zero has the denominator 1.
 func (o *Op) MovesMoney() bool { return o.Amount.large != nil || o.Amount.den != 0 }
 
 // String returns the operation on one line.

@@ -37,11 +37,13 @@ type module struct {
 	migrate    *block
 }
 
+// variantOf is a constructor with the type that declares it.
 type variantOf struct {
 	data *data
 	ctor *ctor
 }
 
+// constantDecl is a compiled (defconst …). form is the expression of its value.
 type constantDecl struct {
 	form *Form
 	typ  *typ
@@ -54,6 +56,7 @@ type block struct {
 	slots int
 }
 
+// invariant is a compiled (invariant …). Its block yields a Bool.
 type invariant struct {
 	name string
 	pos  Pos
@@ -105,6 +108,9 @@ func (m *machine) module(pos Pos, name string) *module {
 	for _, u := range record.Uses {
 		uses[u.Name] = m.module(pos, u.Name)
 	}
+	// The cached module is valid only if it has the same text and version, and was compiled against
+	// the very modules that it uses now. All gas was charged above, so the cache does not change
+	// the cost.
 	loaded := m.loader.compiled[name]
 	if loaded == nil || loaded.version != record.Version || loaded.source != record.Source ||
 		!maps.Equal(loaded.uses, uses) {
@@ -121,6 +127,8 @@ func (m *machine) module(pos Pos, name string) *module {
 	return loaded
 }
 
+// keep adds a compiled module to the cache. If the cache would exceed keptBytesMax, it drops all
+// other modules.
 func (l *loader) keep(m *module) {
 	if old := l.compiled[m.name]; old != nil {
 		l.bytes -= max(len(old.source), loadedBytesMin)
@@ -132,6 +140,7 @@ func (l *loader) keep(m *module) {
 	l.compiled[m.name] = m
 }
 
+// sourceName returns the name of a module's text in positions, such as "escrow@3".
 func sourceName(module string, version int) string {
 	return module + "@" + NewInt(int64(version)).String()
 }
@@ -160,12 +169,15 @@ func (c *checker) foreign(pos Pos, name string) *module {
 // comments or layout.
 func hashOf(f *Form) juno.Hash { return sha256.Sum256(appendForm([]byte("hopper/1\x00"), f)) }
 
-// deploy makes or upgrades the module that a form declares.
+// deploy creates or upgrades the module that the form f declares. text is the source of that form.
+// An upgrade must satisfy the guard of the previous version. The module's init or migrate block
+// runs last.
 func (m *machine) deploy(f *Form, text string) {
 	if len(f.List) < 3 || f.List[1].Kind != FormName {
 		m.fail(f.Pos, CodeSyntax, "want (module NAME GUARD …)")
 	}
 	name := f.List[1].Name
+	// Trim leaves nothing exactly if all characters of the name are allowed.
 	if strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-/") != "" ||
 		len(name) > moduleNameBytesMax || strings.HasPrefix(name, "sys/") || name == "sys" {
 		m.fail(f.List[1].Pos, CodeReserved, "a module is called by up to %d of a-z, 0-9, - and /, "+

@@ -83,6 +83,8 @@ func declareNatives(natives []builtIn) map[string]*function {
 	return all
 }
 
+// numberFunctions are the built-in functions on numbers, and the function "not". Arithmetic and
+// comparisons are special forms (see numberForm).
 var numberFunctions = []builtIn{
 	{"(div (a Int) (b Int)) Int", 0, func(m *machine, pos Pos, _ context, args []Value) Value {
 		q, _ := m.divide(pos, args)
@@ -132,6 +134,7 @@ var numberFunctions = []builtIn{
 	}, "the opposite"},
 }
 
+// divide returns the quotient, rounded down, and the remainder of two Int arguments.
 func (m *machine) divide(pos Pos, args []Value) (q, r Int) {
 	a, b := args[0].(Int), args[1].(Int)
 	m.charge(pos, 3+a.limbs()+b.limbs()+a.limbs()*b.limbs()/32)

@@ -9,6 +9,7 @@ import (
 
 const second = Time(1_000_000)
 
+// timeFunctions are the built-in functions on times.
 var timeFunctions = []builtIn{
 	{
 		"(time+ (t Time) (seconds Int)) Time", 2,
@@ -53,12 +54,16 @@ var timeFunctions = []builtIn{
 	}, "the day of the month, in UTC"},
 }
 
+// addMonths implements months+.
 func addMonths(m *machine, pos Pos, _ context, args []Value) Value {
 	const most = 12 * 9999
 	t := date(args[0])
 	n, ok := args[1].(Int).Int64()
 	if ok = ok && -most <= n && n <= most; ok {
 		day := t.Day()
+		// AddDate would turn 31 January plus one month into a day of March. So add the months to
+		// the first day of the month, and then go to the same day, or to the last day of a shorter
+		// month.
 		t = t.AddDate(0, 0, 1-day).AddDate(0, int(n), 0)
 		t = t.AddDate(0, 0, min(day, t.AddDate(0, 1, -1).Day())-1)
 	}
@@ -70,6 +75,8 @@ func addMonths(m *machine, pos Pos, _ context, args []Value) Value {
 
 func date(v Value) time.Time { return time.UnixMicro(int64(v.(Time))).UTC() }
 
+// contextFunctions are the built-in functions that read the command's environment, make evidence of
+// authority, verify signatures and emit events.
 var contextFunctions = []builtIn{
 	{
 		"(now) Time ledger", 1, func(m *machine, _ Pos, _ context,

@@ -4,6 +4,7 @@ import "juno"
 
 func text(v Value) string { return string(v.(Text)) }
 
+// guardFunctions are the built-in functions that make guards.
 var guardFunctions = []builtIn{
 	{
 		"(keys-n (n Nat) (keys (List Key))) Guard", 10,
@@ -85,6 +86,7 @@ func (m *machine) namedGuard(pos Pos, kind GuardKind, name string) Value {
 	return &Guard{Kind: kind, Name: name}
 }
 
+// parts returns a guard of the kind GuardAll or GuardAny that consists of the guards in args.
 func (m *machine) parts(pos Pos, kind GuardKind, args []Value) Value {
 	g := &Guard{Kind: kind}
 	for _, a := range args {
@@ -98,6 +100,7 @@ func (m *machine) parts(pos Pos, kind GuardKind, args []Value) Value {
 	return g
 }
 
+// ledgerFunctions are the built-in functions on money, accounts, currencies and named guards.
 var ledgerFunctions = []builtIn{
 	{
 		"(withdraw! (account Text) (currency Text) (amount Rat)) (Asset currency)", 40,
@@ -194,6 +197,7 @@ var ledgerFunctions = []builtIn{
 		"(round-money (currency Text) (amount Rat) (mode Text)) Rat ledger", 20,
 		func(m *machine, pos Pos, in context, args []Value) Value {
 			c := m.currency(pos, text(args[0]))
+			// A negative scale means that the currency allows any number of decimal places.
 			if c.Scale < 0 {
 				return args[1]
 			}
@@ -276,6 +280,7 @@ const signedTag = "hopper/signed/1\x00"
 // SignedMessage returns the bytes that a key must sign for check-signed to accept the value v.
 func SignedMessage(v Value) []byte { return AppendValue([]byte(signedTag), v) }
 
+// checkSigned implements check-signed. A wrong signature gives none, and is no error.
 func checkSigned(m *machine, pos Pos, _ context, args []Value) Value {
 	k, sig := args[0].(Key), []byte(args[2].(Bytes))
 	m.charge(pos, m.weight(pos, args[1])/16)

@@ -5,6 +5,7 @@ import (
 	"slices"
 )
 
+// listFunctions are the built-in functions on lists and options.
 var listFunctions = []builtIn{
 	{"(len (xs (List a))) Nat", 2, func(_ *machine, _ Pos, _ context, args []Value) Value {
 		return NewInt(int64(len(args[0].(List))))
@@ -126,6 +127,7 @@ func (m *machine) newList(pos Pos, n int) {
 	m.allocate(pos, 16*int64(n))
 }
 
+// within returns the Nat n, or the length of xs if that is less.
 func within(xs List, n Value) int {
 	if i, ok := n.(Int).Int64(); ok && i < int64(len(xs)) {
 		return int(i)

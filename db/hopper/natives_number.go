@@ -6,6 +6,7 @@ import "math/big"
 // computes it.
 func (m *machine) power(pos Pos, x Rat, n Int) Rat {
 	times, ok := n.Int64()
+	// The powers of 0, 1 and -1 stay small, so any exponent is allowed for them.
 	unit := x.large == nil && x.den == 1 && -1 <= x.num && x.num <= 1 // 0, 1 or -1
 	switch {
 	case unit && x.sign() < 0:
@@ -39,6 +40,9 @@ func (m *machine) power(pos Pos, x Rat, n Int) Rat {
 // placesMax bounds the decimal places of round.
 const placesMax = 38
 
+// roundNative implements round. It scales x by 10^places, takes the integer below (down), and adds
+// 1 if the mode says so (up). The modes "down" and "up" round towards zero and away from it, so for
+// a negative x they choose the opposite integer.
 func roundNative(m *machine, pos Pos, _ context, args []Value) Value {
 	x, mode := args[0].(Rat), string(args[2].(Text))
 	places, ok := args[1].(Int).Int64()

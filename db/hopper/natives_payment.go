@@ -21,6 +21,7 @@ var pendingFunctions = []builtIn{{
 	"what an account holds, less its pending debits; rules version 4",
 }}
 
+// availableOf implements available.
 func availableOf(m *machine, pos Pos, _ context, args []Value) Value {
 	name, currency := text(args[0]), text(args[1])
 	m.account(pos, name)
@@ -48,6 +49,8 @@ func (o origin) merge(p origin) origin {
 	return o
 }
 
+// asPayer implements as-payer. It returns the asset unchanged if the code that withdrew or minted
+// it satisfies the guard of the account, and otherwise fails.
 func asPayer(m *machine, pos Pos, _ context, args []Value) Value {
 	name, from := text(args[0]), args[1].(*asset).origin
 	g, in := m.account(pos, name).Guard, context{module: from.module}
@@ -59,12 +62,15 @@ func asPayer(m *machine, pos Pos, _ context, args []Value) Value {
 	return args[1]
 }
 
+// canReceive implements can-receive?. It tests a credit without making it.
 func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
 	name, currency, amount := text(args[0]), text(args[1]), args[2].(Rat)
 	if !m.payable(pos, name) || m.read(pos, Item{Kind: ItemCurrency, Name: currency}) == nil {
 		return Bool(false)
 	}
 	before := m.balance(pos, name, currency)
+	// For an account outside the command's scope nothing is charged by size, because the gas would
+	// reveal how large its balance is.
 	if !m.hides(name) {
 		m.chargeRat(pos, before, amount)
 	} else if refusal, _ := movable(amount); refusal != "" {
@@ -85,7 +91,8 @@ func (m *machine) payable(pos Pos, name string) bool {
 	return ok && a.Vault == "" && !strings.HasPrefix(name, systemPrefix) && m.isOpen(name)
 }
 
-// native returns the named built-in function, or nil if the rules of the ledger have none.
+// native returns the named built-in function, or nil if the rules of the ledger have none. The
+// machine has terms from juno.RulesJournal on, and payments from juno.RulesAtomic on.
 func (c *checker) native(name string) *function {
 	if fn := c.loader.natives[name]; fn != nil || c.machine == nil {
 		return fn

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 )
 
+// textFunctions are the built-in functions on texts and bytes.
 var textFunctions = []builtIn{
 	{
 		"(concat (s Text)) Text repeated", 2,

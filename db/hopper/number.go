@@ -72,6 +72,7 @@ func (a Int) tooLarge() bool { return a.large != nil && a.large.BitLen() > numbe
 // into an int64.
 const halfRange = 1 << 31
 
+// halves reports whether all numbers are within halfRange, so that the fast paths cannot overflow.
 func halves(ns ...int64) bool {
 	for _, n := range ns {
 		if n <= -halfRange || n >= halfRange {
@@ -92,6 +93,7 @@ func addInt(a, b Int) Int {
 }
 
 func subInt(a, b Int) Int {
+	// The least int64 has no negation in 64 bits.
 	if a.large == nil && b.large == nil && b.small != -1<<63 {
 		return addInt(a, Int{small: -b.small})
 	}
@@ -107,6 +109,7 @@ func mulInt(a, b Int) Int {
 
 // divMod returns the quotient, rounded down, and what remains, which has the sign of b. b is not 0.
 func divMod(a, b Int) (q, m Int) {
+	// The least int64 divided by -1 would overflow.
 	if a.large == nil && b.large == nil && a.small != -1<<63 {
 		q, m := a.small/b.small, a.small%b.small
 		if m != 0 && (m < 0) != (b.small < 0) {
@@ -123,12 +126,14 @@ func divMod(a, b Int) (q, m Int) {
 	return intOf(x), intOf(y)
 }
 
-// Rat is an exact rational number in lowest terms, with a denominator above 0.
+// Rat is an exact rational number in lowest terms, with a denominator above 0. The zero value of
+// the struct is not a number: zero is Rat{den: 1}.
 type Rat struct {
 	num, den int64    // den is at least 1
 	large    *big.Rat // replaces num and den if one exceeds 64 bits; never modified
 }
 
+// smallRat returns n/d in lowest terms. d must be positive.
 func smallRat(n, d int64) Rat {
 	a, b := n, d
 	for b != 0 {
@@ -140,6 +145,7 @@ func smallRat(n, d int64) Rat {
 	return Rat{num: n / a, den: d / a}
 }
 
+// ratOf returns r as a Rat. It may keep r, which the caller must not modify afterwards.
 func ratOf(r *big.Rat) Rat {
 	if r.Num().IsInt64() && r.Denom().IsInt64() {
 		return Rat{num: r.Num().Int64(), den: r.Denom().Int64()}
@@ -216,6 +222,7 @@ func (a Rat) equal(b Rat) bool {
 	return a.large.Num().Cmp(b.large.Num()) == 0 && a.large.Denom().Cmp(b.large.Denom()) == 0
 }
 
+// limbs returns the length of the numerator and the denominator together, in 64-bit words.
 func (a Rat) limbs() int64 {
 	if a.large == nil {
 		return 2
@@ -223,6 +230,8 @@ func (a Rat) limbs() int64 {
 	return limbs(a.large.Num()) + limbs(a.large.Denom())
 }
 
+// bits returns the length of the longer of the numerator and the denominator. It is 64 for any
+// number whose parts fit into an int64.
 func (a Rat) bits() int {
 	if a.large == nil {
 		return 64
@@ -322,6 +331,8 @@ func literal(s string) (v Value, code juno.Code, message string) {
 	return nil, "", ""
 }
 
+// number parses an Int such as 12, or a Rat such as 12.50 or 1%3. Its results are like the results
+// of literal.
 func number(s string) (v Value, code juno.Code, message string) {
 	if len(s) > 2*numberBitsMax {
 		return nil, CodeNumSize, "a number of more digits than fit " + strconv.Itoa(numberBitsMax) +

@@ -26,7 +26,8 @@ func (m *machine) refuse(pos Pos, r *juno.RefusalError) {
 	}
 }
 
-// transfer moves money between two accounts.
+// transfer moves money between two accounts. Under juno.RulesAtomic it checks both accounts before
+// it checks the funds; under earlier rules the whole debit comes first.
 func (m *machine) transfer(pos Pos, in context, from, to, currency string, amount Rat) {
 	if m.payments == nil {
 		m.debit(pos, in, from, currency, amount)
@@ -38,8 +39,8 @@ func (m *machine) transfer(pos Pos, in context, from, to, currency string, amoun
 	m.give(pos, payee, to, currency, amount)
 }
 
-// admitPayer returns the named account, or fails unless code in the context in may debit it by the
-// amount. It does not check the funds; take does.
+// admitPayer returns the named account, or fails unless the running code, whose context is in, may
+// debit it by the amount. It does not check the funds; take does.
 func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount Rat) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	if m.hides(name) {
@@ -47,6 +48,8 @@ func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount 
 	}
 	m.checkAmount(pos, currency, m.currency(pos, currency), amount)
 	a := m.party(pos, in, name)
+	// The code of a module fails as for any other guard. The signers of a command get the refusal
+	// that the State words.
 	if in.module != "" {
 		m.demand(pos, a.Guard, in, "debit account "+name)
 	} else if !m.satisfied(pos, a.Guard, in, 0) {
@@ -55,7 +58,8 @@ func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount 
 	return a
 }
 
-// admitPayee returns the named account, or fails unless code in the context in may credit it.
+// admitPayee returns the named account, or fails unless the running code may credit it. It creates
+// the account if it is a new vault, or as party does.
 func (m *machine) admitPayee(pos Pos, in context, name string) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	m.openVault(pos, name)
@@ -82,7 +86,8 @@ func (m *machine) party(pos Pos, in context, name string) *Account {
 	return a
 }
 
-// take lowers the balance of an account that admitPayer returned.
+// take lowers the balance of an account that admitPayer returned, and fails if the account's status
+// or funds forbid that.
 func (m *machine) take(pos Pos, a *Account, name, currency string, amount Rat) {
 	before := m.balance(pos, name, currency)
 	left := subRat(before, amount)

@@ -61,7 +61,8 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// claim fails if the name of an item is reserved and code in the context in may not create it.
+// claim fails if the name of a new item is reserved, and the running code, whose context is in,
+// does not satisfy the guard of the reservation.
 func (m *machine) claim(pos Pos, in context, i Item) {
 	if m.policy == nil {
 		return
@@ -73,8 +74,8 @@ func (m *machine) claim(pos Pos, in context, i Item) {
 	}
 }
 
-// checkDefined fails if no guard has the name. A reference to an undefined guard could be satisfied
-// by whoever defines that guard first.
+// checkDefined fails if no guard has the name, from juno.RulesJournal on. A reference to an
+// undefined guard could be satisfied by whoever defines that guard first.
 func (m *machine) checkDefined(pos Pos, name string) {
 	if m.policy != nil && m.read(pos, Item{Kind: ItemGuard, Name: name}) == nil {
 		m.fail(pos, CodeGuard, "there is no guard %q, and whoever defines it first would "+
@@ -82,6 +83,8 @@ func (m *machine) checkDefined(pos Pos, name string) {
 	}
 }
 
+// mayOverdraw reports whether the State allows an account the negative balance left, and charges
+// for the check if it does. Before juno.RulesJournal it never does.
 func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool {
 	amount, err := left.Amount()
 	if m.policy == nil || err != nil || !must(m.policy.MayOverdraw(account, currency, amount)) {
@@ -91,12 +94,15 @@ func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool 
 	return true
 }
 
+// chargeOverdraft charges overdraftGas, unless operators issue the currency.
 func (m *machine) chargeOverdraft(pos Pos, currency string) {
 	if m.currency(pos, currency).Issuer.Kind != GuardOps {
 		m.charge(pos, overdraftGas)
 	}
 }
 
+// isOpen reports whether an account is neither frozen nor closed. Before juno.RulesJournal all
+// accounts are open.
 func (m *machine) isOpen(account string) bool {
 	return m.terms == nil || must(m.terms.IsOpen(account))
 }

@@ -155,6 +155,7 @@ func (r *reader) form(depth int) (*Form, error) {
 	return f, err
 }
 
+// any reads one form of any kind. depth is the number of lists around it.
 func (r *reader) any(depth int) (*Form, error) {
 	if r.formsRead++; r.formsRead > formsMax && !r.lenient {
 		return nil, r.fail(CodeSize, "more than %d forms", formsMax)
@@ -162,6 +163,8 @@ func (r *reader) any(depth int) (*Form, error) {
 	pos := r.pos()
 	switch c := r.text[r.at]; c {
 	case '(', '{':
+		// A lenient reader still needs a bound on its recursion. No command of ordinary size can be
+		// nested more deeply than it has bytes.
 		if depth == nestingMax && !r.lenient || depth == CommandBytesMax {
 			return nil, r.fail(CodeNest, "more than %d forms within each other", nestingMax)
 		}
@@ -178,6 +181,7 @@ func (r *reader) any(depth int) (*Form, error) {
 	return r.atom(pos)
 }
 
+// list reads a list in parentheses or braces. open is its first byte.
 func (r *reader) list(open byte, depth int) (*Form, error) {
 	f := r.made(Form{Kind: FormList, Pos: r.pos()})
 	first, end := len(r.open), byte(')')
@@ -281,8 +285,11 @@ func (r *reader) escape(b *strings.Builder) error {
 	return nil
 }
 
+// parseHex parses one to six hexadecimal digits.
 func parseHex(s string) (n uint32, ok bool) {
 	for i := range len(s) {
+		// Setting the bit 0x20 turns capitals into small letters. It also turns some control
+		// characters into digits, which the second condition refuses.
 		d := strings.IndexByte("0123456789abcdef", s[i]|0x20)
 		if d < 0 || (s[i] < '0') {
 			return 0, false

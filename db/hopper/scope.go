@@ -9,7 +9,7 @@ type limits interface {
 	Hides(Item) bool
 }
 
-// outsideScope is part of the message of every error that the scope causes. advise looks for it,
+// outsideScope is part of the messages of the errors that the scope causes. advise looks for it,
 // because the usual advice for the code of such an error would not help.
 const outsideScope = "is outside the sender's scope"
 
@@ -33,8 +33,8 @@ func (m *machine) checkScope(pos Pos, account string) {
 	}
 }
 
-// checkModuleScope fails if i is a module outside the scope. The code of a module can read the rows
-// of all its users.
+// checkModuleScope fails if i is a module outside the scope. A limited client must not call such a
+// module, because the module's code can read the rows of all its users.
 func (m *machine) checkModuleScope(pos Pos, i Item) {
 	if m.limits != nil && i.Kind == ItemModule && m.limits.Hides(i) {
 		m.fail(pos, CodeAuth, "module %s %s", i.Name, outsideScope)

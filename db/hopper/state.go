@@ -111,6 +111,7 @@ func (m *machine) entry(pos Pos, i Item) (e *entry, first bool) {
 		return e, false
 	}
 	m.checkModuleScope(pos, i)
+	// The first entries are stored in m.few, which needs no allocation, and the others in m.items.
 	if m.seen < len(m.few) {
 		e = &m.few[m.seen]
 	} else {
@@ -193,7 +194,7 @@ func (m *machine) replace(pos Pos, before Value) {
 	}
 }
 
-// diff returns what changed, sorted.
+// diff returns the changes of all items that the command wrote, sorted by item.
 func (m *machine) diff() []Change {
 	all := make([]Change, len(m.written))
 	for i, e := range m.written {
@@ -225,12 +226,15 @@ func (m *machine) rows(pos Pos, module, table, from string, limit int) []Row {
 			step := min(limit-len(all), scanStep)
 			stored = m.stored(module, table, from, step)
 			if more = len(stored) == step; more {
+				// The next batch begins at the least key after the last one.
 				from = stored[step-1].Key + "\x00"
 			}
 			seen += len(stored)
+			// Charge for the rows of this batch that exceed the limit that was paid for.
 			m.charge(pos, 25*int64(max(0, min(len(stored), seen-limit))))
 			continue
 		}
+		// Take the lower of the two next keys, and the command's own row if they are equal.
 		next := &stored
 		if len(stored) == 0 || len(own) > 0 && own[0].Key <= stored[0].Key {
 			next = &own

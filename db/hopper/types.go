@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// kind is the outermost constructor of a type.
+// kind is the outermost constructor of a type. The methods number and ordered rely on the order of
+// the constants.
 type kind uint8
 
 const (
@@ -52,6 +53,8 @@ type typ struct {
 // previous one twice would take exponential time to compare.
 const typeSizeMax = 64
 
+// count returns the number of nodes in the type, or typeSizeMax+1 if there are more than
+// typeSizeMax.
 func (t *typ) count() int {
 	if len(t.parts) == 0 {
 		return 1 // not cached: all interpreters share the simple types
@@ -246,8 +249,8 @@ func (t *typ) ordered() bool {
 	return t.number() || kindText <= t.kind && t.kind <= kindTime
 }
 
-// speaksOfLater reports whether the type depends on a value whose fresh index has a number above
-// than, and so was introduced later.
+// speaksOfLater reports whether the type depends on a value that was introduced after the fresh
+// index with the number than. Fresh indices are numbered in the order in which they are made.
 func (t *typ) speaksOfLater(than int) bool {
 	if number, found := strings.CutPrefix(t.index, "#"); found {
 		number, _, _ = strings.Cut(number, ".")
@@ -270,6 +273,8 @@ func (t *typ) substitute(with map[string]string) *typ {
 			}
 		}
 	}
+	// Types are shared, so parts is copied before its first change. While it still has the address
+	// of t.parts, nothing has changed.
 	parts := t.parts
 	for i, p := range t.parts {
 		if q := p.substitute(with); q != p {

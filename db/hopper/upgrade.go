@@ -46,9 +46,10 @@ func alike(t, u *typ) bool {
 	return t.kind == u.kind && t.index == u.index && slices.EqualFunc(t.parts, u.parts, alike)
 }
 
-// grown returns the reason why values of the type old cannot be read as values of its next version,
-// or "" if they can. A record that only a table uses may gain optional fields at its end, which are
-// none in old rows. A sum may gain variants if it is not public.
+// grown returns the reason why the type old of the module before cannot be replaced by its next
+// version, or "" if it can. next is nil if the type was removed. Only a type that is not public may
+// grow. A sum may gain variants at its end. A record or a resource that is no field of another type
+// may gain optional fields at its end, which are none in old rows.
 func grown(before *module, old, next *data) string {
 	if next == nil || next.sum != old.sum || next.resource != old.resource {
 		return "the type has to stay what it is"

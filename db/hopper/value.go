@@ -150,7 +150,8 @@ func (a Rat) String() string {
 	return fmt.Sprintf("%d%%%d", a.num, a.den)
 }
 
-// decimal returns 12.5 where that is exact, and the ratio where it is not.
+// decimal returns the number in a form such as 12.5 if at most 40 decimal places give it exactly,
+// and otherwise as a ratio.
 func (a Rat) decimal() string {
 	r := a.Big()
 	if places, exact := r.FloatPrec(); exact && places <= 40 {
@@ -159,7 +160,9 @@ func (a Rat) decimal() string {
 	return a.String()
 }
 
-// Format returns a value as a program would write it.
+// Format returns a value as an s-expression. Numbers, texts, lists and other plain values appear as
+// a program would write them. A record appears as its constructor and its fields, such as (Hold "a"
+// 5).
 func Format(v Value) string {
 	s, _ := FormatWithin(v, math.MaxInt)
 	return s
@@ -275,7 +278,8 @@ func size(v Value) int64 {
 	return 16
 }
 
-// equal reports whether two values of one first-order type are the same.
+// equal reports whether two values of one type are the same. The checker allows it no assets,
+// evidence or functions.
 func equal(a, b Value) bool {
 	switch a := a.(type) {
 	case Int:

@@ -83,6 +83,8 @@ type compiler struct {
 	unbound string             // the first name that nothing binds
 }
 
+// compile turns a form into a term. A "let", a "lambda" or a "%" that does not have the expected
+// shape is compiled as an ordinary call.
 func (c *compiler) compile(f *form) *term {
 	switch f.kind {
 	case formNumber:
@@ -115,6 +117,8 @@ func (c *compiler) all(forms []form) []*term {
 	return parts
 }
 
+// variable returns the term that reads the innermost binding of a name. If there is none, it
+// records the name in c.unbound and returns a placeholder, which is never run.
 func (c *compiler) variable(name string) *term {
 	bound := c.names[name]
 	if len(bound) == 0 {
@@ -127,6 +131,8 @@ func (c *compiler) variable(name string) *term {
 	return &term{up: c.level - at.level, slot: at.slot}
 }
 
+// bind gives a name the next slot of the current frame, and returns that slot. release undoes the
+// binding, but not the use of the slot.
 func (c *compiler) bind(name string) int {
 	c.names[name] = append(c.names[name], place{level: c.level, slot: c.slots})
 	c.slots++
@@ -151,10 +157,11 @@ func (c *compiler) lambda(names []form, body *form) *term {
 	return t
 }
 
-// let compiles (let ((a x) (b y) …) body…) with the peculiar order of the prototype. The first name
+// let compiles (let ((a x) (b y) …) body…) in the peculiar order of the prototype. The first name
 // is bound first, and then the others from the last to the second. The forms of the body run from
-// the last to the first, which gives the result; each sees the value of the form that ran before it
-// as __.
+// the last to the first, and the first gives the result. Each is bound to the name __, so it sees
+// the value of the form that ran before it. For example, (let ((a x) (b y) (c z)) p q) evaluates x,
+// z, y, q and p.
 func (c *compiler) let(bindings, body []form) *term {
 	order := []form{bindings[0]}
 	for i := len(bindings) - 1; i > 0; i-- {
@@ -178,6 +185,7 @@ func (c *compiler) let(bindings, body []form) *term {
 	return first
 }
 
+// ratio returns the value n/d. If d is 0, its ratio is nil (see value).
 func ratio(n, d *big.Int) *value {
 	v := &value{kind: valueRational}
 	if d.Sign() != 0 {

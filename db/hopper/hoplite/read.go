@@ -124,6 +124,8 @@ func (r *reader) integer() (*big.Int, bool) {
 	}
 	rest := r.text[r.at:]
 	base, skip := 10, 0
+	// The prefixes 0x and 0o, in either case, count only if a digit of that base follows. Otherwise
+	// the number is 0, and the letter begins an atom.
 	if len(rest) > 2 && rest[0] == '0' {
 		switch b := 0; rest[1] | 0x20 {
 		case 'x':

@@ -151,6 +151,8 @@ func (m *machine) look(all ...*value) error {
 	return nil
 }
 
+// run evaluates the term t in the frame f. Each turn either descends into the first part of a term,
+// which then waits on the stack, or has a value and passes it to the waiting terms.
 func (m *machine) run(t *term, f *frame) (*value, error) {
 	for range turnsMax {
 		var v *value
@@ -241,6 +243,8 @@ func (m *machine) primitive(name string, args []*value) (*value, error) {
 		name != "/" {
 		return nil, m.unknown(name, len(args))
 	}
+	// resume has looked at the arguments already. This second look, as in transfer, is why a
+	// primitive takes two steps for each argument.
 	if err := m.look(args...); err != nil {
 		return nil, err
 	}

@@ -36,6 +36,8 @@ func (s *session) expand(source, text string) (string, error) {
 	var failed error
 	text = signForm.ReplaceAllStringFunc(text, func(form string) string {
 		parts := signForm.FindStringSubmatch(form)
+		// Only one of the pattern's two alternatives has matched, and the groups of the other are
+		// empty.
 		name, quoted := parts[1]+parts[3], parts[2]+parts[4]
 		forms, err := hopper.Read(source, s.withKeys(quoted))
 		if err != nil || len(forms) != 1 {
@@ -48,7 +50,8 @@ func (s *session) expand(source, text string) (string, error) {
 	return s.withKeys(text), failed
 }
 
-// meet looks up the signer that a name stands for, and records it in s.keys and s.signers.
+// meet looks up the signer that a name stands for, and records it in s.keys and s.signers. Without
+// Runner.Signer, each name is a client with a test key, and "ops" is an operator.
 func (s *session) meet(name string) error {
 	if _, ok := s.keys[name]; ok {
 		return nil

@@ -24,16 +24,20 @@ type (
 	}
 )
 
-// policyOverlay is an overlay that follows the rules of its ledger.
+// policyOverlay is an overlay whose base supplies the account terms and the policy of rules version
+// 3. It does not pass on the payment rules of version 4.
 type policyOverlay struct {
 	overlay
 	policy
 }
 
-// testLedger is the ledger of a script. It has the functions and the account terms of rules
-// version 3, but reserves no names: scripts written for earlier rules pass.
+// testLedger is the state of a script that has no Runner.Base. It has the built-in functions and
+// the account terms of rules version 3. It is no policy, so it reserves no names, and scripts that
+// were written for earlier rules still pass.
 type testLedger struct{ Memory }
 
+// statusItem and ceilingItem are the items under which a testLedger keeps the terms that setTerms
+// gives an account.
 func statusItem(account string) hopper.Item {
 	return hopper.Item{Kind: hopper.ItemParam, Name: "status", Part: account}
 }
@@ -56,6 +60,7 @@ func (l testLedger) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
 		return &hopper.Error{Code: juno.CodeStatus, Message: message}, nil
 	}
 	ceiling, after := l.Memory[ceilingItem(name, currency)], number(c.After)
+	// A ceiling forbids only a change that raises the balance and leaves it above the ceiling.
 	if ceiling == nil || after.Cmp(number(c.Before)) <= 0 || after.Cmp(number(ceiling)) <= 0 {
 		return nil, nil
 	}
@@ -102,8 +107,8 @@ func (s *session) ledger() hopper.State {
 }
 
 // exec runs a command as a ledger would, which includes checking the terms of the accounts that it
-// changed. If Runner.Ran is set, it also sets s.warning if the test ledger accepts a command that
-// strictLedger refuses, as a new ledger would.
+// changed. If the command succeeds on a testLedger and Runner.Ran is set, exec runs it again on a
+// strictLedger. A refusal there, which a new ledger would give too, is stored in s.warning.
 func (s *session) exec(text string) (*hopper.Outcome, error) {
 	ledger := s.ledger()
 	out, err := s.interpreter.Exec(ledger, &s.env, text)
@@ -167,6 +172,7 @@ func (s *session) setTerms(head string, f *hopper.Form, args []*hopper.Form) err
 		s.state[hopper.Item{Kind: hopper.ItemCurrency, Name: string(second)}] == nil {
 		return fmt.Errorf("%s: want (account-ceiling ACCOUNT CURRENCY AMOUNT), or none", f.Pos)
 	}
+	// The name none has a nil Value, which removes the ceiling.
 	s.state[ceilingItem(string(account), string(second))] = args[2].Value
 	return nil
 }

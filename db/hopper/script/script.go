@@ -204,6 +204,7 @@ func (s *session) place(pos hopper.Pos) (line string, at hopper.Pos) {
 	return line, pos
 }
 
+// form runs one top-level form: a script form of the package comment, or else a command.
 func (s *session) form(f *hopper.Form) error {
 	head, args := "", []*hopper.Form(nil)
 	if len(f.List) > 0 {
@@ -361,6 +362,7 @@ func move(p *hopper.Pos, start hopper.Pos) {
 	p.Source, p.Line = start.Source, p.Line+start.Line-1
 }
 
+// expect runs (expect a b).
 func (s *session) expect(f *hopper.Form, args []*hopper.Form) error {
 	if len(args) != 2 {
 		return fmt.Errorf("%s: want (expect EXPRESSION VALUE)", f.Pos)
@@ -380,6 +382,8 @@ func (s *session) expect(f *hopper.Form, args []*hopper.Form) error {
 		s.refused(f, out.Err)
 		return nil
 	}
+	// The values differ. Evaluate each by itself, from the state before the comparison, so that the
+	// failure can show them. Then go on from the state that the comparison left.
 	after := s.state
 	s.state = before
 	values := make([]string, 2)
