@@ -24,8 +24,9 @@ const (
 	statementClosing = "closing"
 )
 
-// datedStatement computes account_statement. It reads the balances before and after the period and
-// the postings within it separately, and refuses an answer in which they disagree.
+// datedStatement computes the table function account_statement. It reads the balances before and
+// after the period and the postings within it separately, and fails with a *MismatchError if they
+// disagree.
 type datedStatement struct {
 	*Reader
 	root     string
@@ -38,6 +39,7 @@ type datedStatement struct {
 // With more accounts, all postings of the period are read and filtered.
 const accountScansMax = 16
 
+// covers reports whether an account is the root or one of its subaccounts.
 func (c *datedStatement) covers(account string) bool {
 	rest, ok := strings.CutPrefix(account, c.root)
 	return ok && (rest == "" || strings.HasPrefix(rest, Separator))
@@ -87,6 +89,7 @@ func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
 	return nil
 }
 
+// findAccounts sets c.accounts and c.kind. It fails if neither the root nor a subaccount exists.
 func (c *datedStatement) findAccounts() error {
 	accounts, err := c.Source.Accounts(AccountScan{
 		NameFrom: c.root, NameTo: c.root + ";", // ";" is the character after Separator
@@ -167,8 +170,9 @@ func (c *datedStatement) lost() (rows []StatementLine, err error) {
 	}
 }
 
-// eachPosting calls use for the statement's postings in the log entries r and between two dates,
-// account by account.
+// eachPosting calls use for the statement's postings in the log entries r and between two dates.
+// With few accounts it scans each by itself, so the postings are not in log order. Otherwise it
+// scans all accounts at once, for which the name "" stands.
 func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting) error) error {
 	scan := PostingScan{Range: r, DateFrom: from, DateTo: to, ForLines: true}
 	accounts := c.accounts

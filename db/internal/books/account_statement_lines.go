@@ -13,10 +13,15 @@ import (
 
 // The postings of an account statement are read in log order, but shown in order of date. A first
 // pass, the survey, sums them. If they are few, it also keeps them. Otherwise they are read again
-// in parts, a few days at a time, and each part is sorted in memory.
+// in parts, and each part is sorted in memory.
+//
+// To plan the parts, the log is cut into slices of equally many entries. A place is the postings of
+// one date in one slice, and a part is a run of consecutive places that fits into memory. A part
+// usually has several days, but a busy day may be spread over several parts.
 
 const (
-	// statementPartShare divides the memory of the query: the lines may take one such share.
+	// statementPartShare limits the lines of one part to an eighth of the query's work memory.
+	// Other reports limit their caches to the same fraction of its total memory.
 	statementPartShare = 8
 	// sliceEntries is the least number of log entries in a slice. Slices divide the postings of one
 	// date, so that a busy day can be read in several parts.
@@ -83,7 +88,9 @@ func (l *statementLines) partBytesMax() int64 {
 }
 
 // survey returns the balances after all postings. It keeps the postings if they are few, and
-// otherwise plans the parts.
+// otherwise plans the parts. It first reads up to RowsMin postings, which is cheapest for a short
+// statement. If there are more, it asks the source for sums, and if that does not work, it reads
+// all postings.
 func (l *statementLines) survey() (map[string]*juno.Amount, error) {
 	err := l.surveyRows(l.RowsMin)
 	if errors.Is(err, errOtherWay) {
@@ -96,6 +103,8 @@ func (l *statementLines) survey() (map[string]*juno.Amount, error) {
 	return l.ending, err
 }
 
+// beginSurvey discards the results of an earlier attempt. The ending balances begin as the opening
+// balances plus the lost postings. slice is the number of log entries in a slice.
 func (l *statementLines) beginSurvey(slice juno.Index) (err error) {
 	l.lines = l.lines[:0]
 	l.lineSurvey = lineSurvey{map[string]*juno.Amount{}, map[linePlace]int64{}, slice}
@@ -120,6 +129,7 @@ func (l *statementLines) count(p *Posting) error {
 // note adds a posting, or a sum of postings, to the survey. bytes is the memory of its lines.
 func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 	place := l.placeOf(p)
+	// A new place takes the memory of one row.
 	if l.sizes[place] == 0 {
 		err = l.keep(0)
 	}
@@ -129,7 +139,7 @@ func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 
 // surveyRows reads the postings one by one. It returns errOtherWay if there are more than limit.
 func (l *statementLines) surveyRows(limit int) error {
-	// A slice grows with the log, so that a date has a bounded number of them.
+	// Slices grow with the log, so that there are never many more than sliceEntries of them.
 	if err := l.beginSurvey(max(sliceEntries, l.At/sliceEntries)); err != nil {
 		return err
 	}
@@ -140,6 +150,7 @@ func (l *statementLines) surveyRows(limit int) error {
 		case limit < 0:
 			return errOtherWay
 		case bytes <= bytesMax:
+			// The lines are kept as long as all of them may fit into one part.
 			err = l.addLine(p, bytes)
 		}
 		return cmp.Or(err, l.note(p, bytesOfLine(p)))
@@ -154,8 +165,9 @@ func (l *statementLines) surveyRows(limit int) error {
 	return err
 }
 
-// surveySums has the column executor sum the postings of each date. It returns errOtherWay if the
-// executor cannot, or if the lines of one date do not fit into a part.
+// surveySums has the source sum the postings of each date. The sums have no log index, so the whole
+// log is one slice. It returns errOtherWay if the source cannot sum them, or if the lines of one
+// date do not fit into a part.
 func (l *statementLines) surveySums() error {
 	const textBytes = 256 // a generous estimate for the texts of a line
 	if err := l.beginSurvey(l.At + 1); err != nil {
@@ -178,6 +190,7 @@ func (l *statementLines) surveySums() error {
 	return nil
 }
 
+// addPosting adds a posting to a stored balance, which is credits less debits.
 func addPosting(sum *juno.Amount, p *Posting) (err error) {
 	if p.Side == 'D' {
 		*sum, err = sum.Sub(p.Amount)
@@ -218,7 +231,8 @@ func (l *statementLines) addLine(p *Posting, bytes int64) error {
 	return l.held.Grow((bytes/heldStepBytes + 1) * heldStepBytes)
 }
 
-// sortLines orders the lines by date, and within a date as in the log.
+// sortLines orders the lines by date, and within a date as in the log. At the same position a debit
+// comes before a credit.
 func (l *statementLines) sortLines() {
 	l.order = make([]int32, len(l.lines))
 	for i := range l.order {
@@ -234,6 +248,7 @@ func (l *statementLines) sortLines() {
 	})
 }
 
+// readPart replaces the current lines with the lines of the next part.
 func (l *statementLines) readPart() error {
 	part, bytes := &l.parts[0], int64(0)
 	l.parts, l.lines = l.parts[1:], l.lines[:0]
@@ -248,7 +263,8 @@ func (l *statementLines) readPart() error {
 	return err
 }
 
-// Next implements Cursor.
+// Next implements Cursor. It returns the opening lines, then the postings in order of date, and
+// then the closing lines. Within a date, the lines for lost postings come first.
 func (l *statementLines) Next() (row *StatementLine, _ error) {
 	for len(l.totalLines)+len(l.order) == 0 && len(l.parts) > 0 {
 		if err := l.readPart(); err != nil {

@@ -81,7 +81,7 @@ type Entry struct {
 	Forced        bool
 	ReversesActor string
 	// ReversesEntry is the position of the reversed entry in its command, plus 1. It is 0 if a
-	// whole group is reversed.
+	// whole group is reversed, or nothing is.
 	ReversesEntry int
 }
 
@@ -92,7 +92,7 @@ type Tagging struct {
 	Time       juno.Millis // 0: before the history that is held
 }
 
-// Reference is a reference that a client has used.
+// Reference is a reference that a client has used, with the entry or group that it names.
 type Reference struct {
 	Actor, Reference     string
 	LogIndex, ReversedBy juno.Index
@@ -125,7 +125,7 @@ func (k Keys) Covers(key string) bool { return key >= k.From && !k.EndsBefore(ke
 // EndsBefore reports whether a key comes after the range.
 func (k Keys) EndsBefore(key string) bool { return k.To != "" && key >= k.To }
 
-// Prefix returns a text with which all keys of the range begin.
+// Prefix returns a text with which all keys of the range begin. It may be empty.
 func (k Keys) Prefix() string {
 	n := 0
 	for n < min(len(k.From), len(k.To)) && k.From[n] == k.To[n] {
@@ -145,7 +145,8 @@ func PrefixEnd(prefix string) string {
 }
 
 // Sums holds the total debits and credits that one balance has with one accounting date. It stands
-// for postings whose entries are not held (see Source.LostAfter).
+// for postings whose entries are not held (see Source.LostAfter). The type journal.Held is used
+// only for its fields Debits and Credits.
 type Sums struct {
 	journal.BalanceDay
 	journal.Held

@@ -8,9 +8,11 @@ import (
 	"juno"
 )
 
-// closingEntry is a journal entry that counts as tagged closing, or one that reverses a closing
-// entry. If a whole group is reversed, it is only the part of the reversal that takes back one
-// closing entry.
+// closingEntry is a journal entry that income statements leave out: one that counts as a closing
+// entry, or one that reverses another closingEntry.
+//
+// A reversal of a whole group may take back ordinary entries too. It then has one closingEntry for
+// each closing entry of the group, with only the movements that take back that entry.
 type closingEntry struct {
 	Position
 	movements []Movement
@@ -87,6 +89,8 @@ func (l *reportLedger) heldClosing() ([]*closingEntry, error) {
 	return *l.closing, nil
 }
 
+// find fills s.all in log order. It finds the tagged entries, then the entries that reverse one of
+// those, directly or through other reversals, and last the parts of group reversals.
 func (s *closingSearch) find() error {
 	err := s.addTagged()
 	// The loop also visits the reversals that it appends.
@@ -105,9 +109,10 @@ func (s *closingSearch) find() error {
 	return err
 }
 
-// addTagged adds the entries that count as closing entries. Source.CountedClosing decides for the
-// entries that it lists. Any other entry counts if it has the tag and was posted as a closing
-// entry.
+// addTagged adds the entries that count as closing entries. Having the tag is not enough, because
+// the tag counts only if its author had authority over the entry's accounts. For an entry whose tag
+// was set or removed later, Source.CountedClosing has the answer. For any other entry with the tag,
+// Source.PostedClosing has it.
 func (s *closingSearch) addTagged() error {
 	counted, err := s.Source.CountedClosing()
 	if err != nil {
@@ -157,8 +162,8 @@ func (s *closingSearch) add(at Position) (c *closingEntry, err error) {
 	return c, err
 }
 
-// addReversals adds the entries that reverse the closing entry c by name. They do not carry its
-// tags, so addTagged misses them.
+// addReversals adds the entries that reverse the single entry c, and not its whole group. They do
+// not carry its tags, so addTagged misses them.
 func (s *closingSearch) addReversals(c *closingEntry) error {
 	if err := s.readReversals(c.LogIndex); err != nil {
 		return err
@@ -176,6 +181,7 @@ func (s *closingSearch) addReversals(c *closingEntry) error {
 	return nil
 }
 
+// readReversals fills s.reversals for the command at a log index, unless that was done before.
 func (s *closingSearch) readReversals(index juno.Index) error {
 	if _, known := s.reversals[index]; known {
 		return nil
@@ -194,13 +200,18 @@ func (s *closingSearch) readReversals(index juno.Index) error {
 	})
 }
 
-// addGroupReversals adds the part of each reversal of an entry's group that takes back the entry.
-// The other postings of that reversal are ordinary.
+// addGroupReversals handles the reversals of the whole group that contains c. For each, it adds a
+// closingEntry with the movements that take back what was left of c. The other postings of that
+// reversal are ordinary.
 func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	if c.reversed != nil && c.reversed.LogIndex == c.LogIndex {
-		return nil // c counts in what is left of the entry that it reverses
+		// c reverses an entry of its own group. left includes c when it is called for that entry,
+		// so c needs no part of its own.
+		return nil
 	}
 	for _, e := range s.reversals[c.LogIndex] {
+		// addReversals has handled the reversals of single entries. A reversal that is a closing
+		// entry itself is left out whole already.
 		if e.ReversesEntry != 0 || s.entryAt(e.Position()) != nil {
 			continue
 		}
@@ -214,7 +225,9 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 		}
 		part := &closingEntry{Position: e.Position(), reversed: c}
 		for _, m := range left {
-			// Before rules version 5, a group's reversal skips an entry that was ever reversed.
+			// A movement counts only if the reversal has a posting to its balance. It may have
+			// none, because before rules version 5 a group's reversal skips an entry that was ever
+			// reversed.
 			if i := indexOfBalance(posted, m); i >= 0 && m.Stored.Sign() != 0 {
 				m.Stored, m.Date = m.Stored.Neg(), posted[i].Date
 				part.movements = append(part.movements, m)
@@ -225,8 +238,8 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	return nil
 }
 
-// left adds to sums what is left of c before a position: its movements, and the movements of its
-// reversals up to there.
+// left adds to sums the net effect of c just before a position: its movements, plus the net effect
+// of each of its reversals before that position.
 func (c *closingEntry) left(
 	sums []Movement, before Position,
 ) (_ []Movement, err error) {
@@ -258,6 +271,7 @@ func indexOfBalance(all []Movement, of Movement) int {
 		func(m Movement) bool { return m.Account == of.Account && m.Currency == of.Currency })
 }
 
+// movementsAt returns one movement for each posting of the journal entry at a position.
 func (l *reportLedger) movementsAt(at Position) (all []Movement, _ error) {
 	postings, err := l.Source.Postings(PostingScan{
 		Range: Range{From: at.LogIndex, To: at.LogIndex + 1}, Entry: int(at.Entry) + 1,

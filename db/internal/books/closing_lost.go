@@ -9,8 +9,10 @@ import (
 	"juno/internal/query"
 )
 
-// Only the log has the tags that an entry was posted with. So any entry that is not held may be a
-// closing entry. This matters to a period in which that entry is dated or reversed.
+// Only the log has the tags that an entry was posted with, so an entry that is not held may be a
+// closing entry that the report cannot recognize. The tag index can tell at most that no such entry
+// has the tag (see LostTag). Otherwise the result of a period is uncertain if the period has income
+// or expenses from such an entry, or from its reversal.
 
 // checkLostClosing calls Host.Lack if the result of a period may depend on the tags of entries that
 // are not held.
@@ -83,6 +85,8 @@ func (l *reportLedger) reversesLostResults(p Period) (found bool, _ error) {
 // leadsToLost reports whether a log entry is not held, or a chain of reversals leads from it to one
 // that is not.
 func (l *reportLedger) leadsToLost(index juno.Index) (bool, error) {
+	// The index 0, which means that an entry reverses nothing, is marked so that it is not
+	// followed.
 	seen := map[juno.Index]bool{0: true, index: true}
 	for rest := []juno.Index{index}; len(rest) > 0; rest = rest[1:] {
 		if rest[0] < l.First {

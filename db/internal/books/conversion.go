@@ -17,6 +17,7 @@ func IsConversion(b Balance) bool {
 	return b.Kind == journal.Equity && conversion.IsName(b.Account)
 }
 
+// isCapital reports whether a balance belongs to an equity account that is no conversion account.
 func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversion(b) }
 
 // ConversionRow is a row of the table conversions.
@@ -26,7 +27,7 @@ type ConversionRow struct {
 	Side     string // D, C or empty
 	Currency string // the reporting currency
 	Value    juno.Amount
-	HasGain  bool
+	HasGain  bool // whether Row.Gain is set
 }
 
 // conversionRows collects rows. It keeps the first error, which means that a value is too large.
@@ -47,6 +48,7 @@ func (c *conversionRows) add(row ConversionRow, value, gain *big.Rat) {
 	c.all, c.err = append(c.all, row), cmp.Or(c.err, errValue, errGain)
 }
 
+// row returns the row that describes the side, without its value.
 func (s *side) row(status string, exchange int) ConversionRow {
 	row := ConversionRow{Exchange: exchange, Side: "C", Row: conversion.Row{
 		Status: status, Date: s.Date.String(), Account: s.Account,
@@ -65,8 +67,9 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The part of the margin that no pair of sides accounts for comes from entries that have both
-	// sides.
+	// Each exchange of separate entries gets its own rows, and its gain is subtracted from rest.
+	// What remains of the margin comes from entries that have both sides, and is shown in one last
+	// row.
 	rest := new(big.Rat).Set(margin)
 	rows, exchange := conversionRows{rates: r.Rates}, 0
 	for _, s := range r.pairing.all {
@@ -91,8 +94,8 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 }
 
 // UnmarkedConversions finds equity accounts that seem to be used as conversion accounts without
-// being named so. In the period, their debits in one currency and their credits in another are
-// worth nearly, but not exactly, the same. The reporter must have rates.
+// being named so. The sign is that the account's net movements in its currencies nearly, but not
+// exactly, cancel each other in the period (see isMargin). The reporter must have rates.
 func (r *Reporter) UnmarkedConversions(p Period) ([]ConversionRow, error) {
 	movements, err := r.movements(p, isCapital)
 	values := map[string]map[string]*big.Rat{} // by account and currency

@@ -9,7 +9,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// conversionSearch finds the entries of the conversion accounts, and gives each its role.
+// conversionSearch finds the entries that post to conversion accounts, and gives each its role. It
+// first collects their log indexes by scanning those accounts. It then reads these entries whole,
+// because the role also depends on the other accounts of an entry.
 type conversionSearch struct {
 	*reportLedger
 	accounts map[string]bool   // the conversion accounts
@@ -74,7 +76,8 @@ func (s *conversionSearch) scan(r Range, account string, use func(*Posting) erro
 	return cmp.Or(ForEach(postings, err, use), s.Host.Err())
 }
 
-// findIndexes returns the log entries that post to conversion accounts, in order.
+// findIndexes returns the log entries that post to conversion accounts, in order. An entry that
+// posts to several of them may be listed more than once.
 func (s *conversionSearch) findIndexes() (indexes []juno.Index, _ error) {
 	const indexBytes, perTake = 8, 1024
 	held := Range{From: max(s.First, 1), To: s.At + 1}
@@ -97,6 +100,8 @@ func (s *conversionSearch) findIndexes() (indexes []juno.Index, _ error) {
 	return indexes, nil
 }
 
+// addPosting takes the next posting in log order. The first posting of another journal entry ends
+// the previous one.
 func (s *conversionSearch) addPosting(p *Posting) error {
 	if at := (Position{LogIndex: p.LogIndex, Entry: p.Entry}); at != s.entry {
 		if err := s.endEntry(); err != nil {
@@ -116,8 +121,9 @@ func (s *conversionSearch) addPosting(p *Posting) error {
 }
 
 // endEntry adds the movements of the entry that was read. They are summed by account, currency,
-// date and role, so the memory grows with the days and not with the entries. Only up to SidesMax
-// single sides per key are kept apart, so that they can be paired.
+// date and role, so the memory grows with the days and not with the entries. Movements with the
+// role OneSide must stay apart to be paired, so up to SidesMax of them are kept for each key, and
+// any further ones are added to the last.
 func (s *conversionSearch) endEntry() error {
 	role, err := s.role()
 	for i := 0; i < len(s.own) && err == nil; i++ {
@@ -136,7 +142,8 @@ func (s *conversionSearch) endEntry() error {
 	return err
 }
 
-// role returns the role of the entry that was read.
+// role returns the role of the entry that was read; ConversionRole describes the cases. The role of
+// an entry without postings to conversion accounts is not used.
 func (s *conversionSearch) role() (ConversionRole, error) {
 	differs := func(m Movement) bool { return m.Currency != s.own[0].Currency }
 	if s.closing[s.entry] {

@@ -49,8 +49,9 @@ func (s *side) isOpenOn(day journal.Date) bool {
 	return s.Date <= day && (s.settled == 0 || day < s.settled)
 }
 
-// pairing settles sides in order of date. No later entry changes the outcome of a day, so the
-// results of successive periods add up.
+// pairing decides which sides belong to one exchange. It takes the sides in order of date, and
+// settles an open side when a later one cancels it. No later entry changes the outcome of a day, so
+// the results of successive periods add up.
 type pairing struct {
 	all, open []*side
 	// transit is the total value of the open sides, and margin is the total value of all other
@@ -98,9 +99,14 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 }
 
 // otherSides returns the range of p.open whose sides together cancel the new side s, or an empty
-// range if none does. It tries, in this order: all open sides, if they cancel s exactly; one side
-// with the opposite amount; and the consecutive sides that leave the smallest remainder which
-// isMargin accepts.
+// range if none does. It tries, in this order:
+//
+//   - all open sides, if their values cancel s exactly;
+//   - one side with the opposite amount in the same currency;
+//   - the consecutive sides that leave the smallest remainder, if isMargin accepts it and it is
+//     less than half the value of s.
+//
+// The last two look only at the latest SidesMax open sides.
 func (p *pairing) otherSides(s *side) (from, to int) {
 	if gap(&p.transit, s.value).Sign() == 0 {
 		return 0, len(p.open)
@@ -140,7 +146,8 @@ func gap(a, b *big.Rat) *big.Rat {
 	return sum.Abs(sum)
 }
 
-// sides returns the sides that are entries of their own, in order of date.
+// sides reads and pairs the conversions on first use. It returns the sides, which are the movements
+// with the roles OneSide and Adjustment, in order of date.
 func (r *Reporter) sides() ([]*side, error) {
 	if r.pairing == nil {
 		all, err := r.ledger.Conversions()
@@ -205,6 +212,9 @@ func (r *Reporter) margin(p Period) (*big.Rat, error) {
 	if posted.err != nil {
 		return nil, posted.err
 	}
+	// The gain is the value posted to the conversion accounts in the period, corrected for open
+	// sides. A side that was open before the period and is settled in it belongs to this period,
+	// and one that is still open at its end belongs to a later one.
 	gain := posted.total()
 	for _, s := range all {
 		switch before, after := s.isOpenOn(p.eve()), s.isOpenOn(p.To); {

@@ -7,7 +7,8 @@ import (
 )
 
 // BalanceSheet returns the balance sheet at the end of date, and gives its warnings to the host.
-// start is the first day of the fiscal year, or 0. rates may be nil. See [Reporter.BalanceSheet].
+// start is the first day of the fiscal year, or 0. rates may be nil. A converted sheet needs a
+// fiscal year, so with rates a start of 0 means 1 January. See [Reporter.BalanceSheet].
 func (r *Reader) BalanceSheet(start, date journal.Date, rates *Rates) ([]Line, error) {
 	reporter := r.reporter(Period{To: date}, rates)
 	if start == 0 && rates != nil {
@@ -46,6 +47,8 @@ func (r *Reader) ConversionRows(p Period, rates *Rates) ([]ConversionRow, error)
 		return nil, err
 	}
 	accounts, err := reporter.ledger.exchangeAccounts()
+	// Pairing reads only the entries that are held, so the other side of an exchange may be
+	// missing.
 	if err == nil && len(accounts.conversion) > 0 && r.First > 1 {
 		err = r.Host.Lack()
 	}

@@ -20,11 +20,12 @@ func (r *Reader) Divide(p Period, unit string) ([]Column, error) {
 }
 
 // ByPeriods returns the balance sheet at the end of each column if sheet is set, and otherwise the
-// income statement of each column. rates may be nil.
+// income statement of each column. There must be at least one column. rates may be nil.
 func (r *Reader) ByPeriods(
 	columns []Column, sheet bool, rates *Rates,
 ) (_ Cursor[PeriodLine], err error) {
 	span := Period{From: columns[0].From, To: columns[len(columns)-1].To}
+	// A balance sheet depends on all earlier postings, so its span has no beginning.
 	if sheet {
 		span.From = 0
 	}
@@ -64,6 +65,8 @@ func (c *periodLines) Next() (*PeriodLine, error) {
 	return row, nil
 }
 
+// compute replaces c.rows with the rows of the next columns, until they exceed bytesMax. The
+// ledger's cache of balances is dropped whenever it exceeds the same limit.
 func (c *periodLines) compute() error {
 	ledger := c.reporter.ledger
 	bytesMax := c.BytesMax / statementPartShare

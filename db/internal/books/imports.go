@@ -29,8 +29,8 @@ func (r ImportRun) UndoneBy() juno.Index {
 	return 0
 }
 
-// ImportRuns groups records into imports, by id and signer. An id belongs to its signer, as a
-// reference does.
+// ImportRuns groups records into imports, by id and signer. Two signers may use the same id for
+// different imports. Records with the same id must be consecutive.
 func ImportRuns(records Cursor[ImportRecord]) Cursor[ImportRun] {
 	return &importRuns{Cursor: records}
 }
@@ -42,6 +42,8 @@ type importRuns struct {
 
 // Next implements Cursor.
 func (c *importRuns) Next() (*ImportRun, error) {
+	// Read until the id changes or the records end. The records of the completed id then move from
+	// ahead to ready, sorted by signer, and each call returns the records of one signer.
 	for len(c.ready) == 0 {
 		r, err := c.Cursor.Next()
 		if err != nil || r == nil && c.ahead == nil {

@@ -71,6 +71,8 @@ func (l *reportLedger) Results(date journal.Date) (results []Balance, _ error) {
 	return results, nil
 }
 
+// remembered returns the balances for a key from the cache, and reads them first if they are not
+// there. wanted must select the kinds that the key stands for.
 func (l *reportLedger) remembered(
 	key balancesKey, wanted func(journal.Kind) bool,
 ) ([]Balance, error) {
@@ -92,7 +94,7 @@ func (l *reportLedger) forget() {
 	l.byDateBytes = 0
 }
 
-// kindOf returns the kind of an account.
+// kindOf returns the kind of an account, or 0 if it has none or does not exist.
 func (l *reportLedger) kindOf(account string) (journal.Kind, error) {
 	if kind, known := l.kinds[account]; known {
 		return kind, nil
@@ -141,6 +143,7 @@ func (l *reportLedger) eachSum(use func(*Posting) error) error {
 		return err
 	}
 	t := TurnoverScan{From: DateText(l.span.From), To: DateText(l.span.To)}
+	// The whole span is summed as one period.
 	t.Period = func(string) string { return t.To }
 	summed, err := l.Source.EachTurnover(t, func(p *Posting, _ int64) error { return use(p) })
 	if summed || err != nil {
@@ -149,6 +152,8 @@ func (l *reportLedger) eachSum(use func(*Posting) error) error {
 	return l.eachHeld([]string{""}, use)
 }
 
+// eachLost calls use with a debit and a credit for each balance and date of the span that has
+// postings whose entries are not held. Their amounts are the sums of those postings.
 func (l *reportLedger) eachLost(use func(*Posting) error) error {
 	sums, err := l.Source.LostAfter(BalanceScan{Date: DayBefore(l.span.From)})
 	return ForEach(sums, err, func(s *Sums) error {
@@ -162,6 +167,7 @@ func (l *reportLedger) eachLost(use func(*Posting) error) error {
 	})
 }
 
+// eachHeld calls use for the span's postings in the entries that are held, account by account.
 func (l *reportLedger) eachHeld(accounts []string, use func(*Posting) error) (err error) {
 	for i := 0; i < len(accounts) && err == nil; i++ {
 		postings, failed := l.Source.Postings(PostingScan{
@@ -188,6 +194,7 @@ func (l *reportLedger) Foreign(p Period) ([]Movement, error) {
 			func(m Movement, d journal.Date) int { return cmp.Compare(m.Date, d) })
 		return i
 	}
+	// Dates are compared as numbers, so p.To+1 bounds the period even if it is no valid date.
 	return (*l.foreign)[from(p.From):from(p.To+1)], nil
 }
 

@@ -12,15 +12,19 @@ import (
 	"juno/internal/command/journal"
 )
 
-// OpenItem is a row of open_items.
+// OpenItem is a row of the table function open_items: a journal entry that posts to a bank account,
+// and that the bank's statements do not show in full by a date. An example is a cheque that has not
+// been cashed.
 type OpenItem struct {
 	*imports.Item
 	Book *imports.Book
 	Open juno.Amount // debits less credits that the bank lacks
 }
 
-// clearing computes open_items. It reads the ledger into one imports.Book for each currency of a
-// bank account.
+// clearing computes open_items. An entry is cleared if an import of a bank statement has posted it,
+// has linked it to a row of the statement, or has recorded balances that include it. imports.Book
+// makes these decisions, for the importer too. clearing reads the ledger into one Book for each
+// currency of the bank account.
 type clearing struct {
 	*Reader
 	account   string
@@ -58,6 +62,7 @@ func (r *Reader) OpenItems(account string, date journal.Date) ([]OpenItem, error
 	return c.rows, nil
 }
 
+// readAccount makes an empty book for each currency of the account.
 func (c *clearing) readAccount() error {
 	c.byCode, c.present = map[string]*imports.Book{}, map[string]juno.Amount{}
 	rows, err := c.Source.Accounts(AccountScan{
@@ -75,6 +80,8 @@ func (c *clearing) readAccount() error {
 	return err
 }
 
+// readImports gives the books the statements and links that imports have recorded, and notes which
+// log entries each import wrote.
 func (c *clearing) readImports() error {
 	records, err := c.Source.ImportRecords()
 	err = ForEach(ImportRuns(records), err, func(run *ImportRun) error {
@@ -124,6 +131,8 @@ func (c *clearing) retained() Range {
 	return Range{From: min(max(c.First, 1), c.At+1), To: c.At + 1}
 }
 
+// readReversals fills c.reversals, which tells eachItem which entries were wholly reversed. It
+// first reads all reversals, and then the held commands that they reverse.
 func (c *clearing) readReversals() error {
 	var targets []juno.Index
 	entries, err := c.Source.Journal(c.retained(), EntryScan{NoReversedBy: true, NoTags: true})
@@ -162,6 +171,8 @@ func (c *clearing) settle(b *imports.Book) error {
 	openOn := b.OpenOn(c.date)
 	err := c.eachItem(b, func(it *imports.Item, o imports.Origin) error {
 		b.Add(it, o)
+		// The statuses from Posted on mean that a row of a statement accounts for the item. If the
+		// bank has all of it by c.date, it need not be kept in memory.
 		if it.Status >= imports.Posted && openOn(it).Sign() == 0 {
 			return nil
 		}
@@ -173,6 +184,7 @@ func (c *clearing) settle(b *imports.Book) error {
 	}
 	b.Finish(c.present[b.Currency])
 	b.Settle(LastDate)
+	// Finish and Settle may have changed the statuses, so the open amounts are computed again.
 	openOn = b.OpenOn(c.date)
 	for _, it := range items {
 		if open := openOn(it); open.Sign() != 0 {
@@ -191,6 +203,8 @@ func (c *clearing) eachItem(b *imports.Book, use func(*imports.Item, imports.Ori
 		if it == nil {
 			return nil
 		}
+		// Anybody can post an entry that looks like a row of a statement. The book must know
+		// whether the entry's signers had authority over the account.
 		if b.ClaimsRow(it, origin) {
 			ok, err := c.Source.SpeaksFor(juno.Index(it.Index), c.account)
 			if err != nil {

@@ -29,8 +29,8 @@ type PendingPage struct {
 	Enough     func() bool
 }
 
-// Pending is a pending entry, which may have ended. A posting that the reader may not see has only
-// its side.
+// Pending is a pending entry: a journal entry that reserves its amounts until they are captured
+// (posted) or released. It may have ended. A posting that the reader may not see has only its side.
 type Pending struct {
 	journal.Pending
 	Actor, Reference string
@@ -44,7 +44,8 @@ type PendingPosting struct {
 	Captured, Released juno.Amount
 }
 
-// Posting returns the i-th posting.
+// Posting returns the i-th posting. If the entry has ended, nothing is pending any more, and the
+// amount that was not captured is returned as Released.
 func (p *Pending) Posting(i int) PendingPosting {
 	l := PendingPosting{Posting: p.Postings[i], Captured: p.Captured[i]}
 	if p.State != journal.StatePending {
@@ -54,8 +55,8 @@ func (p *Pending) Posting(i int) PendingPosting {
 }
 
 // Payment returns the only debit and the only credit of an entry. If a side has several postings,
-// the result for that side has no account. Under rules version 4, as released, neither result has
-// an account then.
+// the result for that side is zero. Before juno.RulesHold both results are zero then, as they were
+// in the releases with those rules.
 func (p *Pending) Payment() (debit, credit PendingPosting) {
 	if p.Rules < juno.RulesHold && len(p.Postings) != 2 {
 		return debit, credit
@@ -84,7 +85,7 @@ type PendingChange struct {
 	CommittedAt      juno.Millis
 	Event            string // placed, adjusted, captured, voided, expired or failed
 	journal.Name
-	Holder    string
+	Holder    string // the client that may capture or void the entry
 	Scheduled bool
 	Code      juno.Code // of the event failed
 

@@ -35,7 +35,8 @@ const (
 	netIncome          = "net income"
 )
 
-// The kinds of balances that a report has computed, and that no account has.
+// These kinds mark balances that a report has computed, and that no account has: the result of the
+// current year, and the exchange difference.
 const (
 	kindYear = journal.Expense + 1 + iota
 	kindExchange
@@ -57,8 +58,8 @@ func (r *report) add(sum *juno.Amount, a juno.Amount) {
 	r.err = cmp.Or(r.err, err)
 }
 
-// section appends the accounts of a kind that are not zero, each after its parents, and then the
-// total in each currency.
+// section appends a line for each balance of a kind that is not zero, each after the lines of its
+// parents, and then the total in each currency. The kind 0 selects the accounts without a kind.
 func (r *report) section(kind journal.Kind) {
 	own := make(map[place]juno.Amount)
 	for _, b := range r.balances {
@@ -106,7 +107,8 @@ func comparePlaces(a, b place) int {
 	return cmp.Or(strings.Compare(a.account, b.account), strings.Compare(a.currency, b.currency))
 }
 
-// compareLines orders accounts as a tree, and totals last.
+// compareLines orders accounts as a tree, with each parent before its subaccounts, and then by
+// currency. Totals, which have no account, come last.
 func compareLines(a, b *Line) int {
 	if (a.Account == "") != (b.Account == "") {
 		return len(b.Account) - len(a.Account)

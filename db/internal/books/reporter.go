@@ -80,6 +80,8 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 	results, err := r.income(year)
 	all = slices.Clip(all)
 	for _, b := range results {
+		// The second amount takes the result out of the retained earnings, which are the sum of the
+		// kinds Income and Expense.
 		all = append(all, Balance{"", b.Currency, kindYear, b.Stored},
 			Balance{"", b.Currency, journal.Income, b.Stored.Neg()})
 	}
@@ -97,7 +99,8 @@ func (r *Reporter) income(p Period) ([]Balance, error) {
 	return all, cmp.Or(errChanges, err)
 }
 
-// changes returns amounts that add up to the change of each balance in a period.
+// changes returns amounts that add up to the change of each balance in a period: the balances at
+// its end, and the negated balances of the day before it.
 func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balance, error) {
 	before, err := balances(p.eve())
 	if err != nil {

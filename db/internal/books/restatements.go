@@ -125,9 +125,11 @@ func (in Inputs) has(r *Restatement) bool {
 // ChangedSince returns the restatements that changed the inputs after the close c. It leaves out
 // subjects that have returned to the value they had at the close. all must be in log order.
 func (in Inputs) ChangedSince(c Close, all []Restatement) (changes []Restatement) {
+	// closed has the value that each subject had at the close, and now its newest value.
 	closed, now := map[Subject]string{}, map[Subject]string{}
 	for _, r := range all {
 		if r.Close.Through < c.Through {
+			// The change was made before the close c, so the closed figures include it.
 			continue
 		}
 		if _, seen := closed[r.Subject]; !seen {
@@ -138,6 +140,7 @@ func (in Inputs) ChangedSince(c Close, all []Restatement) (changes []Restatement
 			changes = append(changes, r)
 		}
 	}
+	// An uncertain restatement is kept even if the value seems unchanged.
 	return slices.DeleteFunc(changes, func(r Restatement) bool {
 		return closed[r.Subject] == now[r.Subject] && !r.Uncertain
 	})

@@ -9,15 +9,18 @@ import (
 	"juno/internal/command/journal"
 )
 
-// If the entries were recorded after their accounting dates, computing a balance at a date means
-// summing all earlier postings. The result of a period is then computed from the period's own
-// postings instead, so that its cost does not grow with the age of the ledger.
+// The result of a period is the difference between the balances at its two ends. If the entries
+// were recorded after their accounting dates, however, computing a balance at a date means summing
+// all earlier postings. The result is then computed from the period's turnovers, the sums of its
+// own postings, so that its cost does not grow with the age of the ledger.
 
 // resultChanges returns amounts that add up to the change of each balance of income and expenses in
 // a period. The amounts include each currency in which such a balance is not zero at either end of
 // the period.
 func (l *reportLedger) resultChanges(p Period) ([]Balance, error) {
 	_, known := l.byDate[balancesKey{p.To, false}]
+	// Turnovers are not worthwhile if the balances are already cached or in a series, and they are
+	// incomplete unless all entries are held.
 	if !known && l.series == nil && l.First <= 1 && l.Source.PrefersTurnovers(p) {
 		before := l.taken
 		all, ok, err := l.resultTurnovers(p)
@@ -64,12 +67,15 @@ func (l *reportLedger) resultTurnovers(p Period) (all []Balance, ok bool, _ erro
 	return append(all, idle...), true, err
 }
 
-// idleResults finds the currencies in which the period changed no balance of income or expenses,
-// and returns a zero for each such balance in them, because an income statement shows a result of
-// zero there. Only these currencies need a balance by date.
+// idleResults handles the currencies in which the period changed no balance of income or expenses.
+// An income statement still shows a result of zero in such a currency if there was such a balance
+// before the period. So idleResults returns a zero for each of these balances. changed has the
+// other currencies.
 func (l *reportLedger) idleResults(
 	p Period, kinds map[string]journal.Kind, changed map[string]bool,
 ) (zeros []Balance, _ error) {
+	// Narrow the scan to the range from the first to the last account that has such a currency.
+	// Often there is none, and no balance by date is needed.
 	scan := BalanceScan{Date: p.eve()}
 	for _, account := range slices.Sorted(maps.Keys(kinds)) {
 		rows, err := l.Source.Accounts(AccountScan{Name: account, NoUpdated: true, NoEmpty: true})

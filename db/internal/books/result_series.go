@@ -40,8 +40,9 @@ func compareBalances(a, b Balance) int {
 	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency))
 }
 
-// readSeries makes Results answer for the ends of some periods from a resultSeries, if the ledger
-// holds all postings and the series takes little memory.
+// readSeries makes Results answer for the ends of some periods from a resultSeries. It does nothing
+// for one or two periods or a short log, if entries are not held, or if the series would take too
+// much memory. Results then reads each date by itself.
 func (l *reportLedger) readSeries(periods []Column) error {
 	if len(periods) <= 2 || l.First > 1 || l.At < l.EntriesMin {
 		return nil
@@ -97,6 +98,7 @@ func (s *resultSeries) readChanges(
 	summed, err := l.Source.EachTurnover(TurnoverScan{
 		From: DateText(l.span.From), To: DateText(l.span.To),
 		Wants: func(account string) bool { return kinds[account] != 0 },
+		// A posting is summed under the last day of its period.
 		Period: func(date string) string {
 			reaches := func(i int) bool { return s.ends[i].String() >= date }
 			return s.ends[sort.Search(len(s.ends)-1, reaches)].String()

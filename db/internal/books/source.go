@@ -37,15 +37,17 @@ type Source interface {
 	Closes() (Closes, error)
 	// Restatements returns at least the restatements of some inputs in a range, ascending.
 	Restatements(r Range, in Inputs) (Cursor[Restatement], error)
-	// CountedClosing lists the entries whose tags do not decide whether they count as closing
-	// entries, with the answer for each.
+	// CountedClosing reports, for each entry whose tag "closing" was set or removed after it was
+	// posted, whether it counts as a closing entry. The current tag does not decide that, because a
+	// change counts only if its author had the authority for it.
 	CountedClosing() (map[Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at Position) (bool, error)
 
 	// ImportRecords returns the records of imports. Records with the same id are consecutive.
 	ImportRecords() (Cursor[ImportRecord], error)
-	// SpeaksFor reports whether the signers of a retained entry could assert an account's balance.
+	// SpeaksFor reports whether the signers of a held entry had authority over an account, which
+	// means that they could assert its balance.
 	SpeaksFor(index juno.Index, account string) (bool, error)
 }
 
@@ -130,7 +132,8 @@ type PostingScan struct {
 // Posting is a debit or a credit.
 type Posting struct {
 	LogIndex juno.Index
-	// the positions in the command of the posting and its journal entry, from 0
+	// Op is the position of the posting in its command, and Entry the position of its journal
+	// entry. Both count from 0.
 	Op, Entry         uint32
 	Account, Currency string
 	Side              byte // 'D' or 'C'

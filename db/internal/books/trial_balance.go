@@ -24,9 +24,12 @@ func (r *Reader) TrialBalance(p Period) ([]Turnover, error) {
 	return r.ledger(p).turnovers()
 }
 
-// turnovers returns the balances that have an amount or a posting in the span, in order.
+// turnovers returns a row for each balance that is not zero at either end of the span or has a
+// posting in it, in order of account and currency.
 func (l *reportLedger) turnovers() (rows []Turnover, _ error) {
 	places := map[[2]string]int{}
+	// of returns the row of a balance, which it adds if it is new. The pointer is valid until the
+	// next call.
 	of := func(account, currency string) (*Turnover, error) {
 		if i, known := places[[2]string{account, currency}]; known {
 			return &rows[i], nil
@@ -36,6 +39,8 @@ func (l *reportLedger) turnovers() (rows []Turnover, _ error) {
 		places[[2]string{t.Account, t.Currency}], rows = len(rows), append(rows, t)
 		return &rows[len(rows)-1], l.keep(len(account))
 	}
+	// Read the opening balances (i is 0), and then the closing balances. Stored balances have the
+	// opposite sign.
 	for i, date := range []journal.Date{DayBefore(l.span.From), l.span.To} {
 		scan := BalanceScan{Date: date, NoKind: true}
 		err := l.eachBalance(scan, func(b *Balance) error {

@@ -119,8 +119,9 @@ func (r *Reporter) result(p Period, of func(Balance) bool) *valuation {
 	return v
 }
 
-// revaluation returns what the accounts that are valued at the closing rate have gained in a period
-// by changes of the rates.
+// revaluation returns the gain from changes of the rates in a period, on the accounts that are
+// valued at the closing rate. For example, if an account holds 100 EUR while the price of EUR rises
+// from 1.10 to 1.20 USD, the gain is 10 USD.
 func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
 	before, errBefore := r.ledger.Balances(p.eve())
 	after, errAfter := r.ledger.Balances(p.To)
@@ -164,7 +165,8 @@ func compareDays(a, b journal.BalanceDay) int {
 	return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Currency, b.Currency))
 }
 
-// convertedIncome returns the balances of an income statement in the reporting currency.
+// convertedIncome returns the balances of an income statement in the reporting currency. Its
+// exchange difference is the revaluation plus the margin of the completed exchanges.
 func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 	all, errResult := r.result(p, isResult).rounded()
 	margin, errMargin := r.margin(p)
@@ -180,6 +182,8 @@ func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 // year.To. The exchange difference absorbs the rounding errors, so that the sheet balances.
 func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
+	// accounts collects the values of the accounts that the sheet lists, and earned the values of
+	// all earnings so far: income, expenses and the margins on conversion accounts.
 	accounts := r.flow(ever, isCapital)
 	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || IsConversion(b) })
 	open, err := r.openSides(year.To)
@@ -202,6 +206,7 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	}
 	all, errAccounts := accounts.rounded()
 	results, errResults := current.rounded()
+	// earlier begins as the revaluation before this year, and gain is the revaluation within it.
 	earlier, errEarlier := r.revaluation(Period{To: year.eve()})
 	gain, err := r.revaluation(year)
 	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err, errMargin)
@@ -209,7 +214,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 		return nil, err
 	}
 	earlier.Add(earlier, earned.total())
-	// total is zero, unless the reader is limited to some accounts.
+	// total is the exact sum of everything on the sheet. It is zero, unless the reader is limited
+	// to some accounts.
 	total := gain.Add(gain.Add(gain, earlier), accounts.total())
 	// The retained earnings are all earnings and the revaluation of earlier years, less the margin
 	// and the result of this year.
@@ -220,6 +226,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	for _, b := range results {
 		all = append(all, r.computed(kindYear, b.Stored))
 	}
+	// The exchange difference is what the rounded lines lack of the total: this year's revaluation
+	// and margin, and the rounding errors.
 	for i := 0; i < len(all) && err == nil; i++ {
 		difference, err = difference.Sub(all[i].Stored)
 	}

@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The warnings of reports are not signed, so nodes of different releases still agree on the rows.
+// The signature of a query result covers its rows, but not these warnings. So nodes of different
+// releases still agree on a result if their warnings differ.
 
 // namedMax is how many entries or accounts the warnings of one kind name in a report.
 const namedMax = 3
@@ -37,7 +38,9 @@ func (r *Reader) warnOfRestatements(
 		all = append(all, *row)
 		return r.keep(len(row.Name))
 	})
-	// The newest period comes first: at its close, all earlier ones are complete too.
+	// The newest period comes first, because its close also covers all earlier periods. named holds
+	// the restatements found so far, by log index and step. Only the first namedMax get a warning
+	// of their own.
 	named := map[Position]bool{}
 	for _, p := range slices.Backward(periods) {
 		c, closed := closes.Of(p)
@@ -81,8 +84,8 @@ func (r *Reader) warnOfInputs(p Period, in Inputs) error {
 	return r.warnOfRestatements(func(Period) Inputs { return in }, p)
 }
 
-// warnOfAccount warns if the kind of an account or of a subaccount has changed, which gives the
-// balances of a statement their sign.
+// warnOfAccount warns if the kind of an account or of a subaccount was changed after a close. The
+// kind matters because it gives the balances of an account statement their sign.
 func (r *Reader) warnOfAccount(root string, to journal.Date) error {
 	days := Period{To: cmp.Or(to, LastDate)}
 	err := r.warnOfInputs(days, Inputs{Kinds: days, Accounts: Only(root)})
@@ -114,6 +117,7 @@ func (r *Reader) warnOfRestated(
 	}
 	return r.warnOfRestatements(func(p Period) Inputs {
 		in := inputs(p, l.currency)
+		// The pairing of sides depends on the prices and closing entries of all earlier days.
 		if paired {
 			in.Prices.From, in.Closing.From = 0, 0
 		}
@@ -145,6 +149,8 @@ func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error 
 			return err
 		}
 		warnings := s.Warnings()
+		// The unmarked accounts concern the whole span, so only the first summary gets them. warned
+		// counts the periods that have a warning.
 		unmarked, warned = nil, warned+min(len(warnings), 1)
 		if warned > namedMax {
 			r.warnf("earlier periods have open or paired sides too, the last in %s", s.Source)
@@ -160,8 +166,9 @@ func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error 
 	return r.warnOfEarlierRules(reporter, periods)
 }
 
-// warnOfEarlierRules warns of the gain of exchanges on days that were closed before RulesHold. The
-// reports of that time had it in equity, and may have been filed.
+// warnOfEarlierRules warns if the periods include a gain or loss from exchanges on days that were
+// closed before juno.RulesHold. The reports of that time showed it as equity and not in the result,
+// and they may have been filed.
 func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error {
 	closes, err := r.Source.Closes()
 	var last Close
@@ -175,7 +182,8 @@ func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error 
 	if err != nil || p.To == 0 || p.To < p.From {
 		return err
 	}
-	// The report does not need the balances of the closing day, so it must not fail without them.
+	// The error of Margin is ignored: it needs the balances of the closing day, which the report
+	// itself does not need, so the report must not fail without them.
 	if gain, err := reporter.Margin(p); err == nil && gain.Sign() != 0 {
 		r.warnf("the result from %s to %s includes %s %s from conversion accounts; these days "+
 			"were closed under rules version %d, and Juno 0.4.0 reported that amount as equity",
@@ -207,7 +215,8 @@ func (r *Reader) warnOfColumns(reporter *Reporter, columns []Column, sheet bool)
 }
 
 // warnOfClosing warns of a closing entry that takes income or expenses out of a report without
-// moving them to equity. A limited reader may not see the posting to equity.
+// moving them to equity. It does not warn of reversals. Nor does it warn a limited reader, from
+// whom the posting to equity may be hidden.
 func (l *reportLedger) warnOfClosing(c *closingEntry) {
 	has := func(kinds ...journal.Kind) bool {
 		return slices.ContainsFunc(c.movements, func(m Movement) bool {

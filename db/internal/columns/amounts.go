@@ -7,7 +7,8 @@ import (
 	"juno"
 )
 
-// unitBitsMax bounds minor units, so that the difference of two fits an int64.
+// unitBitsMax bounds an amount in minor units, such as 1250 for 12.50 at the scale 2, so that the
+// difference of two such numbers fits an int64.
 const unitBitsMax = 62
 
 var powersOfTen = func() (p [juno.MinorScaleMax + 1]int64) {
@@ -18,8 +19,9 @@ var powersOfTen = func() (p [juno.MinorScaleMax + 1]int64) {
 	return p
 }()
 
-// decimal is an amount as units / 10^places. It is stored in minor units in a block whose scale is
-// between places and scaleMax.
+// decimal is an amount as units / 10^places. A block stores all amounts in minor units of one
+// scale, its number of decimal places. The amount fits a scale from places to scaleMax; above that,
+// its units might exceed unitBitsMax.
 type decimal struct {
 	units            int64
 	places, scaleMax int8
@@ -35,6 +37,8 @@ func decimalOf(a juno.Amount) decimal {
 	if !ok {
 		return noDecimal
 	}
+	// A fraction in lowest terms has a decimal form if its denominator is 2^twos * 5^fives. It then
+	// needs max(twos, fives) places.
 	places := bits.TrailingZeros64(uint64(den))
 	fives := 0
 	for den >>= places; den%5 == 0; den /= 5 {
@@ -52,7 +56,7 @@ func decimalOf(a juno.Amount) decimal {
 	if hi != 0 || spare < 0 {
 		return noDecimal
 	}
-	// Ten bits hold three digits.
+	// Each further decimal place multiplies the units by 10, and ten spare bits allow three places.
 	return decimal{num * factor, int8(places), int8(min(places+spare*3/10, juno.MinorScaleMax))}
 }
 

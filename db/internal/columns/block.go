@@ -12,7 +12,9 @@ import (
 // the debit and the credit of each transfer, and are derived when the block is read. Only other
 // postings are stored.
 
-// section is a stored column. It has a checksum of its own.
+// section identifies a stored column. Each has a checksum of its own. The order of the constants is
+// the order in a block, and the code relies on its three groups: lists of integers, then the two
+// lists of amounts, and from statementReference on lists of texts.
 type section uint8
 
 const (
@@ -49,11 +51,14 @@ const (
 const (
 	// blockMagic begins a block. Its last byte is the version of the format.
 	blockMagic = "JCB\x02"
-	// staleMagic begins a block of release eb8a9c4, whose transfers may go through sys:transit.
+	// staleMagic begins a block of Juno 0.3.0, whose transfers may go through the account
+	// sys:transit. Such a block is not used, but rebuilt.
 	staleMagic = "JCB\x01"
-	// directoryAt is where the length and the checksum of each section are in a header.
+	// directoryAt is the offset in a header of the directory, which has the length and the checksum
+	// of each section. The magic and the header's own length (4 bytes) come before it.
 	directoryAt = len(blockMagic) + 4
-	// fieldsAt is where the fields of a header are, and fieldsBytes their length up to the amounts.
+	// fieldsAt is the offset in a header of the fields that appendHeader lists. fieldsBytes is
+	// their length without the two amounts, whose length varies.
 	fieldsAt    = directoryAt + 8*int(sections)
 	fieldsBytes = 2*(8+len(juno.Hash{})) + 7*4 + 2 + 6*8
 	// headerBytesMax bounds a header, even if both of its amounts have the greatest length.
@@ -122,7 +127,8 @@ func (b *block) appendHeader(h, directory []byte, c *chain) []byte {
 	return little.AppendUint32(h, checksum(h[start:]))
 }
 
-// checkedHeader returns the header at the start of some bytes, and its checksum.
+// checkedHeader returns the header at the start of h, and its checksum. It returns errMalformed if
+// the magic, the length or the checksum is wrong.
 func checkedHeader(h []byte) (header []byte, sum uint32, err error) {
 	if len(h) < directoryAt || string(h[:len(blockMagic)]) != blockMagic {
 		return nil, 0, errMalformed
@@ -202,6 +208,7 @@ func (b *block) rows(t Table) int {
 	return int(b.transfers)
 }
 
+// summary describes the block's rows in a table. A bound that is not set here is 0.
 func (b *block) summary(t Table) *Summary {
 	s := &Summary{
 		Rows: b.rows(t), AmountMin: b.amountMin, AmountMax: b.amountMax,
@@ -212,6 +219,7 @@ func (b *block) summary(t Table) *Summary {
 	s.Min[Date], s.Max[Date] = b.dateMin, b.dateMax
 	s.Max[Op], s.Max[TransferOp], s.Max[Entry] = b.opMax, b.opMax, b.entryMax
 	if b.storedPostings > 0 {
+		// A stored posting may belong to no transfer.
 		s.Min[TransferOp] = -1
 	}
 	return s

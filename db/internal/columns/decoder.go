@@ -36,7 +36,9 @@ type decoder struct {
 
 	// The remaining fields are scratch memory that is reused from block to block.
 	headerBuffer []byte
-	// one for each section of texts, and one for all others
+	// buffers receives the sections that are read from a file. Decoded texts keep referring to
+	// their bytes, so each section of texts has a buffer of its own. All other sections share the
+	// first.
 	buffers     [sections - postingAmount][]byte
 	runs        []int64
 	ints        [3][]int64
@@ -139,7 +141,7 @@ func (d *decoder) section(s section) []byte {
 	return b
 }
 
-// list decodes the n integers of a section into dst.
+// list decodes the n integers of the section b into dst, and returns them.
 func list[T integer](d *decoder, dst *[]T, b []byte, n uint32) []T {
 	*dst = resize(*dst, int(n))
 	if rest, err := decodeInts(*dst, b, &d.runs); err != nil || len(rest) > 0 {
@@ -153,7 +155,8 @@ func (d *decoder) count() {
 	if d.counted {
 		return
 	}
-	// A transfer is one row of Transfers, and two rows of Postings.
+	// A transfer is one row of Transfers, and two rows of Postings. The values of these two tables
+	// are 0 and 1.
 	b, each := d.block, 1+int(d.table)
 	if d.counted, d.each = true, 0; d.table == Journal {
 		d.each = 1
@@ -209,7 +212,9 @@ func gather[T integer](dst, values []T, places []uint32) {
 	}
 }
 
-// statementOfRows returns, for each row, the number of its statement in the block.
+// statementOfRows returns, for each row, the number of its statement in the block. That is the
+// number of statements that end at or before the row, so it marks the ends and takes their running
+// sum.
 func (d *decoder) statementOfRows() []uint32 {
 	if len(d.statements) == 0 {
 		ends := resize(d.statements, d.batch.Rows+1) // how many statements end before each row
@@ -233,6 +238,9 @@ func (d *decoder) statementOfRows() []uint32 {
 func (d *decoder) sourceOfRows() []uint32 {
 	if len(d.sources) == 0 {
 		rows := d.batch.Rows
+		// The rows of one statement are consecutive in that list too. shifts has, for each
+		// statement, the distance from its rows to their positions there. It wraps around if it is
+		// negative.
 		all := resize(d.sources, rows+len(d.counts))
 		sources, shifts := all[:rows], all[rows:]
 		row, pair, posting := uint32(0), uint32(0), 2*d.block.transfers
@@ -264,6 +272,8 @@ func interleave[T integer](dst, even, odd []T) {
 func ofStatements[T integer](d *decoder, dst *[]T, scratch *[3][]T, s section) {
 	d.count()
 	b := d.section(s)
+	// If all statements have the same value, or each has one row, the section can be decoded
+	// straight into the rows.
 	if _, same := constant(b); same || d.each == 1 {
 		list(d, dst, b, uint32(d.batch.Rows))
 		return
@@ -329,12 +339,14 @@ func (d *decoder) column(c Column) {
 			d.journalColumn(c)
 		}
 	}
+	// A code beyond its dictionary would make a later lookup panic.
 	if names := d.names.dictionary(c); names != nil && !below(*codes, names.Len()) {
 		d.fail(errMalformed)
 	}
 }
 
-// below reports whether all codes are below n, without a branch for each.
+// below reports whether all codes are below n. It avoids a branch for each code: n-1-code is
+// negative for a code that is too large, and the OR of all differences keeps that sign bit.
 func below(codes []uint32, n int) bool {
 	var a, b int64
 	last := int64(n) - 1
@@ -365,6 +377,8 @@ func (d *decoder) transferColumn(c Column, ints *[]int64, codes *[]uint32) {
 	case ID:
 		d.fail(d.batch.Texts[c].decode(d.section(transferID), d.batch.Rows, &d.runs))
 	case Reference:
+		// A transfer shows the reference of its statement, or else its own label. If the block has
+		// only one of the two, that list is swapped into place without copying.
 		t, references, labels := &d.batch.Texts[c], &d.texts[1], &d.texts[2]
 		d.statementTexts(references, statementReference)
 		d.fail(labels.decode(d.section(transferLabel), d.batch.Rows, &d.runs))
@@ -398,6 +412,7 @@ func (d *decoder) postingColumn(c Column, ints *[]int64, codes *[]uint32) {
 		merge(d, codes, &d.mergedCodes, ofTransfers(d, &d.codes[0], transferSource),
 			ofTransfers(d, &d.codes[1], transferTarget), ofStored(d, &d.codes[2], postingAccount))
 	case Side:
+		// The code of a debit is 0, and the code of a credit is 1.
 		for side := range uint32(2) {
 			d.codes[side] = resize(d.codes[side], int(d.block.transfers))
 			fill(d.codes[side], side)
@@ -432,7 +447,8 @@ func (d *decoder) journalColumn(c Column) {
 }
 
 // cutMarks trims each text of the section statementReverses to the part that belongs to the column
-// c. A leading control character is the Mark, and the rest is Reverses.
+// c. A leading control character is the Mark, and the rest is Reverses. So the position after the
+// mark becomes the end of the text for Mark, and its start for Reverses.
 func cutMarks(t *Texts, c Column) {
 	bounds := t.Starts
 	if c == Mark {
@@ -463,6 +479,8 @@ func (d *decoder) amountList(a *Amounts, s section, n uint32) {
 	d.fail(a.decode(d.section(s), int(n), int(d.block.scale), &d.runs))
 }
 
+// postingAmounts decodes the column Amount of the table postings. The amount of a transfer serves
+// both of its derived postings.
 func (d *decoder) postingAmounts() {
 	a, moved, stored := &d.batch.Amounts, &d.amounts[0], &d.amounts[1]
 	d.amountList(moved, transferAmount, d.block.transfers)

@@ -104,6 +104,7 @@ func (d *dictionary) prefetch(texts *dictionary) (sum byte) {
 	for i, slot := range at {
 		at[i] = d.slots[slot].Load()
 	}
+	// A free slot holds 0, so code-1 wraps around, and min keeps the load inside d.ends.
 	for i, code := range at {
 		at[i] = d.ends[min(code-1, uint32(len(d.ends)-1))]
 	}
@@ -183,6 +184,7 @@ var (
 // namesMark identifies a prefix of the dictionary file by its length and its checksum.
 type namesMark struct{ bytes, sum uint32 }
 
+// after returns the mark of the file with the given records appended.
 func (m namesMark) after(records []byte) namesMark {
 	return namesMark{m.bytes + uint32(len(records)), crc32.Update(m.sum, castagnoli, records)}
 }
@@ -259,6 +261,7 @@ func (n *names) dictionary(c Column) Dictionary {
 	return nil
 }
 
+// withAdded returns a dictionary, followed by the texts that uncommitted entries have added to it.
 func (n *names) withAdded(which int) Dictionary {
 	if n.added == nil || n.added[which].Len() == 0 {
 		return &n.of[which]

@@ -60,6 +60,7 @@ func (s *Store) list(ctx context.Context) (juno.Index, error) {
 		return 0, err
 	}
 	first, end := s.o.Log.Bounds()
+	// If the log has dropped entries of the open block, the store begins again from the files.
 	if s.open != nil && s.open.from < first {
 		s.forget()
 	}
@@ -109,8 +110,9 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 			return nil, err
 		}
 	}
-	// A chain hash covers all entries before it. So if the last block matches the log, all do, and
-	// otherwise a binary search finds the first that does not.
+	// foreign reports whether a block was built from another log. A chain hash covers all entries
+	// before it. So if the last block matches the log, all do, and otherwise a binary search finds
+	// the first that does not.
 	foreign := func(i int) bool {
 		if blocks[i].to <= first {
 			return false
@@ -179,6 +181,8 @@ func (s *Store) readNames(ctx context.Context, first juno.Index) error {
 		defer f.Close()
 	}
 	var records []byte
+	// The header of each block has the mark of the dictionary file at the time when the block was
+	// sealed. Read the file from mark to mark, and stop at the first block that it does not match.
 	for _, b := range s.blocks {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -201,6 +205,7 @@ func (s *Store) readNames(ctx context.Context, first juno.Index) error {
 		n.written, usable = b.names, usable+1
 	}
 	if !n.index() {
+		// A text occurs twice, so no code can be trusted, and all blocks are rebuilt.
 		n, usable = &names{}, 0
 	}
 	if usable < len(s.blocks) {
@@ -240,6 +245,7 @@ func (s *Store) seal() error {
 		err = s.write(b.file, b.offset, s.buffer, true)
 	}
 	if errors.Is(err, errLost) {
+		// Earlier blocks or names are gone. The next use reads the files again and rebuilds them.
 		s.forget()
 		return nil
 	}
@@ -249,6 +255,7 @@ func (s *Store) seal() error {
 	n.written, n.pending = mark, [dictionaries][]byte{}
 	s.blocks, s.newest = append(s.blocks, b), nil
 	s.open.reset()
+	// Remove leftover segment files once after reading the files, and whenever a segment begins.
 	if b.offset == 0 || !s.cleaned {
 		s.cleaned = s.removeUnused() == nil
 	}

@@ -7,6 +7,8 @@ import "slices"
 func (b *Batch) Gather(from *Batch, set Set, rows []uint32) {
 	b.Rows = len(rows)
 	for c := range Count {
+		// Only the array that belongs to the type of a column is ever filled, so the one that is
+		// not nil tells the type.
 		switch t := &from.Texts[c]; {
 		case !set.Has(c):
 		case from.Ints[c] != nil:

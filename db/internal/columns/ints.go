@@ -7,7 +7,10 @@ import (
 	"slices"
 )
 
-// The encodings of a list of integers, whose length is known. Arithmetic wraps around.
+// These are the encodings of a list of integers; the first byte of a list says which it has. The
+// number of integers is not stored, because the header of the block has it. To pack values is to
+// write their minimum, and then each distance from it with the same number of bits (appendPacked).
+// Numbers in parentheses are sizes in bytes. Arithmetic wraps around.
 const (
 	encodingPacked = iota // the values, packed
 	encodingDelta         // the first value (8), and the differences, packed
@@ -65,7 +68,7 @@ func widthOf(lo, hi int64) int {
 // intEncoder holds the memory for encoding lists of integers.
 type intEncoder struct{ values, lengths []int64 }
 
-// append appends values in the shortest encoding.
+// append appends values in the encoding that it estimates to be the shortest.
 func (e *intEncoder) append(b []byte, values []int64) []byte {
 	lo, hi := bounds(values)
 	if lo == hi {
@@ -116,6 +119,7 @@ func appendPacked(b []byte, values []int64, lo, hi int64) []byte {
 			word = u >> (width - used)
 		}
 	}
+	// Of the last word, only the bytes that hold bits are kept.
 	return little.AppendUint64(b, word)[:len(b)+int(used+7)/8]
 }
 

@@ -62,7 +62,7 @@ func (s *scan) Of(t Table) (Scan, error) {
 	return c, nil
 }
 
-// findRows sets lo and hi of each part. It reads only the blocks that the scan covers in part.
+// findRows sets lo and hi of each part. It reads a block only if the part does not cover all of it.
 func (s *scan) findRows() (err error) {
 	s.held.Account = budget.AccountOf(s.ctx)
 	r := s.newReader()
@@ -166,6 +166,8 @@ func (r *reader) Read(i int, columns Set) (*Batch, error) {
 	if err := r.decode(p.block, columns); err != nil {
 		return nil, err
 	}
+	// The batch is a window into the decoder's columns. Of the arrays of a column, only the one for
+	// its type is ever filled.
 	for c := range Count {
 		switch t := &all.Texts[c]; {
 		case !columns.Has(c):
@@ -181,6 +183,8 @@ func (r *reader) Read(i int, columns Set) (*Batch, error) {
 		first, _ := slices.BinarySearch(a.ExactRows, uint32(lo))
 		end, _ := slices.BinarySearch(a.ExactRows, uint32(hi))
 		b.Amounts = Amounts{a.Scale, a.Units[lo:hi], a.ExactRows[first:end], a.Exact[first:end]}
+		// The row numbers must count from the start of the part. This changes the decoder's own
+		// array, which is why it decodes the amounts again for each call.
 		for i := range b.Amounts.ExactRows {
 			b.Amounts.ExactRows[i] -= uint32(lo)
 		}

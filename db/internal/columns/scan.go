@@ -8,6 +8,10 @@
 // in dictionaries that all blocks share. In this package a statement is one journal entry of a
 // command, that is, one row of the table journal. A batch is the decoded columns of one block.
 //
+// A transfer is a payment from a source account to a target account, and a posting is a debit or a
+// credit of one account. Op is the position of either within its command. The chain hash of a log
+// entry covers all entries up to it, and so ties a block to one log.
+//
 // Package db fills blocks and implements [Source]; package db/sql evaluates queries over a [Scan].
 // A [Store] keeps the full blocks in files (docs/FORMATS.md). The rows after the last full block
 // are the open block, which is in memory in a [Builder]; sealing writes it to a file.
@@ -155,8 +159,8 @@ type Reader interface {
 	Close()
 }
 
-// RowFilter is a filter that drops the rows for which the conditions of a query are certain to be
-// false.
+// RowFilter drops the rows for which the conditions of a query are certain to be false. The rows
+// that remain must still be tested.
 type RowFilter interface {
 	// Rows returns the numbers of the rows of a block that pass the filter, ascending. They are
 	// valid until the next call. If ok is false, the filter could not be applied, and all rows

@@ -25,10 +25,13 @@ func (s *Store) Bytes() (sum int64) {
 	return sum
 }
 
-// Scrub does one step of a scrub. It rereads from the disk the first block that ends after the log
-// entry from, and returns the index after that block, or 0 if there is no such block. If from is 0,
-// it rereads the dictionary file instead and returns 1. Damaged data is rebuilt from the log. pace
-// is called before each read, and may wait or cancel.
+// Scrub does one step of a scrub, which reads all files again to find damage before a query does.
+// The caller begins with from 0, and passes each result to the next call until it gets 0.
+//
+// If from is 0, Scrub rereads the dictionary file and returns 1. Otherwise it rereads from the disk
+// the first block that ends after the log entry from, and returns the index after that block, or 0
+// if there is no such block. Damaged data is rebuilt from the log. pace is called before each read,
+// and may wait or cancel.
 func (s *Store) Scrub(
 	ctx context.Context, from juno.Index, pace func(bytes int64) error,
 ) (next juno.Index, err error) {
@@ -52,6 +55,7 @@ func (s *Store) Scrub(
 		return 0, err
 	}
 	cause := s.verifyStored(b)
+	// A shortage of memory or file descriptors says nothing about the block.
 	if vfs.IsShortage(cause) {
 		return 0, cause
 	}
@@ -104,8 +108,8 @@ func (s *Store) verifyStored(b *block) error {
 	return d.err
 }
 
-// scrubNames compares the file of the dictionaries with its checksum in memory. If they differ, all
-// blocks are made again, since they have the codes of that file.
+// scrubNames compares the dictionary file with its checksum in memory. If they differ, it removes
+// the file. The blocks hold codes of that file, so the next Build makes them again.
 func (s *Store) scrubNames(ctx context.Context, pace func(bytes int64) error) error {
 	s.mu.Lock()
 	_, err := s.ready(ctx)

@@ -21,6 +21,7 @@ func (l *textList) reset() { *l = textList{marks: l.marks[:0], bytes: l.bytes[:0
 // decode fills t with the n texts of the section b. t keeps referring to the bytes of b.
 func (t *Texts) decode(b []byte, n int, scratch *[]int64) (err error) {
 	t.Starts, t.Ends = resize(t.Starts, n), resize(t.Ends, n)
+	// The marks are decoded into t.Ends, and turned into offsets in place below.
 	if t.Bytes, err = decodeInts(t.Ends, b, scratch); err != nil {
 		return err
 	}

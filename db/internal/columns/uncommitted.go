@@ -17,7 +17,8 @@ type Blocks interface {
 	With(Uncommitted) Blocks
 }
 
-// Uncommitted describes the log entries [From, To), which only one SQL statement sees.
+// Uncommitted describes the log entries [From, To) that an open SQL transaction would write. Only
+// one SQL statement of that transaction sees them.
 type Uncommitted struct {
 	From, To juno.Index
 	// Read works like Log.Read, and can also read the uncommitted entries before From.
@@ -38,7 +39,8 @@ type extension struct {
 // With implements Blocks.
 func (s *Store) With(u Uncommitted) Blocks { return &extension{Uncommitted: u, store: s} }
 
-// With implements Blocks.
+// With implements Blocks. The new entries extend the earlier uncommitted ones, so their blocks are
+// built from the earlier From on.
 func (e *extension) With(u Uncommitted) Blocks {
 	u.From = min(u.From, e.From)
 	return e.store.With(u)
@@ -57,6 +59,8 @@ func (e *extension) Scan(
 	return e.store.newScan(ctx, t, within(slices.Clone(e.parts), from, to), e.names)
 }
 
+// build sets e.parts to the store's blocks before From, followed by new blocks of the uncommitted
+// entries.
 func (e *extension) build(ctx context.Context, behindMax uint64) error {
 	blocks, stored, err := e.store.cover(ctx, 1, e.From, behindMax)
 	if err != nil {

@@ -51,8 +51,9 @@ func (s *Store) noteDamage(file string) {
 	}
 }
 
-// Verify makes each block that scans would read again from the log, and returns a *Mismatch for the
-// first that differs. Bytes with a wrong checksum are no mismatch: no scan answers from them.
+// Verify rebuilds from the log each stored block that scans would read, and returns a *Mismatch for
+// the first that differs. Bytes with a wrong checksum are no mismatch, because no scan answers from
+// them; Damaged lists their files.
 func (s *Store) Verify(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -72,6 +73,8 @@ func (s *Store) Verify(ctx context.Context) error {
 		group.Wait()
 		for i, b := range blocks {
 			err := errs[i]
+			// If the entries have a name that the dictionaries lack, or do not fit into one block,
+			// the stored block cannot have been built from them.
 			if errors.Is(err, errUnknownName) || errors.Is(err, errTooLong) ||
 				err == nil && !s.trustsOnly(&d, b, good[i]) {
 				return &Mismatch{b.file, b.from, b.to}
@@ -89,7 +92,9 @@ func (s *Store) Verify(ctx context.Context) error {
 func (s *Store) trustsOnly(d *decoder, b, good *block) bool {
 	if d.begin(b); d.err != nil {
 		s.noteDamage(b.file)
-		return b.headerSum == good.headerSum // its file was changed meanwhile
+		// The header was valid when the blocks were listed, so the file has changed since. Scans
+		// still use the summary in that header, so its checksum is compared.
+		return b.headerSum == good.headerSum
 	}
 	if !bytes.Equal(d.header, good.data[:good.headerBytes]) {
 		return false

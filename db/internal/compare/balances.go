@@ -13,8 +13,9 @@ import (
 const comparedEntries = 1 << 19
 
 // balances compares the history of balances in a stored ledger with the replay's history, from the
-// later of their bases on. The log does not determine where segments end, so it compares the
-// changes, and then checks the stored pages, indexes and images against those changes.
+// later of their bases on. Package history stores the changes of balances in segments, and the log
+// does not determine where those end. So balances compares the state at that base and the changes
+// after it, and then has the stored history check its own structure against its changes.
 func (c *comparison) balances(l Ledger) error {
 	want, got := c.replay.Store().Balances, l.Store().Balances
 	cut := max(l.Base(), c.replay.Base())
@@ -30,8 +31,8 @@ func (c *comparison) balances(l Ledger) error {
 	return got.Check(c.ctx)
 }
 
-// changes compares two cursors. A base does not record when its balances changed, so all indexes up
-// to cut count as equal.
+// changes compares two cursors, which yield changes in order of key and log index. The state at a
+// base does not record when its balances changed, so all indexes up to cut count as equal.
 func (c *comparison) changes(replayed, stored *history.Cursor, cut juno.Index) error {
 	for ; ; c.items++ {
 		want, errWant := replayed.Next()

@@ -29,8 +29,8 @@ type Ledger interface {
 	Replay(ctx context.Context, to juno.Index, progress func(done, total juno.Index)) error
 	// Flush waits until the store has everything that was applied.
 	Flush(ctx context.Context) error
-	// Standing waits until the store has the entries up to upto, and returns the contents of a sync
-	// point there.
+	// Standing waits until the store has the entries up to upto, and returns what a sync point
+	// would record for its state.
 	Standing(ctx context.Context, upto juno.Index) (store.Point, error)
 	// State returns the state after the newest applied entry.
 	State() state.View
@@ -45,7 +45,7 @@ type Ledger interface {
 // Options describes what is compared.
 type Options struct {
 	Dir    string     // the store's directory, whose column blocks are read in place
-	Copies []string   // directories with copies of the store; the last is the most complete
+	Copies []string   // the store as its readers, and last its writer, see it (store.CopyViews)
 	Replay string     // the directory for the replay, which must not exist yet
 	Head   juno.Index // the comparison reaches at least this entry, if the log does
 	// Shortened is set if the log does not begin with the genesis. LastIndex returns the log's last
@@ -156,19 +156,22 @@ type comparison struct {
 	progress func(done, total juno.Index) // reports the replay's progress; may be nil
 }
 
+// run opens the copies and the replay, and compares them. It returns a *difference if they differ.
 func (c *comparison) run(o *Options) (err error) {
-	// hidden is the first error of store.CheckLookups. It is reported only if the contents agree.
+	// hidden is the first error of store.CheckLookups, which finds records that an iterator sees
+	// but a lookup misses. It is reported only if the contents agree.
 	var hidden error
 	for _, dir := range o.Copies {
 		errLookups := store.CheckLookups(c.ctx, dir) // before a compaction replaces the tables
 		l, err := o.Open(dir)
 		if errors.Is(err, store.ErrBehind) && dir != o.Copies[len(o.Copies)-1] {
-			continue // readers rebuild such a copy, and the writer's copy has more
+			continue // readers would rebuild this copy, and the last copy has more entries
 		}
 		if err != nil {
 			return unusable(err)
 		}
 		c.stored, hidden = append(c.stored, l), cmp.Or(hidden, errLookups)
+		// The comparison must reach every entry of which a copy has any record.
 		c.to = max(c.to, l.Applied(), l.Store().LastWritten())
 	}
 	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], o.Dir)
@@ -242,6 +245,7 @@ func (c *comparison) stopUpTo(to juno.Index) error {
 	return nil
 }
 
+// advance applies the log to a ledger up to an entry, and waits until its store has the changes.
 func (c *comparison) advance(l Ledger, to juno.Index) error {
 	if err := l.Replay(c.ctx, to, nil); err != nil {
 		return err
@@ -258,7 +262,8 @@ func (c *comparison) close() (err error) {
 	return err
 }
 
-// pointSpaces are the first bytes of the keys that are written at sync points only.
+// pointSpaces are the first bytes of the keys that are written at sync points only: the set hash of
+// the state, the sync point itself, and the two kinds of session elements.
 var pointSpaces = []byte{
 	store.SpaceLanes, store.SpacePoint, byte(state.KindProgress),
 	byte(state.KindWindow),
@@ -280,6 +285,7 @@ func (c *comparison) points() error {
 				return unusable(all.Err)
 			}
 			if all.Key != nil {
+				// The loop stopped at a record of an entry beyond the end of the comparison.
 				return differs(all.Key, all.Index, nil, all.Value)
 			}
 		}
@@ -310,7 +316,9 @@ func (c *comparison) points() error {
 	return nil
 }
 
-// point checks a store's records of one sync point. A crash may have left only some of them.
+// point checks a store's records of one sync point. If the record of the point itself is there, the
+// point is complete, and all session elements must be right. Otherwise a crash has left only some
+// records, and only the ones written at this entry are checked.
 func (c *comparison) point(s *store.Store, want *store.Point) error {
 	at := want.Pos.Index
 	got, complete, err := s.PointAt(at, true)
@@ -322,11 +330,13 @@ func (c *comparison) point(s *store.Store, want *store.Point) error {
 			return differs(store.KeyPoint, at, store.AppendPoint(nil, want),
 				store.AppendPoint(nil, &got))
 		}
+		// LanesAt checks the stored set hash against the state hash.
 		if _, err := s.LanesAt(want); err != nil {
 			return err
 		}
 	}
 	var wrong error
+	// left counts the replay's session elements that the store has not shown yet.
 	left := len(c.replay.Sessions())
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := s.Scan([]byte{byte(kind)}, at, func(key, value []byte, changed juno.Index) bool {

@@ -8,4 +8,11 @@
 // determine everything in a store, for example where sync points lie or which changes of an element
 // are stored under keys of their own (see store.Spiller). Such records are checked for their
 // content, and not for their location. A comparison reports at most one difference.
+//
+// An element is a key of the state with its value. A store keeps each change of a key with the log
+// index at which it was made. Session elements, the progress of the log and each client's window of
+// recent requests, change all the time, and are written only at sync points. The first byte of a
+// key names its space (store.SpaceTime and others). Commit times and some indexes are stored by
+// block, a fixed number of consecutive log entries (store.BlockOf); column blocks are something
+// else (package columns). In the code, want is from the replay and got is from the store.
 package compare

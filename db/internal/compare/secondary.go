@@ -15,8 +15,9 @@ func indexesCommands(key []byte) bool {
 	return index == store.IndexAltered || index == store.IndexCosigned
 }
 
-// firstIndexed returns the entry from which the queries of a stored ledger trust the indexes of
-// indexesCommands. It is later than the base if the log had been shortened when they were built.
+// firstIndexed returns the log entry from which a stored ledger has the indexes that
+// indexesCommands selects, and from which its queries trust them. It is later than the base if the
+// log had been shortened when they were built.
 func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 	point, _, err := l.Store().PointAt(c.to, false)
 	if err != nil {
@@ -27,8 +28,9 @@ func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 }
 
 // pendingIndexes compares the indexes of pending entries in two stores with different bases. cut is
-// the later base. The index of open entries is compared at the end of the block that contains cut;
-// from there on both stores have the same changes.
+// the later base. The index of placed entries is compared at cut. The index of open entries is
+// compared at the end of the block that contains cut; from there on both stores have the same
+// changes.
 func (c *comparison) pendingIndexes(s *store.Store, cut juno.Index) error {
 	err := c.sameRecords(s, store.IndexPlaced, cut)
 	if end := store.BlockStart(store.BlockOf(cut)+1) - 1; err == nil && end <= c.to {
@@ -37,7 +39,8 @@ func (c *comparison) pendingIndexes(s *store.Store, cut juno.Index) error {
 	return err
 }
 
-// emptyNode is the value of a node of the tree of open entries that is equivalent to no node.
+// emptyNode is a count of zero in store.IndexOpen, which is a tree of counts of open pending
+// entries. It is equivalent to no record, so sameRecords skips it.
 var emptyNode = make([]byte, 8)
 
 // sameRecords compares a secondary index right after an entry.

@@ -11,8 +11,9 @@ import (
 
 // Records holds the journal entries of consecutive log entries, encoded without pointers. The
 // encoding is never stored or sent. A log entry that has moved no money needs no record. A record
-// has: index (8), length of the rest (4), time (8), actor (text), and the output of AppendEntry. A
-// record with an empty rest means that the entry must be read from the log.
+// has the log index (8 bytes), the length of the rest (4), the commit time (8), the actor, and the
+// output of AppendEntry for each journal entry. A record with an empty rest means that the entry
+// must be read from the log.
 type Records []byte
 
 const recordHeadBytes = 8 + 4
@@ -86,6 +87,8 @@ func AppendEntry(b []byte, e *effects.Entry) []byte {
 		b = juno.AppendText(juno.AppendAmount(b, p.Amount), p.Currency)
 		b = juno.AppendText(juno.AppendText(b, p.Label), p.ID)
 	}
+	// A flag follows the payments. If it is true, the postings are left out, because linesOf gives
+	// them.
 	if len(e.Payments) == 1 {
 		if pair := linesOf(&e.Payments[0]); slices.Equal(e.Lines, pair[:]) {
 			return juno.AppendBool(b, true)
@@ -95,6 +98,7 @@ func AppendEntry(b []byte, e *effects.Entry) []byte {
 	for i := range e.Lines {
 		l := &e.Lines[i]
 		b = juno.AppendUvarint(b, uint64(l.Op))
+		// Payment may be effects.NoPayment, which is negative, so it is shifted to be unsigned.
 		b = juno.AppendUvarint(b, uint64(l.Payment-effects.NoPayment))
 		b = juno.AppendBool(juno.AppendText(b, l.Account), l.Debit)
 		b = juno.AppendText(juno.AppendAmount(b, l.Amount), l.Currency)
@@ -142,7 +146,8 @@ func readEntry(d *reader, e *effects.Entry) {
 	}
 }
 
-// reader reads a record whose texts share one copy of it.
+// reader decodes a record. It has one copy of the record as a string, and returns each text as a
+// substring of it, so that a text needs no allocation.
 type reader struct {
 	juno.Decoder
 	record string

@@ -8,8 +8,9 @@ import (
 )
 
 // Slots is a state.View that keeps with each balance the decoded class of its account: the fields
-// of the account on which payments depend (see AppendClass). Account is state.Account, whose
-// package imports this one.
+// of the account on which payments depend (see AppendClass). A payment then needs one lookup for
+// both. The type parameter Account is always state.Account, which this package cannot name, because
+// package state imports it.
 type Slots[Account any] interface {
 	// Slot takes the key of a balance, and returns the class of its account and the value that Get
 	// returns for that key. The class must not be modified. If it is nil, the caller reads the
@@ -17,24 +18,28 @@ type Slots[Account any] interface {
 	Slot(key []byte) (class *Account, balance []byte, err error)
 }
 
-// The parts of the format of accounts that a class depends on. Package state documents them.
+// These are the parts of the format of accounts that a class depends on: the first byte of an
+// account's key, and two bits of its flags. Package state documents the format.
 const (
 	accountKind     = 'a'
 	AccountHasTerms = 8
 	AccountIsDaily  = 32
 )
 
-// AppendAccountKey appends the key of the account that the key of a balance names.
+// AppendAccountKey appends the key of the account that a balance belongs to. The key of a balance
+// has the account's name between its first byte and a zero byte.
 func AppendAccountKey(b, balanceKey []byte) []byte {
 	return append(append(b, accountKind), balanceKey[1:bytes.IndexByte(balanceKey, 0)]...)
 }
 
 // AppendClass appends the class of an encoded account. The class is the account's encoding without
-// its creation index, creation time and tags. No payment depends on those fields, and without them
-// many accounts share one class. daily reports whether the account has daily sums.
+// its tags, and with zeros for its creation index and time. No payment depends on those fields, and
+// without them many accounts share one class. daily reports whether the account has daily sums,
+// which is so for an asset account and for one with the flag AccountIsDaily.
 func AppendClass(b, account []byte) (_ []byte, daily bool, _ error) {
 	d := juno.NewDecoder(account)
 	version, flags := d.U8(), d.U8()
+	// Skip the creation index and time.
 	d.Uvarint()
 	d.Uvarint()
 	b = juno.AppendBytes(append(b, version, flags, 0, 0), d.Bytes(d.Rest()))
