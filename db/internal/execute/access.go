@@ -77,6 +77,8 @@ func (c *compiler) bestStrength(t *side, conditions []*tree.Expr, repeated bool)
 // listStrength is like strength, but also considers one lookup for each value of a list.
 func (c *compiler) listStrength(t *side, conditions []*tree.Expr, repeated bool) int {
 	strength := c.strength(t, conditions, repeated)
+	// A list that sets a parameter chooses the table's rows and does not narrow them, so it does
+	// not count here.
 	if l := c.listOf(t, conditions, repeated); l != nil && l.strength < parameterStrength {
 		return max(strength, l.strength)
 	}
@@ -152,13 +154,15 @@ func (c *compiler) hasAlternatives(t *side, e *tree.Expr, repeated bool) bool {
 	if (e.Op != tree.OpOr && e.Op != tree.OpIn) || !c.factsOf(e).isPure() {
 		return false
 	}
+	// An IN is split only for a side that is read many times, in a statement without collations.
 	if e.Op == tree.OpIn && (c.plan.collates || !repeated) {
 		return false
 	}
 	return c.asList(t, e) == nil
 }
 
-// list holds the values that a condition such as account IN (…) allows for a column of a table.
+// list holds the values that a condition such as account IN (…) allows for a column of a table. A
+// list is read by one lookup for each value.
 type list struct {
 	condition, column *tree.Expr
 	// The values are the rows of query, in its column number at. A written list becomes a VALUES
@@ -173,6 +177,7 @@ type list struct {
 // value. If several columns qualify, it takes the strongest. It returns nil for other conditions,
 // and if the table cannot look the column up.
 func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
+	// offer proposes column number at of the query q as the values of a column of the table.
 	offer := func(column *tree.Expr, q *tree.Query, at int) {
 		i := t.takes(column, '=')
 		if i < 0 || t.table.Columns[i].KeepsTableOrder ||
@@ -190,6 +195,7 @@ func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 	switch {
 	case t.table == nil:
 	case e.Op == tree.OpAny && e.Name == "=":
+		// This is IN (SELECT …). Its rows must be known before the side is read.
 		f := c.queryFacts(e.Query)
 		given := !f.has(isVolatile) && !slices.ContainsFunc(f.columns, t.owns)
 		for i := 0; given && i < len(e.Args); i++ {
@@ -201,9 +207,12 @@ func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 		offer(e.Args[0], valuesOf(e.Args[1:]), 0)
 	case e.Op == tree.OpOr:
 		operands := disjuncts(e, math.MaxInt)
+		// A short OR with any operand but a plain equality, such as an AND, is left to
+		// alternativesOf.
 		if len(operands) <= alternativesMax && !every(operands, isEquality) {
 			break
 		}
+		// A column that all operands equate with a value is among the bounds of the first operand.
 		for _, b := range c.boundsOf(t, conjuncts(nil, operands[0])) {
 			if items := c.equated(t, b.Column, operands); items != nil {
 				offer(columnOf(t.source, b.Column), valuesOf(items), 0)

@@ -8,7 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// state is the running state of an aggregate for one group or window frame.
+// state is the running state of an aggregate for one group or window frame. Its zero value is the
+// state before the first row.
 type state struct {
 	// value and count serve count, min, max, and sums that fit into a short number (arithmetic.go).
 	// other is the function's general implementation, which serves everything else.
@@ -48,6 +49,8 @@ type aggregate struct {
 	currencies *keySet // numbers the currencies; nil if they are not checked
 }
 
+// newAggregate compiles the call e. The aggregate puts its result into slot, owns the columns of an
+// input row from at on, and charges held for its states.
 func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory) *aggregate {
 	clauses, inputs := e.Aggregate, slices.Clip(e.Args)
 	a := &aggregate{
@@ -62,6 +65,7 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 		a.direction = map[string]int{"min": -1, "max": 1}[name]
 		a.collation = c.collationOf(e.Args[0])
 	case "sum", "avg", "total":
+		// A short sum is not used in a moving frame, because remove works only on state.other.
 		a.sums = !a.moving && (e.Type == types.Numeric || e.Type == types.Int8)
 	}
 	if clauses.Currency != nil {
@@ -70,6 +74,8 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 	}
 	var keys []sortKey
 	order := clauses.Order
+	// The order of the rows cannot change a count, so count(DISTINCT …) sorts only by its
+	// arguments.
 	if clauses.Distinct && a.counts {
 		order = nil
 	}
@@ -92,9 +98,11 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 			keys = append(keys, sortKey{o, i, false, c.env.Profile.NullsFirst})
 		}
 	}
+	// A native min or max ignores ORDER BY and DISTINCT.
 	if keys != nil && (a.direction == 0 || e.Func.Native == "") {
 		a.sorted = c.newSorter(len(inputs), keys)
 	}
+	// The width is at least 1 even for count(*), because accumulate reads the first column.
 	a.inputs, a.width = c.exprs(inputs), max(len(inputs), 1)
 	if clauses.Filter != nil {
 		a.filter, a.width = c.expr(clauses.Filter), len(inputs)+1
@@ -102,7 +110,9 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 	return a
 }
 
-// grows reports whether the state can grow with the rows.
+// grows reports whether the state can grow with the rows. That is assumed of a function that keeps
+// its rows, and of any function but min and max whose result is neither a number (category N) nor a
+// boolean (B), such as string_agg.
 func (a *aggregate) grows() bool {
 	name, category := a.call.Func.Name, a.call.Type.Category()
 	return a.sorted != nil || name == "median" || name == "percentile" ||
@@ -130,6 +140,7 @@ func (a *aggregate) argumentsIn(s *state, row []value, rows int64) []value {
 	if a.filter != nil && own[a.width-1].isNull() || a.skips(own[:n]) {
 		return nil
 	}
+	// An amount of zero is compatible with every currency. The currency follows the n arguments.
 	if a.currencies != nil && !own[0].isZero() {
 		a.countCurrency(s, own[n], rows)
 	}
@@ -155,6 +166,8 @@ func (a *aggregate) add(s *state, row []value) (chosen bool) {
 	return a.accumulate(s, args)
 }
 
+// accumulate adds the arguments of one row to a state, after FILTER and DISTINCT. Like add, it
+// reports whether the row has become the extreme of a min or max.
 func (a *aggregate) accumulate(s *state, args []value) (chosen bool) {
 	switch v := args[0]; {
 	case a.counts:
@@ -165,8 +178,11 @@ func (a *aggregate) accumulate(s *state, args []value) (chosen bool) {
 			a.held.replace(&s.value, v)
 		}
 	case a.sums && s.other == nil && s.count == 0 && v.tag() <= tagInteger:
+		// The first value of a sum is a decimal or an integer, and so begins a short sum.
 		s.value, s.count = v, 1
 	default:
+		// add gives NULL if there is no short sum, or if the value does not fit into it. The
+		// general implementation then takes over.
 		if sum := add(s.value, v); !sum.isNull() {
 			s.value = sum
 			s.count++
@@ -200,9 +216,12 @@ func (a *aggregate) otherOf(s *state) types.Aggregator {
 	return s.other
 }
 
+// stepOther passes the arguments of a row to the general implementation.
 func (a *aggregate) stepOther(other types.Aggregator, args []value) {
 	values := a.arguments(args)
-	for i := range values { // the state is charged only for a text's length, so copy it
+	// Texts are copied, because the state is charged only for their length, and they may point into
+	// a larger buffer.
+	for i := range values {
 		if args[i].isText() {
 			values[i].Text = a.held.texts.copy(values[i].Text)
 		}
@@ -235,8 +254,10 @@ func (a *aggregate) countCurrency(s *state, name value, rows int64) {
 	case name.size() == 0:
 		// A NULL or empty currency matches all others.
 	case rows < 0 && s.earlier > 0:
+		// The oldest amounts are the earlier ones, so they leave first.
 		s.earlier--
 	case rows < 0, s.amounts > 0 && identical(name, a.currencies.row(int(s.currency))[0]):
+		// The amount has the currency of the latest amounts.
 		s.amounts += rows
 	case s.earlier == 0 || a.moving: // without a moving frame, a mixed state stays mixed
 		n, _ := a.currencies.find([]value{name}, true)
@@ -250,7 +271,7 @@ func (a *aggregate) countCurrency(s *state, name value, rows int64) {
 func (a *aggregate) mixture(s *state) string {
 	name := func(n int32) string { return a.currencies.row(int(n))[0].text() }
 	switch {
-	// one input, such as a + b, was mixed
+	// The first case is an input, such as a + b, that was mixed already.
 	case s.amounts > 0 && types.IsMixedCurrency(name(s.currency)):
 		return name(s.currency)
 	case s.earlier > 0:
@@ -303,7 +324,8 @@ func (a *aggregate) addSorted(s *state) {
 	if a.call.Aggregate.Distinct && a.seen == nil {
 		each = firstOfEach(a.sorted.keys[len(a.sorted.keys)-len(a.call.Args):], each)
 	}
-	// it needs only the row at its rank
+	// percentile_disc with a single fraction needs only the row at its rank. The earlier rows are
+	// skipped, and the input ends once that row has been taken.
 	if a.name == "percentile_disc" && a.Args[0] == types.Float8 {
 		n, take := 0, each
 		each = func(args []value) bool {
@@ -315,6 +337,8 @@ func (a *aggregate) addSorted(s *state) {
 	a.sorted.drain(each)
 }
 
+// result returns the aggregate's value for a state, and forgets the rows collected for it. A sum of
+// several currencies gives a blob, which unmixed turns into an error.
 func (a *aggregate) result(s *state) value {
 	if a.sorted != nil {
 		a.addSorted(s)
@@ -330,6 +354,7 @@ func (a *aggregate) result(s *state) value {
 	case a.direction != 0:
 		return s.value
 	case s.count == 0:
+		// There is no short sum: the general implementation has the state, or no row has arrived.
 		other := s.other
 		if other == nil {
 			other = a.newOther()
@@ -337,6 +362,7 @@ func (a *aggregate) result(s *state) value {
 		a.m.keeper = a.held
 		return a.site.result(other.Result(&a.Call))
 	case a.name == "avg":
+		// The tag of a decimal is its scale, and the remainder gives an integer the scale 0.
 		total := numbers.NewDecimal(sum.n, int(sum.tag()%tagInteger))
 		return a.site.result(numbers.SumResult(&a.Call, a.name, total, s.count))
 	case sum.isInteger():

@@ -23,12 +23,14 @@ var powersOfTen = [tagInteger]int64{
 
 func isShort(units int64) bool { return -unitsMax < units && units < unitsMax }
 
-// product returns a * b, and whether that is short.
+// product returns a * b, and whether that is short. The test in floating point rules out an
+// overflow, after which the integer product could look short.
 func product(a, b int64) (_ int64, ok bool) {
 	return a * b, math.Abs(float64(a)*float64(b)) < 2*unitsMax && isShort(a*b)
 }
 
-// parseDecimal converts the text of a numeric value. A fraction or a long number stays a text.
+// parseDecimal converts the text of a numeric value. A fraction such as 1%3, or a number that is
+// not short, stays a text.
 func parseDecimal(s string) value {
 	digits, negative := strings.CutPrefix(s, "-")
 	units, scale := int64(0), 0
@@ -56,7 +58,8 @@ func trimmed(units int64, scale uintptr) value {
 	return value{&tags[scale], units}
 }
 
-// aligned returns the units of two decimals at the larger of their scales.
+// aligned returns the units of two decimals at the larger of their scales. ok is false if either
+// value is not a decimal, or if the units would no longer be short.
 func aligned(a, b value) (x, y int64, scale uintptr, ok bool) {
 	switch s, t := a.tag(), b.tag(); {
 	case max(s, t) >= tagInteger:
@@ -114,6 +117,7 @@ func remainder(a, b value) value {
 	return value{}
 }
 
+// daysBetween is the shortcut for the difference of two dates, which are stored as YYYYMMDD.
 func daysBetween(a, b value) value {
 	if a.tag() != tagDate || b.tag() != tagDate {
 		return value{}
@@ -133,7 +137,8 @@ var shortcuts = map[string][2]shortcut{
 	"abs": {func(a, _ value) value { return negate(value{a.p, min(a.n, -a.n)}, a) }},
 }
 
-// shortcutOf returns the shortcut of a call, or nil.
+// shortcutOf returns the shortcut of a call, or nil. Except for the difference of two dates, the
+// arguments and the result must all have the same type: bigint, integer or numeric.
 func (c *compiler) shortcutOf(e *tree.Expr) shortcut {
 	if len(e.Args) == 0 || len(e.Args) > 2 || e.Func.Native != "" {
 		return nil
@@ -146,6 +151,8 @@ func (c *compiler) shortcutOf(e *tree.Expr) shortcut {
 	case e.Type == types.Int8, e.Type == types.Numeric && !c.env.Profile.ExactNumbers:
 		return f
 	case e.Type == types.Int4:
+		// A result beyond 32 bits is left to the general implementation, which reports the
+		// overflow.
 		return func(a, b value) value {
 			if v := f(a, b); v.n == int64(int32(v.n)) {
 				return v
@@ -153,6 +160,7 @@ func (c *compiler) shortcutOf(e *tree.Expr) shortcut {
 			return value{}
 		}
 	case e.Type == types.Numeric:
+		// In a dialect with exact numbers, a result has no trailing zeros.
 		return func(a, b value) value {
 			if a = f(a, b); a.isDecimal() {
 				return trimmed(a.n, a.tag())

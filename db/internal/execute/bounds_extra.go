@@ -36,6 +36,8 @@ func (c *compiler) hasExtraBound(t *side, conditions []*tree.Expr) bool {
 func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 	operands := disjuncts(e, alternativesMax)
 	written := len(operands)
+	// Remove the operands "x IS NULL" that are false in this execution. If there is none, the OR is
+	// not an optional filter. Two remaining operands may be source = x OR target = x.
 	operands = slices.DeleteFunc(operands, func(test *tree.Expr) bool {
 		v, known := c.testedArgument(test)
 		return known && !v.IsNull()
@@ -53,6 +55,7 @@ func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 		return b, false
 	}
 	column, kind := &t.table.Columns[b.Column], t.source.Columns[b.Column].Type
+	// A bound on a time selects a range of the log, as a bound on the log index does.
 	isPosition := b.Column == t.table.Position || kind == types.Timestamptz
 	return b, !column.Parameter && !column.Required && column.Order == nil && !b.Watched &&
 		(c.First <= 1 || !isPosition && t.table.Position >= 0)

@@ -45,6 +45,7 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 		if recent == nil || key.isNull() || key.size() > textBytesMax {
 			return compute()
 		}
+		// Each hash has one entry, which a miss overwrites.
 		known := &recent[bytewise.hash(0, key)>>32%entries]
 		if identical(known.key, key) {
 			credit++
@@ -64,7 +65,8 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 }
 
 // cached caches the results of a subquery with the facts f. The key consists of the columns of
-// enclosing queries that it reads, and of any operands.
+// enclosing queries that it reads, and of any operands. An uncorrelated subquery is computed once.
+// A correlated one is not cached if it is not pure, or if the statement has effects.
 func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	switch {
 	case !f.isCorrelated():
@@ -95,7 +97,7 @@ func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 }
 
 // countingRuns compiles a query or a join with the facts f. If it is volatile, its runs are counted
-// for watch.
+// in compiler.runs, from which watch learns that a new run has begun.
 func (c *compiler) countingRuns(f *facts, compile func() step) step {
 	if !f.has(isVolatile) {
 		return compile()

@@ -9,7 +9,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// site is a place where a function is called.
+// site is a place in the statement where a function is called, with the state that its calls share.
 type site struct {
 	types.Call
 	m      *machine // the execution
@@ -56,11 +56,13 @@ func (s *site) arguments(args []value) []types.Value {
 
 // returned must be called after each call of the function, and raises its error.
 func (s *site) returned(err error) {
+	// Whatever a function keeps from now on is no longer charged to this call's operator.
 	s.m.keeper = &s.m.general
 	check(s.m.Returned(s.name, err))
 }
 
-// result converts the result of a call.
+// result converts the result of a call, and raises the call's error. A long text is charged until
+// the next result replaces it.
 func (s *site) result(v types.Value, err error) value {
 	s.returned(err)
 	checkValue(&v)
@@ -126,6 +128,8 @@ func (c *compiler) call(e *tree.Expr) eval {
 	}
 }
 
+// currencyUnlessZero computes types.CurrencyUnlessZero: the currency, or NULL if the amount is zero
+// or NULL.
 func currencyUnlessZero(amount, currency eval) eval {
 	return func() value {
 		if amount().isZero() {
@@ -141,6 +145,7 @@ func (c *compiler) watchOnce(args []value, watch eval) eval {
 	const keysMax = 1 << 14
 	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))
 	return func() value {
+		// An amount of zero has no currency, so it must not mark the currency and keys as seen.
 		if args[0].isZero() {
 			return watch()
 		}

@@ -36,6 +36,7 @@ var (
 	hashSeed = maphash.MakeSeed()
 )
 
+// folding returns a collation that compares texts by their bytes after applying fold.
 func folding(fold func(string) string) *collation {
 	return &collation{
 		func(a, b string) int { return strings.Compare(fold(a), fold(b)) },
@@ -74,7 +75,8 @@ func compareContractValues(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// collationOf returns the collation by which some operands of one type are compared.
+// collationOf returns the collation by which some operands of one type are compared. It is the
+// type's own collation. If that is bytewise, the first operand that names a collation decides.
 func (c *compiler) collationOf(operands ...*tree.Expr) *collation {
 	own := c.typeCollation(operands[0].Type)
 	for i := 0; own == bytewise && c.plan.collates && i < len(operands); i++ {
@@ -85,6 +87,7 @@ func (c *compiler) collationOf(operands ...*tree.Expr) *collation {
 	return own
 }
 
+// typeCollation returns the collation that a type has without a COLLATE clause.
 func (m *machine) typeCollation(t types.Type) *collation {
 	if t == types.Numeric {
 		return numeric
@@ -115,6 +118,8 @@ func (a *analysis) collationName(e *tree.Expr) string {
 		e.Op == tree.OpCall && e.Func.Native == "hopper":
 		return contractCollation
 	}
+	// Any other expression inherits the collation of its first argument that has one. The collation
+	// of hopper() is inherited only as long as the type is dynamic.
 	for _, arg := range e.Args {
 		name := a.collationName(arg)
 		if name != "" && (name != contractCollation || e.Type == types.Dynamic) {
@@ -139,6 +144,8 @@ func (a *analysis) collatedResult(q *tree.Query, i int) *tree.Expr {
 
 // compare orders two values that are not NULL. Numbers precede texts, and texts blobs.
 func (o *collation) compare(a, b value) int {
+	// The fast cases are two integers, dates or decimals of one scale, and two texts or two blobs
+	// that are compared by their bytes.
 	switch s, t := a.tag(), b.tag(); {
 	case s == t && s < tagFloat:
 		return cmp.Compare(a.n, b.n)
@@ -187,6 +194,7 @@ func (o *collation) hash(h uint64, v value) uint64 {
 	case tag < tagInteger:
 		word = uint64(trimmed(v.n, tag).n)
 	case tag == tagFloat && v.float() == float64(int64(v.float())):
+		// A whole float is hashed like the integer that it equals.
 		word = uint64(int64(v.float()))
 	case tag < tagText:
 	case o != nil && o.hashText != nil:
@@ -198,6 +206,7 @@ func (o *collation) hash(h uint64, v value) uint64 {
 	return (h ^ h>>32) * golden
 }
 
+// hashNumber hashes the text of a numeric value like the short decimal that it may equal.
 func hashNumber(s string) uint64 {
 	if strings.Contains(s, ".") {
 		s = strings.TrimSuffix(strings.TrimRight(s, "0"), ".")

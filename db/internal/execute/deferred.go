@@ -43,7 +43,8 @@ func speculate[T any](compute func() T) (_ T, ok bool) {
 	return v, err == nil
 }
 
-// errorValue encodes an error as a text, so that it is stored and spilled like any other value.
+// errorValue encodes an error about the data as a text, so that it is stored and spilled like any
+// other value. It raises any other error.
 func (m *machine) errorValue(err error) value {
 	// The SQLSTATE classes from 53 on are about resources, cancellation and damage, not about the
 	// data. Such errors are raised at once.

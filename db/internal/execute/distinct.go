@@ -38,6 +38,8 @@ func (c *compiler) distinct(keys []*tree.Expr, slots []*value, input producer) p
 		row, overflow := make([]value, width+1), int64(0)
 		run := input(func() bool {
 			save(row, slots)
+			// Once one row has been put aside, no key is added, because its row would overtake that
+			// row.
 			n, added := seen.find(row, overflow == 0 && !seen.memory.full())
 			if n < 0 {
 				overflow++

@@ -61,6 +61,8 @@ type sharedCalls struct {
 // most once whenever the outermost expression is computed.
 func (c *compiler) operationWithEffects(e *tree.Expr) eval {
 	shared := c.shared
+	// The outermost expression creates the shared calls, and counts its own computations. Each part
+	// then keeps its result until that count changes.
 	if shared == nil {
 		shared = &sharedCalls{calls: map[*tree.Expr]eval{}}
 		c.shared = shared

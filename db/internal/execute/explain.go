@@ -54,7 +54,8 @@ func (c *compiler) nestQuery(q *tree.Query, heading string) (end func()) {
 	return c.nest(a, heading)
 }
 
-// explanation compiles a query, and returns its steps as rows of one column.
+// explanation compiles a query, and returns a step that puts each line of its plan into column and
+// calls next. Under EXPLAIN ANALYZE the step first runs the query, and discards its rows.
 func (c *compiler) explanation(q *tree.Query, out []*value, column *value, next step) step {
 	c.actuals = map[*tree.Query]*actual{}
 	total := c.newActual()
@@ -82,6 +83,7 @@ func nameOf(s *tree.Source) string {
 	return "subquery"
 }
 
+// operatorNames has the spelling of the operators of bounds that are not shown as their byte.
 var operatorNames = map[byte]string{
 	AtMost: "<=", AtLeast: ">=", HasPrefix: "^@", NotNull: " IS NOT NULL", HasTag: "=",
 }

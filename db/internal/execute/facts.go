@@ -46,7 +46,8 @@ func (t traits) has(some traits) bool { return t&some != 0 }
 // isFixed reports whether an expression has one value in an execution.
 func (f *facts) isFixed() bool { return len(f.columns) == 0 && f.isPure() }
 
-// isPure reports whether an expression is a function of its columns.
+// isPure reports whether an expression is a function of its columns. An uncorrelated subquery
+// counts as pure even if it has effects, because it runs only once.
 func (f *facts) isPure() bool {
 	return f.traits&^(hasQuery|hasCorrelatedQuery|hasCall|hasEffects) == 0 && f.setDepth == 0
 }
@@ -100,6 +101,7 @@ func (a *analysis) remembered(part any, find func(*facts)) *facts {
 
 // include adds the facts of a part to f, the facts of the whole.
 func (a *analysis) include(f, part *facts) {
+	// Merging the lists of columns is quadratic, so it counts as work.
 	a.spend(len(f.columns) * len(part.columns) / 8)
 	f.traits, f.size = f.traits|part.traits, f.size+part.size
 	f.setDepth = max(f.setDepth, part.setDepth)
@@ -140,6 +142,7 @@ func (a *analysis) factsOf(e *tree.Expr) *facts {
 	}
 	return a.remembered(e, func(f *facts) {
 		e.Operands(func(p **tree.Expr) { a.includeExprs(f, *p) })
+		// A node has the facts of its operands, and adds its own by its kind.
 		switch {
 		case e.Op == tree.OpColumn:
 			f.columns = []*tree.Expr{e}

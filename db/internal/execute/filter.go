@@ -12,7 +12,9 @@ import (
 // if the row meets all other conditions. This takes two steps: filter treats an error as true, and
 // after the last join confirm computes the condition again and raises the error.
 
-// mayFail reports whether a pure expression can fail for some rows and not for others.
+// mayFail reports whether an expression is pure, and may fail for some rows and not for others. It
+// may if it reads a column that can hold a deferred error, or if it reads a column and has a call
+// or a subquery that is not known to be safe.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
 	causes := hasCall | hasQuery
@@ -79,5 +81,6 @@ func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
 		return next
 	}
 	holds := junction(c.exprs(fallible), false)
+	// A row passes unless the conditions, computed again, fail or are not true.
 	return func() bool { return c.hasDeferred && !holds().isTrue() || next() }
 }

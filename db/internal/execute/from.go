@@ -6,7 +6,7 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// joined compiles a planned FROM as nested loops.
+// joined compiles a planned FROM (join_order.go) as nested loops, with the first side outermost.
 func (c *compiler) joined(f *from) producer {
 	return func(next step) step {
 		next = c.afterFirstSide(f, next)
@@ -143,6 +143,8 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured
 			load(out, row)
 			return next()
 		}
+	// A LATERAL subquery goes through a cache of its rows (see lateral). VALUES, a SELECT without
+	// FROM, and a query with effects are instead run for each outer row, below.
 	case s.Lateral && s.Query.Values == nil && !c.sourceFacts(s).has(hasEffects) &&
 		(s.Query.Select == nil || s.Query.Select.From != nil):
 		return c.lateral(s.Query, out, next)
@@ -178,6 +180,7 @@ func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n in
 		}
 		cannotDescend := term.Descending && !t.table.Backward
 		changesDirection := used > 0 && term.Descending != descending
+		// A scan in ascending order has NULL first, and a backward scan has it last.
 		misplacesNulls := term.NullsFirst == term.Descending && !e.Source.Columns[e.Index].NotNull
 		if cannotDescend || changesDirection || misplacesNulls {
 			break
@@ -198,7 +201,8 @@ func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n in
 }
 
 // inFirstSide returns the expression over the first side that a join condition equates with the
-// column e, since sorting by either gives the same order. Without one it returns e.
+// column e, since sorting by either gives the same order. Without one, or if equal values of e can
+// look different, it returns e.
 func (c *compiler) inFirstSide(f *from, e *tree.Expr) *tree.Expr {
 	for i := 0; i < len(f.conditions) && e.Op == tree.OpColumn && c.hasOneForm(e); i++ {
 		if k, ok := c.keyOf(f.sides[0], f.conditions[i]); ok && c.equal(k.probe, e) {

@@ -23,6 +23,8 @@ func (c *compiler) newSetCall(e *tree.Expr) *setCall {
 	}
 }
 
+// open computes the arguments and starts the call. A strict function with a NULL argument has no
+// rows.
 func (s *setCall) open() {
 	s.close()
 	fill(s.args, s.operands)
@@ -58,8 +60,8 @@ func (s *setCall) next() []types.Value {
 	return row
 }
 
-// asValue returns a row as one value. A column of type AnyElement has the type of the first
-// argument's elements.
+// asValue returns a row as one value: the only column, or else a record. A column of type
+// AnyElement has the type of the first argument's elements.
 func (s *setCall) asValue(row []types.Value) value {
 	if len(s.f.Columns) <= 1 {
 		return valueOf(row[0], s.Result)
@@ -114,6 +116,8 @@ func (c *compiler) withSets(input producer) producer {
 	}
 }
 
+// sideBySide compiles some set-returning calls that advance together. Its step produces rows until
+// all of them have ended.
 func (c *compiler) sideBySide(sets computed, next step) step {
 	var calls []*setCall
 	for _, e := range sets.calls {

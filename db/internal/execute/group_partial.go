@@ -45,8 +45,11 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 			c.includeExprs(needed, e)
 		}
 	}
+	// merges has one item for each aggregate that can be computed from partial groups. read has the
+	// columns of the first table that are needed afterwards.
 	merges := c.partialAggregates(p, g, needed)
 	read, _ := partition(needed.columns, t.owns)
+	// A column has few values if the column blocks store it with a dictionary.
 	hasFewValues := func(e *tree.Expr) bool {
 		if !t.owns(e) {
 			return false
@@ -56,8 +59,9 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	}
 	// confirm computes such a condition again after the join, for which it needs the single rows.
 	isConfirmed := func(e *tree.Expr) bool { return c.mayFail(e) && slices.Contains(f.written, e) }
-	// A join filter needs the hash table of a side first. That pays if all rows would be grouped
-	// otherwise, and by a key with many values.
+	// A join filter needs the hash table of a side first. That pays if the table has no condition
+	// of its own, so that all its rows would be grouped, and by a key with many values. It also
+	// serves a lone condition with a subquery.
 	var filter *joinFilter
 	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
 		filter, early = c.joinFilterOf(f)
@@ -69,6 +73,9 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	}
 	exprs := slices.Concat(p.keys.calls, read)
 	fragment := vector.Filtering(t.source, early).Groups(exprs, p.calls.calls, nil)
+	// Give up if package vector cannot compute the fragment, if an aggregate cannot be merged, if
+	// the later work is volatile or needs a column with many values, or if an early condition may
+	// fail.
 	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
 		!every(read, hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
 		return nil
@@ -118,6 +125,7 @@ func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts
 			all = append(all, nil)
 			continue
 		}
+		// Only count, sum, and a min or max whose equal values are identical can be merged.
 		if a.sorted != nil || !isExtreme && e.Func.Name != "count" && e.Func.Name != "sum" {
 			continue
 		}

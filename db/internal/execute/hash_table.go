@@ -42,6 +42,7 @@ type hashTable struct {
 	listed *spool
 }
 
+// zone is the least and the greatest position of the records from one mark to the next.
 type zone struct{ low, high uint64 }
 
 const hashBytes = 4
@@ -84,11 +85,14 @@ func splitRecord(record string) (hash uint32, position uint64, row string) {
 // seal sorts the rows and builds the buckets. It must be called after the last row is added.
 func (t *hashTable) seal() {
 	const rowsPerMark = 16
+	// There is about one bucket for each row, as far as the memory allows. With fewer buckets the
+	// marks are further apart, so that there are fewer marks than buckets too.
 	width := bits.Len(uint(min(t.count, int(t.m.WorkBytes/leastShare/4))))
 	buckets, n := 1<<width, 0
 	every := rowsPerMark + t.count/buckets
 	t.charge(8 * (buckets + 3*t.count/every))
 	t.starts, t.shift = make([]int64, 0, buckets+1), 32-width
+	// reach sets the start of all buckets up to the given one to the current end of the records.
 	reach := func(bucket int) {
 		for len(t.starts) <= bucket {
 			t.starts = append(t.starts, t.rows.size())
@@ -115,6 +119,8 @@ func (t *hashTable) seal() {
 func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 	bucket := hash >> t.shift
 	r, others := t.rows.between(t.starts[bucket], t.starts[bucket+1]), t.unhashed.all()
+	// mark is the next mark at which a zone is tested. Only an unordered table has any to test. In
+	// an ordered table, a binary search finds the beginning of the range.
 	mark := len(t.marks)
 	if t.unordered {
 		mark, _ = slices.BinarySearch(t.marks, r.from)
@@ -134,6 +140,7 @@ func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 		if h < hash || position < low || position > high {
 			continue
 		}
+		// Skip the number of the record, which only inOrder needs.
 		_, row = readUvarint(row)
 		if !t.load(row, &others, next) {
 			return false
@@ -200,6 +207,7 @@ func (t *hashTable) each(next step) bool {
 
 // inOrder loads all rows in the order in which they were added.
 func (t *hashTable) inOrder(next step) bool {
+	// On the first call, sort the records by their numbers, and merge in the unhashed rows.
 	if t.listed.size() == 0 {
 		for r := t.rows.all(); r.more(); {
 			_, _, row := splitRecord(r.next())

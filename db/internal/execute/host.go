@@ -23,6 +23,26 @@
 // becomes a value, which is raised where it is used (deferred.go, filter.go). An operator that
 // exceeds its share of memory spills to a temporary file (memory.go, spool.go).
 //
+// Operators keep rows in a few containers. A matrix holds rows in memory, and a keySet numbers
+// distinct keys. A spool is a sequence of encoded rows that can spill. A sorter and a hashTable are
+// built on spools. A collation compares and hashes values; bytewise is the ordinary one.
+//
+// Many operators begin with calls of newActual, counting, timing, note or nest. Those only describe
+// and measure the plan for EXPLAIN (analyze.go, explain.go), and do not change the rows.
+//
+// # The ledger
+//
+// Most tables are views of a ledger, whose log is a sequence of entries that are numbered by their
+// log index. A table of the log, such as postings, has its rows in the order of that index. A node
+// may lack the beginning of the log. A scan that needs those entries reports that history is
+// missing, so the executor must not read entries that the query does not need. A reader's scope is
+// the set of accounts that it may see.
+//
+// The resolver adds checks to the tree. It gives a sum of amounts their currency, because a sum of
+// several currencies is an error. It also wraps some expressions in a watch, a call that returns
+// its argument and may give a warning, for example if amounts in different currencies are compared.
+// A native function is one that has its meaning from SQLite and not from PostgreSQL (native.go).
+//
 // # Planning
 //
 // The planner uses these terms:
@@ -39,9 +59,16 @@
 //     but chooses which rows the table has.
 //   - The facts of an expression are the columns that it reads, and traits such as being volatile
 //     (facts.go). Effects are changes outside the statement (effects.go).
+//   - An expression is pure if it is a function of the columns that it reads, and fixed if it also
+//     reads none. A query is correlated if it reads the outer row, and a step is repeated if it
+//     runs for each outer row.
+//   - A side is split, or read in parts, if each operand of an OR or each value of a list gets a
+//     scan of its own (access.go).
+//   - The working row of a recursive query is the row that its recursive terms currently read.
 //   - Column blocks store the log by column. A fragment is a part of a query that package vector
 //     computes from them (vectorized.go), and a block filter is a fragment that selects the rows of
-//     a block (scan.go).
+//     a block (scan.go). An operator hands over to package vector once it has read its quota of
+//     rows.
 package execute
 
 import (

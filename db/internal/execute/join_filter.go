@@ -66,6 +66,7 @@ func (c *compiler) memberFilterOf(t *side, e *tree.Expr) (*joinFilter, []*tree.E
 	})
 }
 
+// newJoinFilter returns an empty filter, and the condition that tests the text probe against it.
 func newJoinFilter(probe *tree.Expr, keys func() (*hashTable, *value)) (*joinFilter, []*tree.Expr) {
 	f := &joinFilter{keys: keys}
 	return f, []*tree.Expr{callOf(&types.Signature{Result: types.Bool, Scalar: f.mayHave}, probe)}
@@ -107,6 +108,7 @@ func (j *join) completed() *hashTable {
 		return nil
 	}
 	j.refresh()
+	// Raise the cost of the lookups so far that build does not pause.
 	j.spent = prohibitive
 	// After an error the join starts again, and meets the error again if the query needs that row.
 	if built, ok := speculate(func() bool { return j.hashed.sealed() || j.build() }); !built {

@@ -43,6 +43,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	// A key such as the currency is not selective: it leaves more rows than a range that the index
 	// serves.
 	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
+	// hashes remains true if a hash table may replace the lookups. merges becomes true if the outer
+	// row gives the log index, which an ascending scan can follow.
 	hashes, merges := c.Limits.HashCostMin > 0, false
 	for _, b := range s.varying {
 		switch {
@@ -65,6 +67,9 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 			// incomplete.
 			hashes = false
 		case b.Operator != '=' && !selective:
+			// The outer row gives a range on another column, and no key is selective. A probe
+			// cannot skip the rows outside that range, so only a table that is not in log order may
+			// be hashed, and only if the lookups have the order of its scan.
 			j.unselective = true
 			hashes = hashes && t.table.Position < 0 && t.table.Columns[b.Column].Order == nil
 		}
@@ -77,6 +82,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		j.hashThreshold = never
 		return
 	}
+	// The hash table can keep the order that presort asks for only if it needs neither the order of
+	// a lookup nor ascending positions.
 	j.sorts = t.sortBy != nil && j.hashed.order == nil && (j.position == nil || j.hashed.unordered)
 	for i := 0; j.sorts && i < len(t.sortBy); i++ {
 		o := t.sortBy[i]
@@ -158,6 +165,7 @@ func (j *join) lookUp() bool {
 	}
 	more := rows.each(j.scanned.counting(j.next))
 	j.spent, j.lookups = j.spent+rows.cost, j.lookups+1
+	// One lookup in such a table may cost a whole scan, so hash the table at the next opportunity.
 	if j.side.table.Computed {
 		j.spent = prohibitive
 	}
@@ -183,6 +191,8 @@ func (j *join) positions() (low, high int64, held bool) {
 		if !isPosition {
 			return low, high, false
 		}
+		// The range ignores whether a bound is strict, because the join checks the conditions
+		// again.
 		if b.Operator != '<' && b.Operator != AtMost {
 			low = max(low, v.n)
 		}
@@ -206,6 +216,7 @@ func (j *join) build() bool {
 	j.scanned.begin()
 	defer j.scanned.pause()
 	rows := j.building
+	// A cost of 0 means that the build has not begun.
 	if rows.cost == 0 {
 		r := rows.wholeRequest()
 		// A join that began with lookups leaves it to them to report missing history.

@@ -43,6 +43,8 @@ func (m *merge) serves(index int64) bool {
 	if m == nil {
 		return false
 	}
+	// Log indexes count as close if they are on average no further apart than the gap. The gap is
+	// larger with column blocks, in which skipping rows is cheap.
 	const streakMax, blockGap, rowGap = 16, 256, 8
 	streakMin, gap := min(streakMax, m.Limits.HashCostMin), int64(rowGap)
 	if m.rows.direct {
@@ -90,6 +92,8 @@ func (m *merge) loadEntry(index int64) {
 		}
 	}
 	m.general.charge(2 * valueBytes * (cap(m.entry) - before))
+	// An entry with few rows is searched in order. With a single key, the log index, all its rows
+	// match anyway.
 	if len(m.entry) > searchedMax*len(m.slots) && len(m.keys) > 1 {
 		m.hashEntry(len(m.entry) / len(m.slots))
 	}

@@ -35,13 +35,17 @@ func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.E
 			from, to := bare(links[i/2].Args[i%2]), bare(links[i/2].Args[1-i%2])
 			source, target := f.momentOf(from), f.momentOf(to)
 			known := given[source]
+			// A moment that the FROM item gives, as with AS OF 8, counts like a condition.
 			if index := source.argumentOf(from.Index); index != nil {
 				known = comparison(from, "=", index)
 			}
+			// Skip a target that has its moment already, or from which the known moment is
+			// computed.
 			if known == nil || given[target] != nil || target.argumentOf(to.Index) != nil ||
 				c.reads(target, known) {
 				continue
 			}
+			// The new condition is the known one, with the target's as_of in place of the source's.
 			given[target] = replaced(known, tree.OpColumn, func(e *tree.Expr) *tree.Expr {
 				if c.equal(e, from) {
 					return to

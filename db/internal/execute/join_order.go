@@ -44,7 +44,8 @@ type side struct {
 	// at run time while the rows arrive in that order.
 	sortBy    []tree.Order
 	presorted bool
-	// quota, unless it is 0, is how many more rows may be read before package vector takes over.
+	// quota, unless it is 0, is how many more rows may be read before package vector takes over
+	// (vectorized.go).
 	quota int
 	// stored has the rows of a materialized side, and number is the slot of the current row's
 	// number, from 0. Both are nil for other sides.
@@ -136,6 +137,7 @@ func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 // kindOf returns the effective kind of a join, or "" for nil. An outer join need not keep unmatched
 // rows if a condition in above rejects their NULLs: a LEFT JOIN b … WHERE b.x > 0 is an inner join.
 func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
+	// needs reports whether a condition in above rejects the rows in which s is filled with NULLs.
 	needs := func(s *tree.Source) bool {
 		t := &side{parts: leaves(nil, s)}
 		return slices.ContainsFunc(above, func(e *tree.Expr) bool {
@@ -207,10 +209,13 @@ func (c *compiler) joinOrder(f *from, open []*tree.Expr, leading *tree.Expr) []*
 	const triedSidesMax = 64
 	first := c.nextSide(f, open, true, leading)
 	best, least := c.orderFrom(first, f, open, leading)
+	// No other start is tried for only two sides, or if the first side is the working row of a
+	// recursive query.
 	if len(f.sides) == 2 || c.plan.working[first.source] != nil {
 		return best
 	}
 	for _, t := range f.sides[:min(len(f.sides), triedSidesMax/len(f.sides))] {
+		// Only a side that is not optional and depends on no other can start the join.
 		if least == 0 || t == first || t.optional || t.after != nil {
 			continue
 		}
@@ -292,7 +297,9 @@ func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tre
 	return best
 }
 
-// The terms that add up to the score of a side. Each applies under the condition beside it.
+// The terms that add up to the score of a side. Each applies under the condition beside it. The
+// three highest ones divide the sides into classes, and the lower ones mostly order the sides
+// within a class.
 const (
 	scoreFiltered  = 1    // the side has a condition of its own
 	scoreLong      = 2    // it is a table of the log, which is better scanned than hashed
@@ -305,7 +312,9 @@ const (
 	scoreWorking   = 1024 // it is the one row of a recursive term
 )
 
-// score rates a side as the next one in the join order; the highest score wins.
+// score rates a side as the next one in the join order; the highest score wins. open has the
+// conditions that are not assigned yet, and leading is the first sort key of a query with a limit,
+// or nil.
 func (c *compiler) score(f *from, t *side, open []*tree.Expr, leading *tree.Expr) (score int) {
 	// Place the side on trial, to see which conditions could then be computed.
 	t.placed = true
@@ -326,6 +335,8 @@ func (c *compiler) score(f *from, t *side, open []*tree.Expr, leading *tree.Expr
 		score += scoreDependent
 	}
 	score += scoreStrength * c.bestStrength(t, own, false)
+	// rest is narrowed to the conditions that connect the side with later sides. Without any,
+	// nothing is gained by reading it early, and scoreFiltered is taken back.
 	rest, _ = partition(rest, func(e *tree.Expr) bool { return c.reads(t, e) })
 	if rest == nil {
 		return score &^ scoreFiltered
@@ -345,6 +356,8 @@ func (c *compiler) scoreAsStart(
 			leads = max(leads, c.bestStrength(other, joins, false))
 		}
 	}
+	// A side that is not a table, or is a Cheap one, is a good start only if it is short and gives
+	// the keys for lookups in another side.
 	if t.table == nil || t.table.Cheap {
 		if leads > 0 && c.isShort(t.source) {
 			return scoreKeys
@@ -363,8 +376,9 @@ func (c *compiler) scoreAsStart(
 	return score
 }
 
-// isShort guesses whether a source has few rows. It does if every ordered table in it is read under
-// a WHERE or a LIMIT, or by a query that returns one row.
+// isShort guesses whether a source has few rows. It assumes so if every table in it that has an
+// Order is read under a WHERE or a LIMIT, or by a query that returns one row. The walk below does
+// not enter such queries.
 func (c *compiler) isShort(s *tree.Source) bool {
 	short := true
 	w := tree.Walker{Once: true, ReadCTEs: true}

@@ -1,6 +1,7 @@
 package execute
 
-// keySet numbers distinct keys in the order of their arrival, in memory.
+// keySet numbers distinct keys from 0 in the order of their arrival, in memory. A key is a row of
+// values, which are compared by collations. A nil collation requires identical values.
 type keySet struct {
 	matrix[value]
 	memory     *memory
@@ -32,8 +33,8 @@ func sameKeys(collations []*collation, a, b []value) bool {
 	return true
 }
 
-// find returns the number of the key that a row begins with, or -1 if it is missing and not to be
-// added.
+// find returns the number of the key with which a row begins. If the key is missing, find adds it
+// and sets added if add is true, and otherwise returns -1.
 func (s *keySet) find(row []value, add bool) (n int, added bool) {
 	h, mask := uint64(hashOf(s.collations, row)), uint64(len(s.cells)-1)
 	at := h & mask
@@ -65,6 +66,7 @@ func (s *keySet) grow() {
 		for cell != 0 && s.cells[at] != 0 {
 			at = (at + 1) & mask
 		}
+		// An empty cell changes nothing here.
 		s.cells[at] |= cell
 	}
 }

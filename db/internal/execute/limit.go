@@ -55,6 +55,7 @@ func (l *limit) run(input step) bool {
 	l.left = rowCount(l.count, "LIMIT", "2201W", unitsMax)
 	l.skip = rowCount(l.offset, "OFFSET", "2201X", 0)
 	l.wanted, l.more = l.left+l.skip, true
+	// WITH TIES may need any number of further rows. A huge limit is treated as none.
 	if l.wanted > math.MaxInt32 || l.ties != nil {
 		l.wanted = 0
 	}
@@ -64,6 +65,8 @@ func (l *limit) run(input step) bool {
 	return l.more
 }
 
+// take consumes a row of the input. It skips the OFFSET, passes on the rows within the LIMIT, and
+// then the rows that tie with the last of them. It returns false once no more rows are wanted.
 func (l *limit) take() bool {
 	switch {
 	case l.skip > 0:
@@ -72,6 +75,7 @@ func (l *limit) take() bool {
 	case l.left > 0:
 		l.left--
 		save(l.last, l.slots)
+	// Only WITH TIES gets here, because the input has been stopped otherwise.
 	case !every(l.ties, l.isTied):
 		return false
 	}

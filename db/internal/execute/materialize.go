@@ -49,6 +49,8 @@ func (m *materialized) reader(out []*value, next step) step {
 	}
 	out = completed(out)
 	var stored []*value
+	// The stored columns are those that any reader needs, which is not known until all readers are
+	// compiled. So they are selected at run time.
 	return func() bool {
 		stored = stored[:0]
 		for i := range out {
@@ -105,6 +107,7 @@ func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 				return next()
 			})
 			return func() bool {
+				// The step above counts first, so the first row gets the number 0.
 				*number = integer(-1)
 				return run()
 			}

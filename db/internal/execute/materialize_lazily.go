@@ -10,7 +10,8 @@ type lazyRows struct {
 	rows matrix[value]
 	// changed reports whether the query must start again.
 	changed func() bool
-	// compute is the query, which calls yield after it has stored a row.
+	// compute is the query, which runs as a coroutine (iter.Pull). It calls yield after it has
+	// stored a row, and resume lets it continue.
 	compute step
 	yield   func(struct{}) bool
 	resume  func() (_ struct{}, more bool)

@@ -18,7 +18,8 @@ type memory struct {
 	m           *machine
 	used, taken int // the bytes in use, and the bytes taken from the account
 	texts       arena
-	// recent has copies of texts, which neighbouring rows mostly share.
+	// recent is a cache of the texts that keep has copied, by the address of the original, so that
+	// rows with the same text share one copy. It is nil while the operator is small.
 	recent *[1024]value
 }
 
@@ -38,6 +39,7 @@ func (a *memory) charge(bytes int) {
 func (a *memory) settle() error {
 	const stepMax = 256 << 10
 	slack := min(a.used/8, stepMax)
+	// Do nothing if taken is neither much too low nor much too high.
 	if a.used <= a.taken+smallBytes && a.used+2*slack+smallBytes >= a.taken {
 		return nil
 	}
@@ -87,6 +89,7 @@ func (a *memory) keepText(v value) value {
 	}
 	known := &value{}
 	if a.recent != nil {
+		// The tag of a text is derived from its address, and serves as the hash.
 		known = &a.recent[(v.tag()^v.tag()>>10)%uintptr(len(a.recent))]
 	}
 	if !identical(*known, v) {
@@ -120,7 +123,7 @@ func (a *arena) copy(s string) string {
 // chunkRows is how many rows a matrix allocates at once.
 const chunkRows = 256
 
-// matrix holds rows of one width.
+// matrix holds rows of one width, in chunks of chunkRows rows, so that growing copies little.
 type matrix[T any] struct {
 	width, rows int
 	chunks      [][]T

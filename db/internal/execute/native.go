@@ -12,7 +12,8 @@ import (
 // Native functions have their meaning from SQLite. This file implements the ones that depend on
 // more than the values of their arguments: on a collation, or on other rows.
 
-// extremeArgument is min or max of several arguments. Of equal ones, min returns the last.
+// extremeArgument compiles the scalar min or max of several arguments, which is NULL if any
+// argument is. Of equal arguments, min returns the last and max the first.
 func (c *compiler) extremeArgument(e *tree.Expr) eval {
 	o, operands, isMax := c.collationOf(e.Args...), c.exprs(e.Args), e.Func.Native == "max"
 	args := make([]value, len(operands))
@@ -77,6 +78,7 @@ type jsonGroup struct {
 
 // Step implements types.Aggregator.
 func (s *jsonGroup) Step(c *types.Call, args []types.Value) error {
+	// Two arguments are the key and the value of a member of an object. A NULL key skips the row.
 	if len(args) > 1 {
 		if args[0].IsNull() {
 			return nil

@@ -26,6 +26,7 @@ func (c *compiler) filterByOuterValues(s *scan, filtered, outer []*tree.Expr) {
 		if c.hasSubquery(e) || !c.factsOf(e).isPure() {
 			return
 		}
+		// Replace each column of the outer row by a new parameter.
 		bounds = append(bounds, replaced(e, tree.OpColumn, func(e *tree.Expr) *tree.Expr {
 			if s.side.owns(e) {
 				return e
@@ -67,6 +68,8 @@ func (c *compiler) presort(order []tree.Order) *side {
 		return nil
 	}
 	t := f.sides[0]
+	// A comparison of plain columns and given values can fail only because of a given value, and so
+	// does not depend on the row.
 	failsByRow := func(e *tree.Expr) bool {
 		if !c.factsOf(e).isPure() {
 			return true
@@ -106,8 +109,9 @@ func (t *side) isPresorted() bool { return t != nil && t.presorted }
 
 // driveByExists speeds up a long scan with a condition EXISTS (… the same log index …). It first
 // runs the subquery by its own index. If that finds few rows, only their entries are read.
-// Otherwise the returned step runs all, the ordinary scan. It requires a complete log, and a
-// subquery of one table without groups that has a constant bound on an indexed column.
+// Otherwise the returned step runs the step all, which is the ordinary scan. next is the consumer
+// of the rows. It requires a complete log, and a subquery of one table without groups that has a
+// constant bound on an indexed column.
 func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, all step) step {
 	t := rows.side
 	if t.table.Position < 0 || t.page != nil || c.First > 1 || c.Limits.HashCostMin == 0 ||
@@ -175,6 +179,8 @@ func (c *compiler) indexedExists(t *side, e *tree.Expr) (inner *side, own []*tre
 			b.expr.Index == t.table.Position
 	}
 	setsParameter := func(e *tree.Expr) bool { return c.setsParameter(inner, e) }
+	// The subquery needs an index of its own, a table that can be read in either direction, and an
+	// equality between its log index and the log index of t.
 	if c.strength(inner, own, false) < ManyRows.strength() || !inner.table.Backward ||
 		slices.ContainsFunc(where, setsParameter) ||
 		!slices.ContainsFunc(c.boundsOf(inner, where), isSameEntry) {

@@ -18,6 +18,8 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured s
 	base, terms := c.recursiveTerms(q)
 	// A row has one more column, which counts the steps that led to it.
 	depth := len(out)
+	// working is the row that is being expanded, and made receives each row that the base or a term
+	// produces.
 	working, made := make([]value, depth+1), make([]value, depth+1)
 	if c.workingRows == nil {
 		c.workingRows = map[*tree.Query][]value{}
@@ -29,6 +31,7 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured s
 		return true
 	}
 	var sets []*rowSet
+	// ifNew wraps a step, so that it gets only the rows that it has not had before.
 	ifNew := func(collations []*collation, next step) step {
 		seen := c.newRowSet(collations)
 		sets = append(sets, seen)
@@ -81,6 +84,7 @@ func (c *compiler) recursiveTerms(q *tree.Query) (base *tree.Query, terms []*tre
 		}
 		terms = append(terms, term)
 	}
+	// Each term must account for exactly one reference of the query to itself.
 	left := len(terms)
 	for s := range c.plan.working { // order: a count
 		if isWorking(s) {
@@ -101,6 +105,8 @@ type queue interface {
 	reset()
 }
 
+// newQueue returns a first-in, first-out queue, or a priority queue if the query has an ORDER BY.
+// The queue's pop copies a row into working.
 func (c *compiler) newQueue(q *tree.Query, working []value) queue {
 	if q.Order == nil {
 		return &fifo{slots: slotsIn(working), front: c.newSpool().all(), back: c.newSpool()}
@@ -111,6 +117,7 @@ func (c *compiler) newQueue(q *tree.Query, working []value) queue {
 		p.keys = append(p.keys,
 			sortKey{c.collationOf(o.Expr, resultOf(q, i)), i, o.Descending, o.NullsFirst})
 	}
+	// The last key is the number of the row's arrival, which keeps ties in order.
 	p.keys = append(p.keys, sortKey{collation: bytewise, column: len(working)})
 	return p
 }

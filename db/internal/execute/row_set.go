@@ -20,6 +20,7 @@ func (m *machine) newRowSet(collations []*collation) *rowSet {
 func (s *rowSet) add(row []value) bool {
 	by := s.recent.collations
 	differs := func() bool { return !sameKeys(by, s.stored, row) }
+	// A probe returns false if differs has stopped it, which means that the table has the row.
 	for _, t := range s.older {
 		if !t.probe(hashOf(by, row), 0, 0, differs) {
 			return false
@@ -32,6 +33,8 @@ func (s *rowSet) add(row []value) bool {
 	return added
 }
 
+// spill moves the recent rows into a new hash table, together with the older tables that are at
+// most twice as large.
 func (s *rowSet) spill() {
 	t := s.recent.memory.m.newHashTable(slotsIn(s.stored))
 	t.rows.cold = true

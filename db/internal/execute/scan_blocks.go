@@ -48,6 +48,7 @@ func (b *blockReader) close() {
 	b.source.Close()
 }
 
+// next implements cursor.next for column blocks.
 func (b *blockReader) next() bool {
 	for len(b.left) > 0 || b.nextBlock() {
 		var row uint32
@@ -118,6 +119,8 @@ func (b *blockReader) readBlock(block int) {
 	}
 }
 
+// loadFields loads some columns of a row of the batch into their slots. Blocks have no NULL, and
+// store it as 0 or as an empty text.
 func (b *blockReader) loadFields(fields []*field, row uint32) {
 	batch := b.batch
 	for _, f := range fields {
@@ -125,6 +128,7 @@ func (b *blockReader) loadFields(fields []*field, row uint32) {
 		case b.dictionaries[c] != nil:
 			*f.slot = textOrNull(b.dictionaries[c].Text(batch.Codes[c][row]))
 		case c <= columns.Entry:
+			// These are the first three columns: LogIndex, Op and Entry.
 			*f.slot = integer(batch.Ints[c][row])
 		case columns.Links.Has(c):
 			*f.slot = integerOrNull(batch.Ints[c][row])
@@ -154,6 +158,8 @@ func textOrNull(s string) value {
 	return text(s)
 }
 
+// amountAt returns the amount in a row of a batch. A short number is taken from its units, and any
+// other from its text.
 func amountAt(amounts *columns.Amounts, row uint32) value {
 	if units := amounts.Units[row]; units != 0 && isShort(units) {
 		return trimmed(units, uintptr(amounts.Scale))

@@ -26,6 +26,8 @@ func (c *compiler) setOperation(
 		return inTurn([]step{c.query(op.Left, out, pushed, next), right})
 	}
 	defer c.nest(a, op.Op)()
+	// Rows are compared here, so the operands cannot defer errors, and may apply only the
+	// conditions that treat equal rows alike.
 	pushed = pushdown{conditions: c.forEqualRows(pushed.conditions)}
 	// The rows of both operands are sorted together. A last column is 0 for the left and 1 for the
 	// right.
@@ -43,6 +45,8 @@ func (c *compiler) setOperation(
 	return func() bool {
 		defer rows.reset()
 		left()
+		// INTERSECT and EXCEPT have no rows without left rows, so the right operand runs only for
+		// its effects.
 		if op.Op != "UNION" && rows.isEmpty() && !rightHasEffects {
 			return true
 		}

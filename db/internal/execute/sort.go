@@ -52,8 +52,9 @@ type sorter struct {
 	memory
 	keys []sortKey
 	rows matrix[value]
-	// limit, unless it is 0, is how many rows will be read. cutoff, unless it is nil, is a row such
-	// that no further row that sorts at or after it can be within the limit.
+	// limit, unless it is 0, is how many rows will be read. cutoff, unless it is nil, is the last
+	// row that the latest truncate has kept. A later row must sort before it to be within the
+	// limit.
 	limit  int64
 	cutoff []value
 	// order has the numbers of the rows in sorted order, of which next has returned read.
@@ -81,6 +82,8 @@ func (s *sorter) admits(row []value) bool {
 func (s *sorter) add(row []value) {
 	s.used += sortBytes
 	s.store(&s.rows, row)
+	// With a limit, drop the surplus rows once there are twice as many as needed, and enough to be
+	// worth a sort.
 	if s.limit > 0 && int64(s.rows.rows/2) >= max(s.limit, radixRowsMin/4) {
 		s.truncate()
 	} else if s.full() {
@@ -102,6 +105,7 @@ func (s *sorter) truncate() {
 	s.cutoff = append(s.cutoff[:0], s.rows.row(s.rows.rows-1)...)
 }
 
+// spill sorts the rows in memory, and moves them to the spool as one run.
 func (s *sorter) spill() {
 	if s.spilled == nil {
 		s.spilled = s.m.newSpool()
@@ -123,6 +127,7 @@ func (s *sorter) sort() {
 		return
 	}
 	s.spill()
+	// A merge needs a buffer for each run. ways is how many fit into half of the operator's memory.
 	runBytes := pageBytes + s.widest
 	ways := int(max(2, s.m.WorkBytes/operatorShare/2/runBytes))
 	s.charge(min(ways, len(s.runs)) * int(runBytes))
@@ -185,6 +190,8 @@ type merger struct {
 	started bool
 }
 
+// mergeHead is a run with its current row. number is its position among the runs, which breaks ties
+// so that the sort is stable.
 type mergeHead struct {
 	spoolReader
 	number int

@@ -25,7 +25,8 @@ func (m *machine) sorted(rows *matrix[value], keys []sortKey, order []int32) []i
 		slices.SortStableFunc(order, compare)
 		return order
 	}
-	// The last keys are often positions in the log, by which the rows are sorted already.
+	// The last keys are often positions in the log, by which the rows are sorted already. Narrow
+	// by, which compare uses, to the longest such suffix of the keys.
 	for len(by) > 0 && !slices.IsSortedFunc(order, compare) {
 		by = by[1:]
 	}
@@ -54,6 +55,8 @@ func (k *sortKey) units(rows *matrix[value], words []int64) (ok bool) {
 			least, most = min(least, v.tag()), max(most, v.tag())
 		}
 	}
+	// Tags below tagInteger are the scales of decimals, which may differ. Integers and dates must
+	// all have the same tag.
 	ok = most < tagInteger || most == least && most < tagFloat
 	for i := 0; i < len(words) && ok; i++ {
 		if v := rows.row(i)[k.column]; v.isNull() {
@@ -94,6 +97,7 @@ func (m *machine) rank(k sortKey, rows *matrix[value], words []int64) {
 		m.tick()
 		return k.compare(a.value, b.value)
 	})
+	// The hash table is no longer needed, so its memory now maps each first row to its rank.
 	ranks := firsts
 	for rank, d := range all {
 		ranks[d.row] = int32(rank)
@@ -105,7 +109,8 @@ func (m *machine) rank(k sortKey, rows *matrix[value], words []int64) {
 	}
 }
 
-// normalize makes words ascend from 0 in the order of the key, and returns a bound on them.
+// normalize changes the words so that they are not negative and ascend in the order of the key,
+// including its direction and its place for NULL. It returns an upper bound on them.
 func (k *sortKey) normalize(words []int64) int64 {
 	low, high := int64(unitsMax), int64(-unitsMax)
 	for _, w := range words {

@@ -52,6 +52,8 @@ func (s *spool) addRecord(record string) {
 // spool should spill.
 func (s *spool) grow(need int) {
 	const leastBytes = 128
+	// The tail grows by half while it stays in memory. Once the spool has a file, a small tail is
+	// enough.
 	size := max(len(s.tail)*3/2+need, min(2*s.used, smallBytes), leastBytes)
 	if (s.cold || s.written > 0 || s.full()) && len(s.tail) > 0 && s.flush() {
 		size = max(need, min(2*pageBytes, int(s.m.WorkBytes/leastShare)))
@@ -89,6 +91,7 @@ func (s *spool) closeFile() {
 // reset removes all records.
 func (s *spool) reset() {
 	s.closeFile()
+	// Earlier readers may still point into the old bytes, so only the unused capacity is reused.
 	s.tail = s.tail[len(s.tail):]
 	if s.used > 4*pageBytes {
 		s.tail, s.buffer = nil, nil
@@ -209,6 +212,7 @@ func decode(s string, slots []*value) string {
 		}
 		n, rest := readUvarint(s[1:])
 		if tag < tagText {
+			// Undo the zigzag encoding of binary.AppendVarint.
 			*slot, s = value{&tags[tag], int64(n>>1) ^ -int64(n&1)}, rest
 		} else {
 			*slot, s = value{text(rest[:n]).p, int64(n) | int64(tag-tagText)<<flagShift}, rest[n:]

@@ -63,6 +63,7 @@ func (c *compiler) newSubquery(s *compiled) eval {
 	case e.Op == tree.OpSubquery:
 		return c.cached(f, c.scalarSubquery(e.Query))
 	case e.Op == tree.OpExists:
+		// The consumer stops at the first row, so run returns false if there is a row.
 		run := c.inner(e.Query, nil, func() bool { return false })
 		return c.cached(f, func() value { return boolean(!run()) })
 	case e.Op == tree.OpAny && e.Name == "=":
@@ -123,7 +124,8 @@ func (c *compiler) comparedCollations(e *tree.Expr) (all []*collation) {
 	return all
 }
 
-// membership compiles IN. An uncorrelated subquery is hashed.
+// membership compiles IN. A correlated subquery is searched row by row, and its results are cached.
+// An uncorrelated subquery is hashed once.
 func (c *compiler) membership(s *compiled) eval {
 	e, sought := s.expr, s.operands
 	row, collations := make([]value, len(sought)), c.comparedCollations(e)
@@ -149,6 +151,7 @@ func (c *compiler) membership(s *compiled) eval {
 		return result
 	}
 	if c.queryFacts(e.Query).isCorrelated() {
+		// The search goes on after a NULL result, because a later row may still match.
 		search = c.inner(e.Query, row, func() bool { return differs() || result.isNull() })
 		return c.cached(c.queryFacts(e.Query), find, slotsIn(sought)...)
 	}
@@ -161,6 +164,8 @@ func (c *compiler) membership(s *compiled) eval {
 	})
 	search = func() bool {
 		s.hash()
+		// A NULL in the sought row leaves the comparison open for rows of any hash, so all are
+		// searched.
 		if slices.Contains(sought, value{}) {
 			return table.each(differs) && withNull.replay(table.slots, differs)
 		}
@@ -207,12 +212,14 @@ func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
 		}
 		return true
 	})
+	// The three values are encoded as one, so that they can be cached.
 	slots := []*value{&least, &greatest, &hasNull}
 	summary := c.cached(c.queryFacts(e.Query), func() value {
 		setNull(slots)
 		run()
 		return blob(stringOf(c.appendSlots(nil, slots)))
 	})
+	// all is true for ALL and false for ANY. It is also the result if no row decides otherwise.
 	results, all := outcomes(e.Name), boolean(e.Op == tree.OpAll)
 	return func() value {
 		v := *operand

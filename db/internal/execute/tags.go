@@ -36,14 +36,16 @@ func tagOperands(e *tree.Expr) (tags, key *tree.Expr) {
 	return nil, nil
 }
 
-// readTagDirectly rewrites such an expression as a call of tagValue, which needs no JSON parser.
+// readTagDirectly rewrites an expression that tagOperands accepts as a call of tagValue, which
+// needs no JSON parser.
 func readTagDirectly(e *tree.Expr) {
 	if tags, key := tagOperands(e); tags != nil {
 		e.Func, e.Args = tagValue, []*tree.Expr{tags, key}
 	}
 }
 
-// tagValue returns the value of one key in such an object, or NULL.
+// tagValue takes the column tags of one of taggedTables and a key. It returns the value of that
+// key, or NULL.
 var tagValue = &types.Signature{
 	Name: "tag_value", Result: types.Text,
 	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {

@@ -40,6 +40,7 @@ func partition(list []*tree.Expr, test func(*tree.Expr) bool) (yes, no []*tree.E
 		if test(e) {
 			part = &yes
 		}
+		// As long as a part is a prefix of the list, it needs no memory of its own.
 		if len(*part) == i {
 			*part = list[: i+1 : i+1]
 		} else {
@@ -61,6 +62,7 @@ func bare(e *tree.Expr) *tree.Expr {
 	return e
 }
 
+// queryOf returns the subquery or the WITH query that a source reads, or nil.
 func queryOf(s *tree.Source) *tree.Query {
 	if s.CTE != nil {
 		return s.CTE.Query

@@ -12,14 +12,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// value is a SQL value in two words. It is NULL if p is nil. If p points into tags, n is a number
-// or a date. Otherwise p is the beginning of an immutable text, and n its length and flags.
+// value is a SQL value in two words. It is NULL if p is nil. If p points into the array tags, its
+// offset there is the value's tag, which says whether n is a decimal, an integer, a date or a
+// float. Otherwise p is the beginning of an immutable text, and n its length and flags. A boolean
+// is the integer 0 or 1.
 type value struct {
 	p *byte
 	n int64
 }
 
-// The tags below tagInteger are the scales of decimals.
+// These are the tags. The tags from 0 to 18, below tagInteger, are the scales of decimals: 1.50 has
+// the tag 2, and n is 150.
 const (
 	tagInteger = 19 + iota
 	tagDate    // n is a journal.Date
@@ -27,7 +30,7 @@ const (
 	tagText // the empty text; all other texts have greater tags
 )
 
-// The flags of a text.
+// These are the flags of a text. They are in n, above the 32 bits of the length.
 const (
 	flagShift = 32
 	blobFlag  = 1 << flagShift
@@ -37,7 +40,7 @@ const (
 
 const valueBytes = int(unsafe.Sizeof(value{}))
 
-// tags provides addresses that no text has.
+// tags provides the addresses that stand for the tags, and that no text in memory can have.
 var tags [tagText + 1]byte
 
 // tag returns the offset of p in tags. For NULL and for a text that is not empty, the result is
@@ -103,12 +106,14 @@ func (v value) cloned() value {
 	return v
 }
 
-// identical reports whether two values look the same, unlike 1.0 and 1.00.
+// identical reports whether two values are equal and also look the same. For example, 1.0 and 1.00
+// are not identical.
 func identical(a, b value) bool {
 	return a.n == b.n && (a.p == b.p || a.isText() && b.isText() && a.text() == b.text())
 }
 
-// valueOf converts a value from the representation of its type.
+// valueOf converts a types.Value of the SQL type t. Numerics and dates arrive as texts, and become
+// numbers where possible.
 func valueOf(v types.Value, t types.Type) value {
 	switch {
 	case v.Class == types.Null:

@@ -56,6 +56,7 @@ func (c *compiler) withWindows(input producer) producer {
 		next = a.counting(next)
 		defer a.wrap(&measured)
 		c.note(a, "WINDOW")
+		// The first window is the one whose call has the least offset in the statement's text.
 		first := slices.MinFunc(l.windows.calls,
 			func(a, b *tree.Expr) int { return a.Offset - b.Offset }).Window
 		order := windowOrder(first)
@@ -93,6 +94,8 @@ func (c *compiler) newWindow(calls computed, order []tree.Order, partitions int)
 	for _, a := range w.aggregates {
 		a.at, width = width, width+a.width
 	}
+	// The extra column is the number of the peer group. Each function may read several pages at
+	// once: at the current row, and at the ends of its frame.
 	w.rows = partitionRows{
 		memory: memory{m: c.machine}, width: width + 1, spilled: c.newSpool(),
 		loadedMax: 4 * (1 + len(w.functions)),
@@ -161,6 +164,8 @@ func (w *window) overOrdered(input producer, next step) step {
 			run()
 		})
 		defer stop()
+		// Mark the rows of any earlier run as read. The batches then grow by one row each, up to
+		// batchRowsMax.
 		read, size = batch.rows, 0
 		w.pull = func() []value {
 			if read == batch.rows {
@@ -178,6 +183,7 @@ func (w *window) overOrdered(input producer, next step) step {
 	}
 }
 
+// run computes the functions for each row of each partition, and passes the rows on.
 func (w *window) run(next step) bool {
 	defer w.rows.reset()
 	for _, prepare := range w.prepares {
@@ -207,6 +213,7 @@ func (w *window) has(i int) bool {
 		w.ahead = w.pull()
 		w.ended = w.ahead == nil || compareRows(w.partitionBy, last, w.ahead) != 0
 		if !w.ended {
+			// The number of the peer group rises whenever the keys of ORDER BY change.
 			differs := boolean(compareRows(w.orderBy, last, w.ahead) != 0)
 			w.rows.add(w.ahead, last[len(last)-1].n+differs.n)
 		}

@@ -25,6 +25,8 @@ type edge func(current int) int
 
 func (c *compiler) newFrame(w *window, d *tree.Window) *frame {
 	from := d.From
+	// The default frame reaches from the start of the partition to the last peer of the current
+	// row.
 	if d.Units == "" {
 		from = tree.Bound{Words: unboundedPreceding}
 	}
@@ -36,6 +38,7 @@ func (f *frame) bounds(current int) (start, end int) {
 	return start, max(start, f.end(current))
 }
 
+// excludes reports whether the frame's EXCLUDE clause removes row i for the current row.
 func (f *frame) excludes(current, i int) bool {
 	f.tick()
 	switch f.exclude {
@@ -47,7 +50,8 @@ func (f *frame) excludes(current, i int) bool {
 	return false
 }
 
-// edge compiles a bound. past is 1 for the end of a frame, and 0 for its start.
+// edge compiles a bound of a frame. past is 1 for the end of a frame, which is the row after its
+// last, and 0 for its start.
 func (c *compiler) edge(w *window, d *tree.Window, b tree.Bound, past int) edge {
 	offset, sign := c.frameOffset(w, d, b, past), int64(1)
 	if b.Words == "PRECEDING" {
@@ -58,13 +62,16 @@ func (c *compiler) edge(w *window, d *tree.Window, b tree.Bound, past int) edge 
 	case b.Words == unboundedPreceding:
 		return func(int) int { return 0 }
 	case b.Words == unboundedFollowing:
+		// upTo(never) is the number of rows in the partition.
 		return func(int) int { return w.upTo(never) }
 	case d.Units == "ROWS":
 		return func(current int) int { return w.upTo(current + int(distance()) + past) }
 	case d.Units == "RANGE" && b.Offset != nil:
+		// FOLLOWING means greater keys in an ascending order, and smaller keys in a descending one.
 		return c.rangeEdge(w, d, offset, sign > 0 != d.Order[0].Descending, past)
 	}
-	// The remaining bounds count peer groups.
+	// The remaining bounds count peer groups. CURRENT ROW, and the end of the default frame, have
+	// the distance 0.
 	at := 0
 	return func(current int) int {
 		at *= min(current, 1) // start again in each partition
@@ -76,7 +83,8 @@ func (c *compiler) edge(w *window, d *tree.Window, b tree.Bound, past int) edge 
 	}
 }
 
-// frameOffset returns the slot of the offset of a bound.
+// frameOffset returns the slot of the offset of a bound. The offset is computed and validated each
+// time the window runs. Without an offset the slot's number stays 0.
 func (c *compiler) frameOffset(w *window, d *tree.Window, b tree.Bound, past int) *value {
 	slot := new(value)
 	if b.Offset == nil {
@@ -103,12 +111,14 @@ func (c *compiler) frameOffset(w *window, d *tree.Window, b tree.Bound, past int
 // rangeEdge compiles a bound that lies an offset above or below the sort key of the row.
 func (c *compiler) rangeEdge(w *window, d *tree.Window, offset *value, above bool, past int) edge {
 	e, key, at := d.Order[0].Expr, w.orderBy[0], 0
+	// A date is compared as a timestamp, because the offset is an interval.
 	if e.Type == types.Date {
 		e = callOf(midnight, e)
 		key.column = c.inputOf(w, e)
 	}
 	shift := c.shifting(e, above)
 	return func(current int) int {
+		// Peers have the same key, and so the same edge.
 		if current > 0 && w.peers(current) == w.peers(current-1) {
 			return at
 		}
@@ -116,6 +126,8 @@ func (c *compiler) rangeEdge(w *window, d *tree.Window, offset *value, above boo
 		if !limit.isNull() {
 			limit = shift(limit, *offset)
 		}
+		// Start again in each partition. The loop passes the rows before the limit and, for the end
+		// of a frame, also the rows at the limit.
 		at *= min(current, 1)
 		for w.has(at) && key.order(w.rows.row(at)[key.column], limit) < past {
 			at++
@@ -129,6 +141,7 @@ func (c *compiler) rangeEdge(w *window, d *tree.Window, offset *value, above boo
 	}
 }
 
+// midnight converts a date to the timestamp at which it begins.
 var midnight = &types.Signature{
 	Name: "timestamp", Result: types.Timestamp,
 	Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
@@ -160,6 +173,7 @@ func (c *compiler) shifting(e *tree.Expr, adds bool) func(key, offset value) val
 	s := c.newSite(callOf(f, e, &tree.Expr{Type: offsetType}))
 	return func(key, offset value) value {
 		v, err := f.Scalar(&s.Call, s.arguments([]value{key, offset}))
+		// A time beyond the range of its type (category D) is not an error here.
 		if err != nil && e.Type.Category() == 'D' {
 			return infinity
 		}
@@ -167,17 +181,21 @@ func (c *compiler) shifting(e *tree.Expr, adds bool) func(key, offset value) val
 	}
 }
 
+// shiftNumber returns key + sign*offset for integers and floats, or an infinity if that overflows.
+// A text, which a dynamically typed key may be, is not shifted.
 func shiftNumber(key, offset value, sign int64) value {
 	if key.isText() {
 		return key
 	}
 	x, y, infinity := key.export(), offset.export(), float(math.Inf(int(sign)))
 	if x.Class == types.Integer && y.Class == types.Integer {
+		// Without an overflow, the sum does not move against the sign.
 		if sum := x.Int + sign*y.Int; cmp.Compare(sum, x.Int) != int(-sign) {
 			return integer(sum)
 		}
 		return infinity
 	}
+	// Each number is in either Float or Int, and the other field is zero.
 	if sum := x.Float + float64(x.Int) + float64(sign)*(y.Float+float64(y.Int)); !math.IsNaN(sum) {
 		return float(sum)
 	}

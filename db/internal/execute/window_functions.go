@@ -7,6 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// windowFunction compiles the call of a window function, and adds its inputs to w.
 func (c *compiler) windowFunction(w *window, e *tree.Expr) windowFunction {
 	f := c.newFrame(w, e.Window)
 	if e.Aggregate != nil {
@@ -31,6 +32,8 @@ func (c *compiler) windowFunction(w *window, e *tree.Expr) windowFunction {
 	case "first_value", "last_value", "nth_value":
 		return f.nthValue(args, name == "last_value")
 	}
+	// A GROUPS frame without bounds runs from the current row to the current row, and so is its
+	// peer group.
 	return c.newFrame(w, &tree.Window{Units: "GROUPS"}).ranking(e.Func.Native)
 }
 
@@ -48,12 +51,14 @@ func (f *frame) ranking(name string) windowFunction {
 			return float(float64(f.start(current)) / float64(max(f.upTo(never)-1, 1)))
 		}
 	}
+	// The remaining function is cume_dist.
 	return func(current int) value {
 		return float(float64(f.end(current)) / float64(f.upTo(never)))
 	}
 }
 
-// neighbour is lag or lead.
+// neighbour computes lag, whose direction is -1, or lead. args has the columns of the value, and
+// optionally of the distance and of the default.
 func (w *window) neighbour(args []int, direction int) windowFunction {
 	return func(current int) value {
 		row, distance := w.rows.row(current), integer(1)
@@ -105,6 +110,8 @@ func (f *frame) nthValue(args []int, fromEnd bool) windowFunction {
 		case n.n <= 0:
 			check(types.Errorf("22016", "second argument to nth_value must be a positive integer"))
 		case f.exclude == "":
+			// Without EXCLUDE, go directly to the row. Otherwise the loop counts the rows that are
+			// not excluded.
 			start, n.n = start+int(n.n)-1, 1
 		}
 		for i := range end - start {
@@ -129,6 +136,8 @@ func (f *frame) aggregate(a *aggregate) windowFunction {
 	from, to := 0, 0 // the rows in the state
 	return func(current int) value {
 		start, end := f.bounds(current)
+		// The state can move with the frame if both ends go forward, the frames leave no gap, and
+		// no row is excluded.
 		moves := current > 0 && f.exclude == "" && from <= start && start <= to && to <= end
 		if moves && start == from && end == to {
 			return result

@@ -19,11 +19,14 @@ type partitionRows struct {
 
 const pageRows = 64
 
+// rowPage holds pageRows consecutive rows. values is nil while the page is only in the spool, at
+// stored.
 type rowPage struct {
 	values []value
 	stored spoolReader
 }
 
+// add appends a row, with the number of its peer group as its last column.
 func (p *partitionRows) add(row []value, peers int64) {
 	n := p.count / pageRows
 	if p.count%pageRows == 0 {
@@ -31,6 +34,7 @@ func (p *partitionRows) add(row []value, peers int64) {
 			p.spill(n - 1)
 		}
 		if n == len(p.pages) {
+			// The first page starts without capacity, because many partitions are short.
 			p.pages = append(p.pages, rowPage{values: make([]value, 0, min(n, 1)*pageRows*p.width)})
 		}
 		p.pages[n].values, p.pageBytes = p.pages[n].values[:0], 0
@@ -41,6 +45,8 @@ func (p *partitionRows) add(row []value, peers int64) {
 	p.charge(bytes)
 }
 
+// spill writes the complete page n to the spool. Its values stay in memory until noteLoaded drops
+// them.
 func (p *partitionRows) spill(n int) {
 	page, from := &p.pages[n], p.spilled.size()
 	p.spilled.cold = true
@@ -50,6 +56,8 @@ func (p *partitionRows) spill(n int) {
 	p.noteLoaded(n)
 }
 
+// noteLoaded records that a spilled page is in memory, and drops the oldest such page if there are
+// too many.
 func (p *partitionRows) noteLoaded(n int) {
 	if len(p.loaded) == p.loadedMax {
 		p.pages[p.loaded[0]].values, p.loaded = nil, p.loaded[1:]
