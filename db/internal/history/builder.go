@@ -56,13 +56,15 @@ func (b *Builder) Add(c Change) error {
 		return err
 	}
 	b.newest.Index, b.newest.Value = c.Index, append(b.newest.Value[:0], c.Value...)
+	// A change up to the base belongs only to images.
 	if c.Index <= b.base {
 		return nil
 	}
 	return b.segments[(c.Index-b.base-1)/b.length].add(&c)
 }
 
-// fillImages adds the newest change of the current key, if any, to the images before an entry.
+// fillImages adds the newest change of the current key, if any, to the images that still lack the
+// key and are at an entry less than before.
 func (b *Builder) fillImages(before juno.Index) error {
 	for ; b.image < len(b.images) && b.images[b.image].last < before; b.image++ {
 		if b.newest.Value == nil {

@@ -24,6 +24,7 @@ func (h *History) Check(ctx context.Context) error {
 		}
 	}
 	for i, t := range l.images {
+		// The first image has none before it, and is encoded from itself.
 		if err := t.check(ctx, l.state(l.images[max(i-1, 0)], nil, nil, t.last)); err != nil {
 			return err
 		}

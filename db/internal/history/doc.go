@@ -13,6 +13,9 @@
 // since the last one have imageChanges changes for each of its keys. The state at any index, the
 // present included, is therefore one image and a bounded number of changes after it.
 //
+// A sync point is a log entry up to which the owner makes the history durable, by calling
+// [History.Save]. The changes that stay in the buffer then are called unsealed.
+//
 // A source is a segment, an image or a buffer that changes are read from. The layers are the list
 // of all of them at one time.
 //

@@ -13,7 +13,7 @@ import (
 	"juno"
 )
 
-// fence is the first change of a page or of an index block.
+// fence is the key and the log index of the first change of a page or of an index block.
 type fence struct {
 	key   []byte
 	index juno.Index
@@ -52,6 +52,7 @@ var errIndex = errors.New("malformed index")
 
 // parseIndex returns an index that shares the bytes of b.
 func parseIndex(b []byte) (*index, error) {
+	// These estimate the memory of a fence and of an index, apart from the bytes of b.
 	const fenceBytes, indexBytes = 40, 128
 	count, rest := cutUvarint(b)
 	if count > uint64(len(rest)) {
@@ -77,7 +78,8 @@ func (x *index) find(key []byte, at juno.Index) int {
 	}) - 1
 }
 
-// accountsPerWord gives about 1.5 % of false positives.
+// accountsPerWord is the number of accounts for each 64-bit word of a Bloom filter. It gives about
+// 1.5 % of false positives.
 const accountsPerWord = 5
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
@@ -90,7 +92,8 @@ func accountHash(key []byte) (uint64, bool) {
 	return (h ^ h>>32) * 0xbf58476d1ce4e5b9, end >= 0
 }
 
-// filterBits returns the word of a filter that a hash selects, and its bits there.
+// filterBits returns the word of a filter that a hash selects, and its bits there. The upper half
+// of the hash selects the word, and five groups of six bits in the lower half each select a bit.
 func filterBits(filter []byte, hash uint64) (word []byte, mask uint64) {
 	for shift := 2; shift < 32; shift += 6 {
 		mask |= 1 << (hash >> shift & 63)

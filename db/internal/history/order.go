@@ -9,7 +9,8 @@ import (
 	"juno/db/internal/keysort"
 )
 
-// unsortedMax is how many of the newest keys of a buffer a scan looks at one by one.
+// unsortedMax is the number of keys of a buffer that may be missing from its keyOrder. Each scan
+// filters and sorts those keys itself. If there are more, it extends the order.
 const unsortedMax = 512
 
 // keyOrder lists the numbers of a buffer's older keys, sorted by the bytes of the keys. Readers
@@ -19,10 +20,12 @@ type keyOrder struct {
 	keys []uint32 // replaced, never modified
 }
 
-// sortedKeys is the keys of a scan, in two sorted lists.
+// sortedKeys has the numbers of the keys that a scan has yet to read, in two sorted lists: older
+// comes from the buffer's keyOrder, and newer has the keys that were added since.
 type sortedKeys struct{ older, newer []uint32 }
 
-// take appends the next keys, up to the capacity of the list.
+// take removes the least keys from s and appends them to keys, until that slice is at its capacity
+// or s is empty.
 func (s *sortedKeys) take(keys []uint32, c *contents) []uint32 {
 	for len(keys) < cap(keys) && len(s.older)+len(s.newer) > 0 {
 		list := &s.older

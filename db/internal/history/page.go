@@ -53,7 +53,8 @@ func (r *pageReader) nextChange() bool {
 	return true
 }
 
-// skipTo goes on to the last change of the run that is not after an entry.
+// skipTo goes on to the last change of the run that is not after the entry at. The current change
+// must not be after that entry.
 func (r *pageReader) skipTo(at juno.Index) {
 	for len(r.run) > 0 {
 		distance, _ := cutUvarint(r.run)

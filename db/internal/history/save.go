@@ -16,6 +16,8 @@ import (
 func (h *History) Save(last juno.Index) func() error {
 	b := h.live
 	b.updated.reset()
+	// With many keys, a segment must be larger than SealChanges, so that there are only about
+	// segmentsPerImage segments between two images.
 	least := max(h.layout.SealChanges, imageChanges*h.Keys()/segmentsPerImage)
 	if b.count < least && !h.Full() {
 		unsaved, from := b.contents, h.saved
@@ -57,6 +59,7 @@ func (h *History) seal(b *buffer, last juno.Index) (err error) {
 	}
 	h.change(func(l *layers) {
 		l.sources = slices.Clone(l.sources)
+		// The sealed buffer is the last source but one, because Save has appended its successor.
 		l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
 	})
 	if image != nil {
@@ -65,8 +68,9 @@ func (h *History) seal(b *buffer, last juno.Index) (err error) {
 	return nil
 }
 
-// imageDue reports whether an image is due, counting the changes in the segments up to the entry
-// upto and more further changes. read is the number of changes that writing the image would read.
+// imageDue reports whether an image is due. It counts the changes in the segments since the last
+// image up to the entry upto, and adds more, the number of changes that are in no segment yet. read
+// is the number of changes that writing the image would read.
 func (l *layers) imageDue(upto juno.Index, more int) (read uint64, due bool) {
 	image, changes := l.imageAt(upto), uint64(more)
 	for _, s := range l.between(image.last+1, upto) {
@@ -148,6 +152,8 @@ func (h *History) saveUnsealed(b *buffer, all *contents, offset int) error {
 	for offset < len(all.changes) {
 		c, key, next := b.decode(all.changes, offset)
 		record, offset = juno.AppendBytes(juno.AppendBytes(record, all.name(key)), c.Value), next
+		// more is true if the next change belongs to the same entry. A record ends with its entry,
+		// or once it has unsealedBytes bytes.
 		more := false
 		if next < len(all.changes) {
 			following, _, _ := b.decode(all.changes, next)

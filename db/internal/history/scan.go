@@ -14,6 +14,7 @@ type source interface {
 	// none. If all is not nil, before also appends to it, ascending, that change and some of the
 	// changes directly before it.
 	before(key []byte, at juno.Index, all *[]Change) (Change, error)
+	// cursor returns a cursor over the changes that a scan selects.
 	cursor(s *scan) cursor
 }
 
@@ -35,6 +36,7 @@ type merge struct {
 	begun bool
 }
 
+// head is one cursor of a merge, with its current change.
 type head struct {
 	cursor cursor
 	*Change
@@ -72,6 +74,7 @@ func (m *merge) next() (_ *Change, err error) {
 	return m.heap[0].Change, nil
 }
 
+// sink moves the head at position i down the heap, whose least change is at the top.
 func (m *merge) sink(i int) {
 	less := func(a, b int) bool {
 		x, y := m.heap[a].Change, m.heap[b].Change

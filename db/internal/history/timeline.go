@@ -99,6 +99,8 @@ func (t *Timeline) leave(l *layers, source int) (err error) {
 	t.from = l.sources[source+1].begin()
 	// later has the images at the entries [t.from, t.to).
 	later := l.images[l.imagesUpto(t.from-1):max(l.imagesUpto(t.to-1), l.imagesUpto(t.from-1))]
+	// Search the images only if an image ends exactly where the source does, and the source has
+	// added nothing to the chunk.
 	if len(t.chunk) > 0 || l.imageAt(t.from-1).last != t.from-1 {
 		return nil
 	}

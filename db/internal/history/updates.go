@@ -19,6 +19,8 @@ type updated struct {
 	list  []byte   // for each marked key: its number (4) and its value at the last Diff (bytes)
 }
 
+// note records that the key with a number has changed. Only its first change since the last reset
+// is listed, so that before is its value at that time.
 func (u *updated) note(key uint32, before []byte) {
 	word, bit := int(key/64), uint64(1)<<(key%64)
 	for word >= len(u.marks) {

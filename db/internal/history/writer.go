@@ -28,13 +28,15 @@ type writer struct {
 	pages, blocks int      // pages begun in the current index block; index blocks begun
 }
 
-// add appends a change. They come in order of key and index.
+// add appends a change. Changes must come in order of key and index, lie within the table's
+// entries, and have a value. An image has one change for each key. Any other change gives errOrder.
 func (w *writer) add(c *Change) error {
 	order := bytes.Compare(c.Key, w.key)
 	if order < 0 || order == 0 && (c.Index <= w.index || w.isImage()) ||
 		c.Index < w.first || c.Index > w.last || len(c.Value) == 0 {
 		return fmt.Errorf("%w: %.80q at entry %d, in %s", errOrder, c.Key, c.Index, w.span)
 	}
+	// lengthsBytes allows for the lengths and the distance that are encoded with a change.
 	const lengthsBytes = 16
 	size := len(w.page) + len(w.run) + len(c.Key) + len(c.Value) + lengthsBytes
 	if len(w.page) > 0 && size > w.layout.PageBytes {
@@ -51,6 +53,8 @@ func (w *writer) add(c *Change) error {
 	return nil
 }
 
+// beginRun begins the run of a change's key. The first run of a page also adds the page's fence,
+// and the first page of an index block adds the block's fence to the root.
 func (w *writer) beginRun(c *Change) {
 	shared := 0
 	if len(w.page) > 0 {

@@ -61,6 +61,7 @@ func (s *Sum) subPortable(key *Key) {
 	s.fillStream(key)
 	for i, a := range &s.Words {
 		b := binary.LittleEndian.Uint64(s.stream[8*i:])
+		// Setting the top bit of each lane first keeps a borrow from reaching the next lane.
 		s.Words[i] = ((a | tops) - (b &^ tops)) ^ ((a ^ ^b) & tops)
 	}
 }

@@ -57,6 +57,8 @@ func (s *Set) cursor(c *Cursor) *Cursor {
 		c.err = ErrClosed
 	}
 	for _, r := range s.runs {
+		// A run that begins after the entry c.at has nothing to show. Only Changes, which reads
+		// every record, audits the runs.
 		if r.after.Index < c.at {
 			c.addRun(r, !c.newest)
 		}
@@ -72,6 +74,8 @@ func (s *Set) cursor(c *Cursor) *Cursor {
 	return c
 }
 
+// addRun adds a run to the inputs, and keeps its file open until Close. If audited is true, the
+// cursor also checks that a lookup would find each record of the run.
 func (c *Cursor) addRun(r *run, audited bool) {
 	r.users.Add(1)
 	from := &runCursor{run: r}
@@ -148,6 +152,8 @@ func (c *Cursor) advance(seek bool) {
 	switch {
 	case !seek:
 		ok, c.err = in.next(&in.Record)
+	// If the record is too new, seek to the key's newest record up to c.at. Otherwise the key has
+	// been returned already, so seek to the next key.
 	case in.Index > c.at:
 		ok, c.err = in.seek(bytes.Clone(in.Key), c.at, &in.Record)
 	default:

@@ -9,6 +9,10 @@
 // A [Record] is the value that one log entry gave to one key. Keys and values are opaque, and not
 // empty. Records are ordered by key, and then newest first.
 //
+// The index of a log entry is its number, and its position (juno.Pos) is that index with the chain
+// hash of the log up to it. A sync point is an entry at which the owner makes the set durable, by
+// calling [Set.Save].
+//
 // New records collect in a buffer in memory. At a sync point, or when it is full, the buffer
 // becomes a run: a file with the records of consecutive entries. Runs of similar size are merged in
 // the background, so their number grows with the logarithm of the records. A run is cut into

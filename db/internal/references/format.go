@@ -31,7 +31,8 @@ func appendRecord(b []byte, r *Record) []byte {
 // cut reads the record at the beginning of b, and returns the rest; false if there is none.
 func (r *Record) cut(b []byte) (rest []byte, ok bool) {
 	// A fast path for keys and values whose length fits one byte, as most do. Merges spend most of
-	// their time here.
+	// their time here. b[i]-1 < 0x7f tests for a length from 1 to 127. An index that ends with a
+	// zero byte may not be canonical, and is left to the decoder.
 	if len(b) > 0 && b[0]-1 < 0x7f && int(b[0]) < len(b) {
 		keyEnd := 1 + int(b[0])
 		index, n := binary.Uvarint(b[keyEnd:])

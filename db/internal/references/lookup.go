@@ -70,6 +70,7 @@ func (v *AbsenceFilter) excludeSome(s *Set, keys [][]byte, at juno.Index) {
 			probes = append(probes, p)
 		}
 	}
+	// These two loops only prefetch the memory that the third one reads.
 	for _, b := range s.buffers {
 		v.touched += b.touchSlots(hashes[:len(keys)])
 	}
@@ -79,6 +80,8 @@ func (v *AbsenceFilter) excludeSome(s *Set, keys [][]byte, at juno.Index) {
 		}
 	}
 	for i, key := range keys {
+		// A key is excluded if no buffer has it, and the filter of every candidate is in memory and
+		// rejects it.
 		excluded := !s.closed
 		for _, b := range s.buffers {
 			excluded = excluded && *b.slot(key, hashes[i]) == 0
@@ -124,7 +127,8 @@ func (c *candidate) latest(key []byte, at juno.Index, p probe) (Record, error) {
 	return Record{key, bytes.Clone(found.Value), found.Index}, nil
 }
 
-// readFilter reads the filter, and keeps it if it is within the run's share of memory.
+// readFilter reads the filter from the file. If the partition is within the run's share of memory,
+// the filter is cached. Otherwise it is read into spare.
 func (c *candidate) readFilter(spare *filter) (*filter, error) {
 	f, kept := spare, c.partition < c.run.cached
 	if kept {

@@ -12,16 +12,18 @@ const (
 	// A merge has at least mergedRuns inputs, and its output is at least mergeGrowth times as large
 	// as any of them. So a record is rewritten a logarithmic number of times.
 	mergedRuns, mergeGrowth = 4, 3
-	// closingBytes is what a merge may still write when the set is closed: a fraction of a second.
+	// closingBytes is how much a merge may have left to write when the set is closed, without being
+	// abandoned. That takes a fraction of a second.
 	closingBytes = 64 << 20
-	// With more than runsTolerated runs Close waits for all merges, since processes that end soon
-	// would never finish one.
+	// With more than runsTolerated runs, Close waits for all merges. Otherwise a series of
+	// short-lived processes would never finish a large one.
 	runsTolerated = 32
 )
 
 var errGivenUp = errors.New("the merge was given up")
 
-// startMerges begins those that are due. Small runs are merged beside large ones, which take long.
+// startMerges starts a goroutine for each merge that is due. Merges run in parallel, so that small
+// runs need not wait for a long merge of large ones.
 func (s *Set) startMerges() {
 	spare := s.o.SpareBytes()
 	s.mu.Lock()
@@ -64,7 +66,8 @@ func dueRuns(runs []*run, spare int64) (inputs []*run, size int64) {
 	return slices.Clone(inputs), size
 }
 
-// merge replaces runs by one.
+// merge replaces consecutive runs, whose total size is size bytes, by one run, and removes their
+// files. It returns errGivenUp if Close does not wait for it.
 func (s *Set) merge(inputs []*run, size int64) error {
 	records := &Cursor{}
 	for _, r := range inputs {

@@ -5,8 +5,9 @@ import "juno"
 // generationBytes is the size from which the newer generation of a Recent may become the older one.
 const generationBytes = 128 << 10
 
-// Recent has the changes that were executed and may not be in the Set yet. It drops them a
-// generation at a time, and so stays small enough for the processor's cache. One goroutine uses it.
+// Recent has the changes that were executed and may not be in the Set yet. It keeps them in two
+// buffers, the older and the newer generation, and drops a whole generation at a time. So it stays
+// small enough for the CPU's cache. One goroutine uses it.
 type Recent struct {
 	older, newer *buffer
 	// olderEnd and newerEnd are the entries of their last changes.
@@ -63,6 +64,8 @@ func (r *Recent) Forget(upto juno.Index) {
 	if r.olderEnd > upto || len(r.newer.records) < generationBytes {
 		return
 	}
+	// The memory of the dropped generation serves the next one, unless a burst has made it much
+	// larger than is needed now.
 	free := r.older
 	if cap(free.records) > 4*len(r.newer.records) { // a burst is over
 		free = newBuffer(&r.newer.contents)

@@ -42,7 +42,8 @@ type run struct {
 	merging bool // whether the run is an input of a running merge
 }
 
-// partition is a record of the root.
+// partition describes one partition of the file, as the root lists it. last is its last record,
+// whose value has the lengths and checksums (see the package comment).
 type partition struct {
 	last          Record
 	offset        int64 // of the first block
@@ -160,6 +161,7 @@ func (r *run) verify(b []byte, e extent) error {
 // search returns the partition with the first record at or after a key and an index, or the number
 // of partitions.
 func (r *run) search(key []byte, index juno.Index) int {
+	// A key without the common prefix is before the last keys of all partitions, or after them.
 	rest, ok := bytes.CutPrefix(key, r.prefix)
 	if !ok && bytes.Compare(key, r.prefix) < 0 {
 		return 0
@@ -171,12 +173,13 @@ func (r *run) search(key []byte, index juno.Index) int {
 	if from == len(r.heads) || r.heads[from] != h {
 		return from
 	}
+	// The heads are equal, so the whole keys must be compared.
 	return from + sort.Search(len(r.heads)-from, func(i int) bool {
 		return r.heads[from+i] > h || r.partitions[from+i].last.compare(key, index) >= 0
 	})
 }
 
-// block is a record of an index.
+// block describes one block of a partition, as the partition's index lists it.
 type block struct {
 	last Record
 	extent
@@ -199,6 +202,7 @@ func (r *run) cutBlock(p *partition, index []byte, offset int64) (b block, rest 
 func countBelow(sorted []uint64, limit uint64) (below int) {
 	for n := len(sorted); n > 0; n /= 2 {
 		half := n - n/2
+		// less is 1 if the number is below limit, and -int(less) then has all bits set.
 		_, less := bits.Sub64(sorted[below+half-1], limit, 0)
 		below += half & -int(less)
 	}

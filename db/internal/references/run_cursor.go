@@ -44,6 +44,7 @@ func (c *runCursor) seek(key []byte, index juno.Index, r *Record) (ok bool, err 
 	if ok, err = c.enter(c.run.search(key, index)); !ok {
 		return false, err
 	}
+	// Find the first block whose last record is not before the position.
 	for passed := true; passed; passed = c.block.last.compare(key, index) < 0 {
 		if err := c.nextBlock(); err != nil {
 			return false, err
@@ -109,6 +110,8 @@ func (c *runCursor) nextBlock() (err error) {
 	return err
 }
 
+// readBlock verifies the current block and makes its records the unread ones. It reads the file
+// only if the window lacks the block, and never reads beyond the partition's blocks.
 func (c *runCursor) readBlock() error {
 	e := c.block.extent
 	if e.offset < c.windowAt || e.end() > c.windowAt+int64(len(c.window)) {

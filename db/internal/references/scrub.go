@@ -27,7 +27,8 @@ func (s *Set) Check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Place is the position that a scrub has reached. It stays valid across merges and restarts.
+// Place is the position that a scrub has reached. A scrub is a pass that rereads all runs in steps,
+// to find damage on the disk. A Place stays valid across merges and restarts.
 type Place struct {
 	Upto        juno.Index // runs that begin after this entry are left out, so that a pass ends
 	First, Last juno.Index // entries of the run that is being read; zero at the beginning
@@ -72,6 +73,8 @@ func (s *Set) runAt(p *Place) *run {
 		if first < p.First || first > p.Upto {
 			continue
 		}
+		// The place is not inside this run: the previous run has ended, or a merge has changed the
+		// runs.
 		if first != p.First || r.last.Index != p.Last || p.Partition >= uint64(len(r.partitions)) {
 			// The run that was being read has been merged with later ones, which has verified it.
 			if first == p.First && p.Last != 0 {

@@ -23,8 +23,8 @@ type Layout struct {
 	FilterBytes   int // the memory for filters; the others are read for each lookup
 }
 
-// LayoutFor returns the layout for about that many bytes of memory. 64 MiB hold the filters of 20
-// million references.
+// LayoutFor returns the layout for about that many bytes of memory: two thirds for the filters, and
+// a sixth for each of the two buffers. 64 MiB hold the filters of 20 million references.
 func LayoutFor(memory int) Layout {
 	return Layout{
 		BlockBytes: 4 << 10, PartitionKeys: filterKeys,
@@ -40,7 +40,8 @@ type Options struct {
 	Dir    string     // may have other files too
 	Suffix string     // the suffix of its file names; the constant Suffix if empty
 	Base   juno.Index // the entry whose state the history begins with
-	// Borrowed keeps the runs that Open finds out of merges, which would copy them.
+	// Borrowed is true if the runs that Open finds belong to another store, and are read in place.
+	// They are kept out of merges, which would copy them.
 	Borrowed bool
 	// Pos returns the position of an entry after the mark; a zero one if the log ends before it.
 	Pos func(juno.Index) (juno.Pos, error)
@@ -99,8 +100,9 @@ func Open(o *Options, mark juno.Pos) (*Set, error) {
 	return s, nil
 }
 
-// setRuns replaces the runs, and divides the memory for filters. The newest runs come first: they
-// are the smallest, and a lookup asks each run once. s.mu is held.
+// setRuns replaces the runs, and divides the memory for filters among them. The newest runs get
+// their share first. They are the smallest, and a lookup tests one filter of each run, so their
+// filters save the most reads. The caller must hold s.mu, unless the set is being opened.
 func (s *Set) setRuns(runs []*run) {
 	s.runs = runs
 	left := s.o.FilterBytes / filterBytes

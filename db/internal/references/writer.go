@@ -12,7 +12,8 @@ import (
 const (
 	// partitionBytes ends a partition of long records, which bounds its index.
 	partitionBytes = 512 << 10
-	// syncBytes is how much of a run may be unsynced: the log's own syncs would wait for it.
+	// syncBytes is how much of a run is written between two syncs. With more unsynced data, the
+	// syncs of the log would have to wait for it.
 	syncBytes = 8 << 20
 )
 

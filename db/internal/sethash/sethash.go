@@ -22,9 +22,9 @@ func appendHead(b, key []byte) []byte {
 	return binary.BigEndian.AppendUint16(append(b, elementTag...), uint16(len(key)))
 }
 
-// Digest returns SHA-256("juno1/element" | length of key (2) | key | value). What an element
-// adds to the lanes is the key stream of AES-256 under that key, in counter mode from counter 0.
-// AES is there because machines have it in hardware; all that is asked of it is to be random.
+// Digest returns SHA-256("juno1/element" | length of key (2) | key | value). An element adds to the
+// lanes the key stream of AES-256 with this digest as its key, in counter mode from counter 0. AES
+// is used because CPUs have instructions for it; its output only has to look random.
 func Digest(key, value []byte) lanes.Key {
 	var space [128]byte
 	b := appendHead(space[:0], key)
@@ -84,7 +84,8 @@ func (d *Delta) expand() {
 	d.queue.Truncate(0)
 }
 
-// Hash is a *state.SetHash, whose package imports this one.
+// Hash is the method of *state.SetHash that a Delta needs. The type itself cannot be named here,
+// because package state imports this package.
 type Hash interface {
 	// AppendBytes appends the lanes, each little-endian.
 	AppendBytes(b []byte) []byte

@@ -29,7 +29,8 @@ const compactors, dropCompactor = 2, -1
 
 // compactionAudit is the state of the audit of a store's compactions.
 type compactionAudit struct {
-	// committing is set from before a compaction commits until it has passed the audit.
+	// committing is set from just before a compaction changes the manifest until it has passed the
+	// audit.
 	committing atomic.Bool
 	// harmless is a length of the manifest at which the running compaction was found to have lost
 	// nothing. Readers need not read the manifest again while it has that length.
@@ -41,8 +42,8 @@ type compactionAudit struct {
 	mu sync.Mutex
 	// running is the compaction in progress, or nil.
 	running *compaction
-	// audited is the part of the manifest that has passed the audit. None of its compactions has
-	// lost a table, unless gap is set.
+	// audited is the part of the manifest that has passed the audit. If the store was opened with
+	// compactions that were not audited, it includes those too, and gap describes them.
 	audited manifest
 	gap     auditGap
 	// mayPin is true while badger can create an iterator, which pinTables needs.
@@ -172,6 +173,8 @@ func (s *Store) compactionEnded(compactor int) {
 	c := a.running
 	if c == nil || c.compactor != compactor {
 		a.mu.Unlock()
+		// The compactor has announced no table. A store never removes a record, so a regular
+		// compaction always has something to write, unless it could not read its inputs.
 		if compactor != dropCompactor && s.log.err() == nil {
 			_ = s.FailDamaged(errors.New("a compaction has found no record in its inputs"))
 		}
@@ -225,7 +228,8 @@ func (s *Store) missingTables() (now manifest, missing int, err error) {
 	return now[:changes.end], missing, err
 }
 
-// awaitWhole waits while a compaction has lost a table and its records are not restored yet.
+// awaitWhole waits while a compaction has lost a table and its records are not restored yet. It
+// returns an error if they cannot be restored.
 func (s *Store) awaitWhole() error {
 	a := &s.audit
 	if !a.committing.Load() {

@@ -99,6 +99,8 @@ func (s *Store) loadAudit() error {
 	// interrupted is true if the previous process ended between the commit of a compaction and its
 	// audit.
 	interrupted := r.built > 0 && changes.compactions == 1
+	// For an interrupted audit, the record has the number of tables that the compaction should have
+	// created, so the audit can be finished here. About other compactions nothing is known.
 	switch a := &s.audit; {
 	case interrupted && changes.outputs < int(r.built):
 		return lostTables(int(r.built) - changes.outputs)

@@ -8,6 +8,9 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
+// This file finds the blocks of badger's tables on which the result of a read depends, and verifies
+// them (damage.go explains why).
+
 // place is a position in badger's order of records, which is by key and then with the newest
 // version first. With version 0, the position is after all records of its key. With wide set, it is
 // after all records whose keys begin with key.
@@ -65,6 +68,7 @@ func tablesFrom(run []*tableCheck, from, end place) []*tableCheck {
 func (c *blockCursor) seek(p place) (err error) {
 	t := c.tables[0]
 	defer t.blame(&err)
+	// The position is in the last block that begins at or before it, or else in the first block.
 	after := sort.Search(len(t.entrySums), func(i int) bool {
 		return p.compare(t.uncheckedEntry(i).key) > 0
 	})

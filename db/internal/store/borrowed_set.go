@@ -14,8 +14,8 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// borrowedSet has the open tables of another store, as one version of its manifest lists them. A
-// set is never modified.
+// borrowedSet has the open tables from which a Loan reads: the tables of another store, as one
+// version of its manifest lists them. A set is not modified once it is open.
 type borrowedSet struct {
 	manifest manifest
 	// prints and tables have the fingerprints and the open tables, by the number of the table.
@@ -48,6 +48,8 @@ func openBorrowedSet(dir string, earlier *borrowedSet, attempts int) (*borrowedS
 			return set, nil
 		}
 		set.closeExcept(earlier)
+		// The error may be transient if the writer has yet to audit a compaction, or has changed
+		// the manifest since it was read.
 		same, _ := sameList(dir, set.manifest)
 		passing := errors.Is(err, errUnaudited) || set.manifest != nil && !same
 		attempts--
@@ -155,7 +157,7 @@ func (set *borrowedSet) verify(all bool) error {
 	return nil
 }
 
-// first returns the first record between two positions, or nil.
+// first returns the first record from the position from up to the position end, or nil.
 func (set *borrowedSet) first(from, end place) (least *borrowedItem, _ error) {
 	var c runCursor
 	for _, run := range set.runs {

@@ -76,6 +76,7 @@ func (t *borrowedTable) load() (err error) {
 	if err != nil {
 		return err
 	}
+	// Cut off the checksum of the index. The four bytes before it are the length of the index.
 	rest, _ := cutLast(end)
 	lengthAt := len(rest) - 4
 	if lengthAt < 0 {
@@ -235,10 +236,12 @@ func (c *runCursor) seek(run []*borrowedTable, from, end place) (err error) {
 	if c.index, err = run[0].index(); err != nil {
 		return err
 	}
+	// An end that is not wide means a search for a single key, which the Bloom filter may exclude.
 	filter := y.Filter(c.index.BloomFilterBytes())
 	if !end.wide && len(filter) > 0 && !filter.MayContain(y.Hash(end.key)) {
 		return nil
 	}
+	// The position is in the last block that begins at or before it, or else in the first block.
 	after := sort.Search(c.index.OffsetsLength(), func(i int) bool {
 		return from.compare(entryOf(c.index, i).key) > 0
 	})

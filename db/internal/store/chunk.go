@@ -38,7 +38,7 @@ const (
 )
 
 // chunkable reports whether a record is to be cut into chunks. Pages of balances are not, because
-// they are made to fit a block. A record has the same bytes whenever it is written, so any chunks
+// they are made to fit a block. A value has the same bytes whenever it is written, so any chunks
 // that a crash has left are right for it.
 func (s *Store) chunkable(r *Record) bool {
 	return len(r.Value) > chunkBytes && r.Key[0] != history.SpacePages &&
@@ -79,6 +79,8 @@ func (s *Store) chunkMark(records []Record) (byte, error) {
 		// cannot be raised now.
 		return chunkedMeta, err
 	}
+	// Keep the form that earlier releases can read, as long as they can still open the store and
+	// this process has written few chunks.
 	if held.Version < IdentityVersionFenced &&
 		s.innerChunks.Add(int64(bytes)) <= innerChunksBytesMax {
 		return chunkedMeta, nil

@@ -16,12 +16,14 @@ const (
 	compactionCheckInterval, compactionTimeout = 20 * time.Millisecond, 30 * time.Second
 )
 
-// AwaitCompaction holds a write back while level 0 is nearly full and cannot be merged into the
-// level below. Badger would otherwise merge all of level 0 into one table, in memory. Closing
-// stopped, which may be nil, ends the wait.
+// AwaitCompaction holds a write back while level 0 has too many tables, or is nearly full while a
+// lower level waits for a compaction. Badger would otherwise merge all of level 0 into one table,
+// in memory. The wait ends after compactionTimeout at the latest, or when stopped, which may be
+// nil, is closed.
 func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
+	// The levels are not checked again if they let a write pass less than an interval ago.
 	for begin := time.Now(); time.Since(s.compacted) >= compactionCheckInterval; {
 		levels := s.badger.Levels()
 		tables, behind := levels[0].NumTables, slices.ContainsFunc(levels[1:], overfull)

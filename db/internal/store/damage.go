@@ -67,6 +67,7 @@ type verifier struct {
 	done   atomic.Bool // it has found nothing
 	damage atomic.Pointer[error]
 
+	// closing is closed by stop. background waits for the goroutine of VerifyInBackground.
 	closing    chan struct{}
 	closeOnce  sync.Once
 	background sync.WaitGroup
@@ -102,7 +103,8 @@ func (s *Store) openTables() error {
 	return forgetStarts(s.dir)
 }
 
-// checkManifest returns an error if badger would refuse the manifest, or delete tables without one.
+// checkManifest returns an error if badger would refuse the manifest. It also returns one if there
+// are tables but no manifest, because badger would then delete the tables.
 func checkManifest(dir string) error {
 	list, err := os.Open(filepath.Join(dir, ManifestName))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -125,6 +127,7 @@ func demandVerification(dir string) error {
 	return os.WriteFile(filepath.Join(dir, StartsName), []byte(startsText), 0o600)
 }
 
+// forgetStarts undoes demandVerification.
 func forgetStarts(dir string) error {
 	if err := os.Remove(filepath.Join(dir, StartsName)); !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -146,7 +149,8 @@ func (v *verifier) stop() {
 	v.background.Wait()
 }
 
-// FailDamaged fails the store. No read returns anything from then on.
+// FailDamaged fails the store, so that later reads return an error. It returns the first damage
+// that was found, as an ErrDamaged.
 func (s *Store) FailDamaged(cause error) error {
 	s.verifier.damage.CompareAndSwap(nil, new(s.Damaged(cause)))
 	err := s.verifier.err()
@@ -239,10 +243,12 @@ func (s *Store) Check() error {
 	return cmp.Or(s.verifyTables(s.tables.current.Load().all, nil), s.log.err())
 }
 
-// verifyDelay leaves the cores to the start, and to a process that only asks one question.
+// verifyDelay postpones the background verification, so that it takes no CPU time from the startup,
+// or from a process that runs one query and exits.
 const verifyDelay = 500 * time.Millisecond
 
-// VerifyInBackground verifies all tables once.
+// VerifyInBackground starts a goroutine that verifies all tables after verifyDelay, unless they
+// have been verified by then.
 func (s *Store) VerifyInBackground() {
 	v := &s.verifier
 	v.background.Go(func() {

@@ -6,6 +6,12 @@
 //
 // # Concepts
 //
+// The state of a ledger results from executing the entries of its log, and an index is the number
+// of an entry. An element is one key of the state with its value, such as an account or a balance
+// (package state). A reference is a client's unique name for a command, and a pending entry is a
+// payment that has reserved money without moving it. An entry is projected once the ledger has
+// written its changes to the store.
+//
 // The store runs badger in managed mode, in which the caller chooses the version of each write. An
 // element that entry i changed has version i+1, because badger cannot read version 0 back. No
 // version is ever removed, so the state at index i is what the store shows at version i+1.
@@ -18,14 +24,23 @@
 // changes are spilled: each gets a key of its own (spill.go). A long value is cut into chunks
 // (chunk.go). Reads hide both forms.
 //
-// A sync point ([Point]) is an index whose whole state is durable. The base is the oldest index
-// whose state is stored. The lanes are the internal state of the state hash (state.SetHash).
+// A sync point ([Point]) is an index whose whole state is durable. Session elements, which change
+// with every entry or command, such as the request ids that a client has used, are written only at
+// sync points. The base is the oldest index whose state is stored. A set hash (state.SetHash) is a
+// sum over some elements, in 16-bit numbers called lanes. The state hash is derived from the set
+// hash of all elements.
 //
 // Badger is a log-structured merge tree. It collects writes in a memtable, which has a log file of
 // its own, and flushes a full memtable to a table, an immutable sorted file in level 0. A
 // compaction merges tables into new ones, usually in a lower level. The manifest lists the current
 // tables. A table consists of blocks with checksums. A run is a sorted list of tables whose keys do
 // not overlap. The word block is also used for 256 consecutive entries of the log ([BlockOf]).
+//
+// The store does not trust badger to report a loss. It verifies the checksums of the blocks that
+// decide a read, audits each compaction for lost tables (audit.go), and keeps a fingerprint of each
+// file, which shows whether the file was exchanged (fingerprints.go). A scrub rereads the files
+// from the disk in steps, to find damage early (scrub.go). To fail the store is to mark it as
+// unusable, so that the ledger stops and the store is rebuilt.
 //
 // A [Record] is one version of a key as it is written, and a [Change] is one version as it is read.
 // An [Overlay] puts the records of uncommitted entries on top of a store, in memory. A [Loan] reads

@@ -238,7 +238,8 @@ func (s *Store) KeyOfElement(key []byte) (state.ElementKey, error) {
 	return k, nil
 }
 
-// KeyRecords returns the keys of clients, in order of their ids.
+// KeyRecords returns the records of the clients' signing keys as of an entry, in the order of their
+// ids.
 func (s *Store) KeyRecords(at juno.Index) ([]juno.KeyRecord, error) {
 	var all []juno.KeyRecord
 	var failed error

@@ -81,7 +81,7 @@ func parseFingerprints(b []byte) (f fingerprints) {
 	return f
 }
 
-// recorder keeps the fingerprints up to date.
+// recorder is the state with which a store keeps the file FingerprintsName up to date.
 type recorder struct {
 	mu sync.Mutex
 	// unknown are the files that had no matching fingerprint when the store was opened. No
@@ -212,6 +212,7 @@ const memTableHeadBytes = 20
 // newest file is still being written, so only its header counts.
 func memTablePrints(dir string) (paths []string, prints []byte, err error) {
 	paths, err = filesOf(vfs.OS{}, dir, MemTableSuffix)
+	// The names are numbers, so a shorter name belongs to an older file.
 	slices.SortFunc(paths, func(a, b string) int {
 		return cmp.Or(len(a)-len(b), strings.Compare(a, b))
 	})
@@ -280,6 +281,7 @@ func (s *Store) writeFingerprints() (err error) {
 	if s.memory != nil {
 		return nil
 	}
+	// A file without a fingerprint must not get one before checkState has shown that it is right.
 	if err := cmp.Or(s.log.err(), s.CheckPath()); err != nil || len(s.recorder.unknown) > 0 {
 		return err
 	}

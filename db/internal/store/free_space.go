@@ -25,8 +25,8 @@ const (
 	ampleDuration = 100 * time.Millisecond
 )
 
-// checkFreeSpace returns ErrFull if too little space or too few inodes are free, before the disk is
-// really full.
+// checkFreeSpace returns ErrFull if fewer than FreeBytesMin bytes or freeInodesMin inodes are free.
+// It checks nothing if s.free is nil, or if the disk had ample space a moment ago.
 func (s *Store) checkFreeSpace() error {
 	if s.free == nil || time.Since(*s.lastAmple.Load()) < ampleDuration {
 		return nil

@@ -41,8 +41,11 @@ func (s *Store) NewHistory(
 		if err != nil {
 			return nil, err
 		}
+		// The range can end after the newest change, because no later entry in it has one.
 		h.Count, to = ChangesOf(newest)-ChangesOf(before), changed+1
 	}
+	// Overlays may be stacked. Collect their changes from the top down, until s is the committed
+	// store.
 	for o := s.overlay; o != nil; o = s.overlay {
 		h.pending = append(slices.Clip(o.between(key, from, to)), h.pending...)
 		to, s = min(to, o.head+1), o.committed
@@ -53,6 +56,8 @@ func (s *Store) NewHistory(
 
 // Next returns the next change, or false at the end.
 func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
+	// The committed changes are the older ones, so they come first in ascending order, and after
+	// all pending changes in descending order.
 	if !h.Descending || len(h.pending) == 0 {
 		if c, err := h.committed.Next(); err != nil || c.Value != nil {
 			return Change{c.Index, c.Value}, err == nil, err
@@ -106,6 +111,8 @@ func (s *Store) Versions(
 			return nil, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
 		}
 		c := Change{IndexOf(item.Version()), value}
+		// The spilled changes after a tagged record are newer than the record itself, so they come
+		// first (spill.go).
 		if tagsSpill(key, value) {
 			c.Value = value[1:]
 			more, err := s.eachSpilled(key, max(c.Index+1, from), to, take)

@@ -28,7 +28,8 @@ const (
 )
 
 // Identity is the record that names the format of a store and the ledger that it belongs to. Its
-// bytes are the version (1), the cluster (32) and the position of the base (40).
+// bytes are the version of the format (1), the cluster (32) and the position of the base (40). The
+// record always has badger's version 1, whatever the format.
 type Identity struct {
 	Version byte
 	Cluster juno.ClusterID

@@ -133,6 +133,7 @@ func (it *iterator) Seek(key []byte) {
 	it.cursors = it.cursors[:0]
 	for _, run := range it.set.runs {
 		c := blockCursor{tables: tablesFrom(run, from, it.end)}
+		// If the cursor fails in a table that badger has deleted, try the rest of the run.
 		for c.tables != nil && it.err == nil && !it.passes(&c, it.begin(&c, from)) {
 			c.tables = tablesFrom(c.tables, from, it.end)
 		}
@@ -179,6 +180,7 @@ func (it *iterator) nextOwn() {
 	}
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	panicked := catch(it.raw.Next)
+	// Nothing is left to verify until badger's position has reached the horizon.
 	if panicked != nil || len(it.horizon) > 0 && it.reached().compare(it.horizon) <= 0 {
 		it.verify(panicked)
 	}
@@ -204,6 +206,8 @@ func (it *iterator) verify(panicked error) {
 	for i := 0; i < len(it.cursors) && it.err == nil; {
 		c := &it.cursors[i]
 		next, found := c.advance(upto, it.inlineKeys[1][:0])
+		// If badger has deleted the table, the same cursor continues in its next table. Any other
+		// error ends the loop.
 		if !it.passes(c, found) {
 			continue
 		}
@@ -217,9 +221,10 @@ func (it *iterator) verify(panicked error) {
 	}
 }
 
-// passes reports whether the verification by a cursor has found no error. Otherwise it moves the
-// cursor to its next table, and sets it.err unless badger has deleted the table. Badger deletes no
-// table that an iterator uses, so this iterator does not read a deleted one.
+// passes takes found, the result of a cursor's verification, and reports whether it is nil. After
+// an error it moves the cursor to its next table, and sets it.err unless badger has deleted the
+// table. Badger deletes no table that an iterator uses, so this iterator does not read a deleted
+// one.
 func (it *iterator) passes(c *blockCursor, found error) bool {
 	if found == nil {
 		return true

@@ -110,6 +110,7 @@ func (l *Loan) findPoint(set *borrowedSet) (err error) {
 			l.unknown = append(l.unknown, t.file.Name())
 		}
 	}
+	// Like Store.openTables, verify all tables only if they are small.
 	if err := set.verify(size <= verifiedAtOnce*SmallMemTableBytes); err != nil {
 		return err
 	}
@@ -135,6 +136,7 @@ func (l *Loan) findPoint(set *borrowedSet) (err error) {
 // checkVersion returns an error unless the tables have an identity whose version can be read in
 // place.
 func (set *borrowedSet) checkVersion() error {
+	// The first byte of an identity is the version of the format.
 	switch identity, err := set.get(KeyIdentity, 1); {
 	case err != nil:
 		return err
@@ -185,6 +187,8 @@ func (l *Loan) follow(failed *borrowedSet, failure error) error {
 	if l.current.Load() != failed {
 		return nil
 	}
+	// The check of a newer set can fail too, for example if the writer has removed another table
+	// meanwhile. So continue until a set passes, or the manifest has stopped changing.
 	for tried := failed.manifest; ; {
 		set, err := openBorrowedSet(l.dir, failed, followAttempts)
 		if err != nil {
@@ -208,6 +212,7 @@ func (l *Loan) follow(failed *borrowedSet, failure error) error {
 // checkSuccessor returns an error unless a set has later tables of the same store. The tables of a
 // rebuilt store will not do, because it may divide the same history into different records.
 func (l *Loan) checkSuccessor(set *borrowedSet) error {
+	// l.point is nil while the loan is still choosing its sync point.
 	if err := l.checkRegistry(); err != nil || l.point == nil {
 		return err
 	}

@@ -30,6 +30,7 @@ func lockStore(dir string) (unlock func() error, err error) {
 // has nothing to flush or compact. Badger then never writes again, so the store can be opened at
 // its new path.
 func (s *Store) unlockIfIdle() error {
+	// A level with a score of 1 or more is due for a compaction.
 	due := slices.ContainsFunc(s.badger.Levels(), func(l badger.LevelInfo) bool {
 		return l.Score >= 1
 	})
@@ -41,6 +42,7 @@ func (s *Store) unlockIfIdle() error {
 
 // Remove deletes the directory of a store, unless it is in use.
 func Remove(dir string) error {
+	// Any other failure to lock, such as a missing directory, does not prevent the removal.
 	unlock, err := lockStore(dir)
 	if errors.Is(err, ErrLocked) {
 		return err

@@ -36,8 +36,9 @@ const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v fo
 
 var errFlush = errors.New("badger: " + flushFailed)
 
-// Errorf fails the store, with two exceptions. A shortage of descriptors passes, and badger tries
-// again. A failure to open may say nothing about the store's contents (see isRefusedOpen).
+// Errorf fails the store, with two exceptions. A shortage of file descriptors is temporary, and
+// badger tries again. A failure to open may say nothing about the store's contents (see
+// isRefusedOpen).
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
 	switch {
@@ -106,6 +107,7 @@ const memTableFull = "Flushing memtable"
 // Debugf follows flushes and compactions, and drops all other messages.
 func (l *storeLog) Debugf(format string, args ...any) {
 	switch {
+	// Badger also logs a table without keys, but does not create it.
 	case strings.HasPrefix(format, compactionBuilt) && args[1].(uint64) > 0:
 		l.s.tableBuilt(l.compactorOf(args[0].(int)), args[1].(uint64))
 	case strings.HasPrefix(format, memTableFull):
@@ -126,7 +128,8 @@ func (l *storeLog) ended(id int) {
 	}
 }
 
-// compactorOf returns the compactor for a number in one of badger's messages.
+// compactorOf returns the compactor for a number in one of badger's messages. A compaction that no
+// regular compactor has started counts as dropCompactor.
 func (l *storeLog) compactorOf(id int) int {
 	if id >= compactors || l.dropping.Load() {
 		return dropCompactor

@@ -84,12 +84,16 @@ func (t *tableCheck) checkLookups(opened *table.Table) error {
 	hidden := func(key []byte) error {
 		return fmt.Errorf("record %.80q is hidden", y.ParseKey(key))
 	}
+	// before is the key of the previous record. Below, begins is true for the first record of a
+	// block, and before is then the last record of the previous block.
 	var before []byte
 	block, blocks := 0, t.index.OffsetsLength()
 	first := t.uncheckedEntry(0).key // the first key of that block
 	for all.Rewind(); all.Valid(); all.Next() {
 		key := all.Key()
 		begins := bytes.Equal(key, first)
+		// The first case finds a table that does not begin where its index says, a record that is
+		// out of order or missing from the Bloom filter, and a first record that a lookup misses.
 		switch {
 		case before == nil && !begins, before != nil && y.CompareKeys(before, key) >= 0,
 			opened.DoesNotHave(y.Hash(y.ParseKey(key))), begins && !finds(key):

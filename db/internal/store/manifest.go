@@ -107,6 +107,7 @@ func (c *tableChanges) add(set []*pb.ManifestChange) {
 			c.merged = append(c.merged, change.Id)
 		}
 	}
+	// A set that does not only create tables deletes some, and so comes from a compaction.
 	if created := len(c.created) - before; created < len(set) {
 		c.compactions++
 		c.outputs += created
@@ -137,6 +138,9 @@ func (m manifest) skipsTable(from int) bool {
 	if len(m) < manifestHeadBytes+changeSetHeadBytes {
 		return false
 	}
+	// first is the end of the first change set, whose numbers may have gaps because it lists only
+	// the tables that existed then. Badger numbers new tables consecutively, so the numbers above
+	// known, the highest one so far, should have no gap.
 	first := manifestHeadBytes + changeSetHeadBytes +
 		int(binary.BigEndian.Uint32(m[manifestHeadBytes:]))
 	known := slices.Max(append(m[:min(max(from, first), len(m))].changes(0).created, 0))

@@ -27,7 +27,7 @@ const (
 const tableBytes = 4 << 20
 
 // This fails to compile if a value that is not cut into chunks could exceed one of badger's
-// transactions.
+// transactions, which hold 15 % of a memtable.
 const _ = uint(LargeMemTableBytes*15/100 - valueBytesMax)
 
 // MemTableFor returns the size of a memtable for a ledger with a cache of the given size.

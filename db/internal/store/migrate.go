@@ -14,14 +14,18 @@ import (
 	"juno/db/state"
 )
 
-// Up to version 3, a store has each change of a balance as a version of one of these keys:
+// This file converts the balances, references and pending entries of an older store to their
+// present forms.
+
+// Up to version 3, a store has each change of a balance as a version of one of these keys. The
+// changes of each balance are numbered from 1, by the counter in their values (see ChangesOf):
 //
-//	b…          the balance's own key: its changes 1 to 1024, and 1025, 2049, 3073, …
-//	B b… 0 n(4) a bucket: the changes 1024n+2 to 1024n+1024
+//	b…           the balance's own key: its changes 1 to 1024, and 1025, 2049, 3073, …
+//	B b… 0 n(4)  a bucket: the changes 1024n+2 to 1024n+1024
 //
-// A record is either one value, or a run of changes at the version of its first change. A run
-// begins with RunTag. For each change it has the number of entries since the previous change
-// (uvarint) and the value (length, bytes).
+// A record is either one value, or a run of changes at the version of its first change. In this
+// file, a run is such a record and not a list of tables. It begins with RunTag. For each change it
+// has the number of entries since the previous change (uvarint) and the value (length, bytes).
 const (
 	SpaceBucket   = 'B'
 	BucketChanges = 1024
@@ -50,8 +54,9 @@ type PartOptions struct {
 	Stopped <-chan struct{}
 }
 
-// OpenParts opens the history of balances and the sorted files at a sync point. In an older store
-// it first converts them from their old records, without the log.
+// OpenParts opens the history of balances and the sorted files at a sync point. The argument held
+// is the identity that the store has. In an older store, OpenParts first converts those parts from
+// their old records, without the log.
 //
 // The old records are removed only after the new ones are durable and have the state hash of the
 // sync point. So a crash at any time loses nothing: the next call begins the conversion again, or
@@ -114,6 +119,7 @@ func (s *Store) convertFiled(f FileSet, o *PartOptions, held *Identity, point ju
 		return err
 	}
 	done, total := 0, 0
+	// A first pass counts the changes, only to report the progress.
 	if o.Migrating != nil {
 		err = s.eachOldChange(f, point.Index, func([]byte, Change) error { total++; return nil })
 	}
@@ -210,6 +216,7 @@ func (s *Store) convertBalance(b *history.Builder, key []byte, own []Change, at 
 	var last Change
 	for i := range own {
 		changes := own[i : i+1 : i+1]
+		// From change 1025 on, each change under the balance's own key is followed by a bucket.
 		if bucket := (ChangesOf(own[i].Value) - 1) / BucketChanges; bucket > 0 {
 			bucketKey := AppendBucketKey(nil, key, bucket)
 			err := s.eachOldKey(bucketKey, at, func(_ []byte, later []Change) error {

@@ -37,6 +37,7 @@ func (o *Overlay) Sort() {
 		if order := compareRecords(a, b); order != 0 {
 			return order
 		}
+		// Put the change with the highest counter first, because CompactFunc keeps the first.
 		return cmp.Compare(ChangesOf(b.Value), ChangesOf(a.Value))
 	})
 	o.Records = slices.CompactFunc(o.Records, func(a, b Record) bool {

@@ -8,7 +8,8 @@ import (
 // The tests that drive a whole ledger are in package db. This file lets them control and observe
 // badger.
 
-// HoldCompactions keeps compactions from creating tables until release is called.
+// HoldCompactions keeps compactions from creating tables until release is called. It pretends that
+// a compaction is running, for which the audit makes all others wait.
 func (s *Store) HoldCompactions() (release func()) {
 	s.tableBuilt(dropCompactor, 0)
 	return func() { s.compactionEnded(dropCompactor) }

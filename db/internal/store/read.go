@@ -101,7 +101,8 @@ func catch(read func()) (panicked error) {
 	return nil
 }
 
-// LastWritten returns the newest entry of which the store has any record.
+// LastWritten returns the newest entry of which badger or the sorted files have a record. It
+// ignores the records of a loan's tables.
 func (s *Store) LastWritten() juno.Index {
 	_, referenced := s.StoredFiles()
 	return max(IndexOf(max(s.badger.MaxVersion(), 1)), referenced)

@@ -9,17 +9,17 @@ import (
 )
 
 // AnchorRequests is the number of consecutive request ids of a client that share one anchor. An
-// anchor is a record with the entry at which the client first used an id in that range. A lookup of
-// a request reads the log from there. An index of every request would cost as much as a third
-// balance for each transfer.
+// anchor is a record with the entry at which the client's highest id first lay in that range. A
+// range that the highest id has jumped over has no anchor. A lookup of a request reads the log from
+// an anchor on. An index of every request would cost as much as a third balance for each transfer.
 const AnchorRequests = 256
 
 // RequestRange returns the entries [from, until) that may hold a client's request, among the
 // entries before to. from is 0 if no entry can hold it.
 //
-// The range begins at the first anchor at or above the request's id. It begins right after the base
-// instead if that anchor may predate the base. It ends where the client's window has moved so far
-// that the id could not be used any more.
+// The range begins at the anchor for the request's id or, if there is none, at the next higher
+// anchor. It ends at the anchor from which the id could not be used any more, because it is more
+// than state.WindowRequests below the client's highest id.
 func (s *Store) RequestRange(
 	client string, id juno.RequestID, base, to juno.Index,
 ) (from, until juno.Index, err error) {
@@ -27,6 +27,8 @@ func (s *Store) RequestRange(
 	defer w.Close()
 	key := AppendRequestKey(nil, client, uint64(id)/AnchorRequests)
 	ok, err := w.Seek(AppendRequestKey(nil, client, 0))
+	// The anchors begin at the base. If the client has none at or below the id, the one that is
+	// needed may be older than the base, so the search begins right after the base.
 	if base > 0 && (!ok || bytes.Compare(w.Key, key) > 0) {
 		from = base + 1
 	} else if ok {

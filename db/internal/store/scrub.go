@@ -89,7 +89,8 @@ func (l *tableList) manifest() manifest {
 }
 
 // ScrubTable rereads from the disk the first table whose number is in (after, upto]. It returns
-// that number, or 0 if there is no such table. It does not keep a compaction from deleting the
+// that number, or 0 if there is no such table. It calls pace before each read, which may wait to
+// limit the rate, or return an error to stop. It does not keep a compaction from deleting the
 // table. Damage fails the store.
 func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (uint64, error) {
 	all := s.tables.current.Load().all
@@ -164,6 +165,7 @@ func (s *Store) ScrubElements(e *ElementScrub) (read int64, done bool, err error
 	if len(e.Next) == 0 {
 		e.Next = []byte{spaceElements}
 	}
+	// A scan needs a prefix, so the kinds of elements are read one first byte at a time.
 	for read < scrubBytes && e.Next[0] < spaceElementsEnd {
 		from := e.Next
 		e.Next = []byte{from[0] + 1}

@@ -93,6 +93,8 @@ func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, er
 	// record under the element's key already has the tag.
 	tag := p.count(w)
 	tagged, known := p.tagged[string(w.Key)]
+	// The store must be read if an earlier process may have written this change, or if the change
+	// is to be spilled and p does not know yet whether the newest record is tagged.
 	if index <= p.Replayed || tag && !known {
 		value, at, err := s.Get(w.Key, r.Version)
 		if err != nil {

@@ -65,7 +65,7 @@ type Store struct {
 	free func(dir string) (int64, error)
 	// lastAmple is the last time at which the disk had ampleBytes bytes to spare.
 	lastAmple atomic.Pointer[time.Time]
-	// warning, if not nil, is Options.Warn.
+	// warning reports a fault that does not stop the store. It may be nil.
 	warning func(string)
 	// Balances has the balances, which are not stored under their own keys in badger. OpenParts
 	// sets it.
@@ -148,6 +148,8 @@ func Open(
 
 func (s *Store) options() badger.Options {
 	o := badger.DefaultOptions(s.dir).WithLogger(s.log).WithBypassLockGuard(true) // see lockStore
+	// Keep every version. The store uses no transactions that could conflict, and syncs its files
+	// itself (sync.go).
 	o = o.WithNumVersionsToKeep(math.MaxInt).WithDetectConflicts(false).WithSyncWrites(false)
 	// Badger ends a table by its compressed size and builds it in memory uncompressed, so
 	// repetitive values would make a compaction take twenty times the memory.
@@ -157,6 +159,8 @@ func (s *Store) options() badger.Options {
 	// Blocks and indexes are read in place. Badger's cache would count the rest of a block's file
 	// as part of the block's size, and so hold almost no blocks.
 	o = o.WithBlockCacheSize(0).WithIndexCacheSize(0)
+	// Keep values in the tables and out of the value log. Badger refuses a threshold above the size
+	// of a transaction, which is 15 % of a memtable.
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
 	o = o.WithNumLevelZeroTables(LevelZeroTables).WithNumLevelZeroTablesStall(levelZeroStall)
 	o = o.WithBaseLevelSize(baseLevelTables * s.memTable)
@@ -324,6 +328,7 @@ func (s *Store) closeBadger() error {
 		s.recordLastFiles()
 	}
 	s.tables.release()
+	// Keep the demand for a verification (see StartsName) only after damage or an unclean close.
 	if err == nil && s.verifier.err() == nil {
 		err = forgetStarts(s.dir)
 	}

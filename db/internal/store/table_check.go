@@ -145,6 +145,8 @@ func (t *tableCheck) load(c options.CompressionType) (err error) {
 	t.index = fb.GetRootAsTableIndex(index, 0)
 	t.records = uint64(t.index.KeyCount())
 	t.sumIndex(c != options.None)
+	// The blocks of a compressed table can be verified only by decompressing them. That is done
+	// once, here, and later reads compare packedSums.
 	if c != options.None {
 		return opened.VerifyChecksum()
 	}
@@ -187,6 +189,7 @@ type indexEntry struct {
 // of returns the bytes of the block, given the bytes of the file.
 func (e indexEntry) of(data []byte) []byte { return data[e.offset:][:e.length] }
 
+// sum returns a 16-bit checksum of all three fields. It is kept only in memory.
 func (e indexEntry) sum() uint16 {
 	sum := crc32.Update(e.offset, castagnoli, e.key) ^ e.length*0x9e3779b1
 	return uint16(sum ^ sum>>16)
@@ -235,6 +238,8 @@ func (t *tableCheck) verifyBytes(i int, block []byte) error {
 // verifies the bytes on which that answer rests.
 func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
 	defer t.blame(&err)
+	// A filter has at least one byte of bits and the byte filterTests. Anything shorter is no
+	// filter.
 	if len(t.filter) < 2 {
 		return false, nil
 	}
@@ -290,6 +295,7 @@ func (t *tableCheck) eachBlock(
 
 // verifyAll verifies the whole table. It gets the bytes of the file from read, in ascending order.
 func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) (err error) {
+	// A table that is not mapped was verified when it was opened.
 	if t.data == nil {
 		return nil
 	}
@@ -339,6 +345,7 @@ func hasChecksum(b, message []byte) bool {
 	if sum == 0 {
 		return len(message) == 0 && len(b) > 0
 	}
+	// The first byte is the tag of field 2, with the wire type of a varint.
 	want := [1 + binary.MaxVarintLen32]byte{2 << 3}
 	return bytes.Equal(message, binary.AppendUvarint(want[:1], uint64(sum)))
 }

@@ -82,6 +82,8 @@ func (l *tableList) publish() {
 // follow opens the tables that a manifest adds, and marks the tables that it removes as unlisted.
 // The caller must hold l.mu, unless badger is not running.
 func (l *tableList) follow(dir string, now manifest) error {
+	// If the manifest does not continue the known one, badger has rewritten it, and it is read from
+	// its beginning.
 	appended := bytes.HasPrefix(now, l.known)
 	from := 0
 	if appended {
@@ -159,6 +161,8 @@ func (s *Store) noticeTables() error {
 	if !flushing && !s.audit.committing.Load() {
 		return nil
 	}
+	// If the flushes have ended, read the manifest one last time, so that later calls can return
+	// early.
 	if flushing && s.flushesEnded() {
 		err := s.followTables()
 		if err == nil {
@@ -166,6 +170,7 @@ func (s *Store) noticeTables() error {
 		}
 		return err
 	}
+	// Otherwise the manifest is read only if its size has changed.
 	info, err := os.Stat(filepath.Join(s.dir, ManifestName))
 	if err == nil && info.Size() == l.current.Load().manifestBytes {
 		return nil
