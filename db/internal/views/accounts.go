@@ -103,6 +103,7 @@ func (c *accountBalances) Next() (*sql.AccountRow, error) {
 	v, b := c.balances.v, &c.balances
 	more, err := b.next()
 	c.over = !more
+	// If the first call finds no balance, it goes on, to return the row of an empty account.
 	if err = cmp.Or(err, v.ctx.Err()); err != nil || !more && c.begun {
 		return nil, err
 	}
@@ -288,6 +289,7 @@ func (j *accountJoin) next() (*sql.AccountRow, error) {
 		if j.more {
 			name, currency, _ := bytes.Cut(j.balances.Key[1:], []byte{0})
 			switch bytes.Compare(name, j.name) {
+			// Every balance belongs to an account, so the walk of balances cannot be behind.
 			case -1:
 				return nil, j.v.l.store.Damaged(
 					fmt.Errorf("balance %.80q without an account", j.balances.Key))
@@ -356,6 +358,7 @@ func (v *View) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 		if err == nil {
 			err = errB
 		}
+		// The issuance account pays out all money, so its balance is minus the supply.
 		r.Supply = b.Amount.Neg()
 	}
 	if failed != nil {

@@ -66,6 +66,8 @@ func (c *datedBalances) Next() (_ *books.Balance, err error) {
 				return nil, err
 			}
 		}
+		// Take the smaller of the next correction and the next stored balance, or their sum if they
+		// belong to the same balance.
 		var b correction
 		switch {
 		case len(c.shifts) == 0 && c.stored.over:

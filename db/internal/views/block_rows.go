@@ -9,8 +9,7 @@ import (
 	"juno/db/sql"
 )
 
-// ReadEntries is how many log entries are read at a time to build a column block. They are so few
-// that none are read ahead.
+// ReadEntries is the size of the first chunk of log entries that is read to build a column block.
 const ReadEntries = chunkEntries / 2
 
 // AddRows adds the log entries before to to a column block, as far as they fit.
@@ -54,6 +53,7 @@ func (d *decoder) decodeMoves(e *decoded, m *memory) (err error) {
 	if e.command, err = juno.ParseCommand(e.Payload); err != nil {
 		return err
 	}
+	// Outside the journal language, a result with gas marks a program. Everything else is a verb.
 	if e.command.Language == juno.LanguageJournal || e.result.Gas != 0 {
 		e.moves, err = d.moves.OfCommand(&e.command, &e.result, verbOf)
 		return err

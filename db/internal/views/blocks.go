@@ -21,6 +21,8 @@ const (
 // blocksOf returns a reader of the plan's rows from column blocks, or nil if the log should be read
 // instead.
 func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
+	// A single entry is read faster from the log. A search for tagged entries uses blocks only if
+	// it wants just the tags.
 	if v.l.columns == nil || p.found.count() <= 1 || p.q.Tagged && table != columns.Tags {
 		return nil, nil
 	}
@@ -168,6 +170,7 @@ func (b *blockRows) load() (err error) {
 		block = b.scan.Blocks() - b.read
 	}
 	q, found, deciding := b.plan.q, b.plan.found, b.accountIn
+	// If a running balance is carried, the plan may leave out rows only by their account.
 	if !b.carries {
 		s := b.scan.Summary(block)
 		if s.Max[columns.Date] < int64(b.from) || s.Min[columns.Date] > int64(b.to) {
@@ -210,6 +213,7 @@ func when(condition bool, c columns.Column) columns.Set {
 // decide removes from b.all the rows that the plan does not want. It looks only at the columns in
 // by.
 func (b *blockRows) decide(by columns.Set) {
+	// accountIn has at most two columns, the source and the target of a transfer.
 	var first, second []uint32
 	for c := range columns.Count {
 		if b.accountIn.Has(c) {
@@ -376,6 +380,8 @@ func (v *View) blockPostings(
 			if q.Reference != "" && q.Reference != r.Reference || !q.admits(int(r.Entry), r.Date) {
 				continue
 			}
+			// transfer is the number of the transfer that the posting belongs to, or -1 if there is
+			// none.
 			op, transfer := b.integer(columns.Op, i), b.integer(columns.TransferOp, i)
 			r.Op, r.TransferShift, r.NoTransfer = uint32(op), int32(transfer-op), transfer < 0
 			r.Memo, r.Actor = b.text(&b.memo, columns.Memo, i), b.name(columns.Actor, i)
@@ -394,6 +400,8 @@ func (v *View) blockPostings(
 // the scan. The scan must meet every posting of the account.
 func carryOver(balances *carried, r *sql.PostingRow, descending bool) error {
 	change, index := r.Amount, r.LogIndex
+	// Going forward, a debit lowers the balance. Going backward, the posting is undone instead,
+	// starting from the balance after its log entry.
 	if (r.Side == 'D') != descending {
 		change = change.Neg()
 	}

@@ -52,6 +52,7 @@ func (s carryingScan) close() {
 // needed.
 func (c *carried) begin() {
 	const stepBytes = 64 << 10 // so that the budget is seldom asked
+	// If memory is plentiful, count the new balances. Otherwise shrink drops the excess below.
 	if c.bytes >= c.counted+stepBytes && c.v.memory.Spare() && c.held.Resize(c.bytes) == nil {
 		c.counted = c.bytes
 	}

@@ -67,6 +67,8 @@ func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, erro
 	for line := range m.Postings() {
 		accounts = append(accounts, strings.Clone(line.Account))
 	}
+	// A capture inherits the tags of its pending entry. Unless it states the tag itself, the author
+	// is whoever tagged the pending entry.
 	if m.Captures == "" || writesClosingTag(e, m.Place) {
 		return v.mayClose(authorOf(e), accounts)
 	}

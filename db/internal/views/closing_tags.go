@@ -49,6 +49,8 @@ func (l *limitedView) CountedClosing() (map[books.Position]bool, error) {
 	return l.v.CountedClosing()
 }
 
+// closingTags replays the Tag statements with the key closing, once per view. The result is empty
+// if no Tag was ever applied.
 func (v *View) closingTags() (*closingTags, error) {
 	t := &v.closing
 	if t.counted != nil || !v.l.features.annotations.Load() {
@@ -122,6 +124,7 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	if counts {
 		is = tag.set
 	}
+	// Uncertain means that the tagged entry is lost, so its position in its command is unknown.
 	if !r.Uncertain {
 		v.closing.counted[r.Tagged] = is
 	}
@@ -145,6 +148,7 @@ func (v *View) describeTagged(
 	r *books.Restatement, tag *closingTag, index juno.Index,
 ) (was bool, _ error) {
 	r.Tagged.LogIndex = index
+	// If the entry is lost, assume the worst: the Tag changed it, and it can have any closed date.
 	if index < v.l.FirstEntry() {
 		r.Uncertain, r.Days = true, books.Period{To: r.Close.Through}
 		return !tag.set, nil
@@ -183,6 +187,8 @@ func (v *View) addReversalDays(r *books.Restatement) error {
 		}
 		e, err := rows.Next()
 		for ; e != nil; e, err = rows.Next() {
+			// ReversesEntry is the position of the reversed entry plus 1, or 0 for the reversal of
+			// a whole group.
 			named := e.ReversesEntry == int(of.Entry)+1
 			if e.Reverses != of.LogIndex || !named && e.ReversesEntry != 0 {
 				continue

@@ -31,6 +31,7 @@ func (v *View) columns(
 	if v.l.columns == nil || v.fromLog {
 		return nil, nil
 	}
+	// The stored tables are ordered before the derived ones, which all come from Journal.
 	first := min(table, columns.Journal)
 	// A limited reader's transfers are derived from postings, because a posting can stand for a
 	// transfer (see masker).

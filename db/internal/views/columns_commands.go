@@ -46,6 +46,7 @@ func (v *View) newCommandScan(journal columns.Scan, from, to juno.Index) *comman
 	for _, client := range slices.Sorted(maps.Values(*v.l.signers.Load())) {
 		s.clients.Add(client)
 	}
+	// skipTo covers the entries before end with blocks that have no rows of journal.
 	skipTo := func(end juno.Index) {
 		for ; from < end; from = min(from+columns.BlockEntriesMax, end) {
 			s.blocks = append(s.blocks,
@@ -133,6 +134,8 @@ func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err er
 	actors, actor, client := r.journal.Dictionary(columns.Actor), uint32(math.MaxUint32), uint32(0)
 	for row := 0; err == nil && row < b.Rows; row++ {
 		index := juno.Index(b.Ints[columns.LogIndex][row])
+		// Skip the further journal entries of a command that already has its row. Leave a capture
+		// to readLog, because it may not come from a command.
 		if index < of.from || len(b.Texts[columns.Captures].At(row)) > 0 {
 			continue
 		}

@@ -13,10 +13,11 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// A block has only the reference of the entry that a row reverses, and it was built before any
-// later reversal of the row. So a scan adds columns.Links from the state when it reads a block. Few
-// rows need a lookup: for ReversesIndex the block itself shows which, and for ReversedBy the index
-// of reversed entries does. Nothing needs to be cached.
+// The link columns (columns.Links) give the log index of the entry that a row reverses, and of the
+// entry that reversed the row. A block has only the reference of the entry that a row reverses, and
+// it may have been built before a reversal of the row. So a scan adds these columns from the state
+// when it reads a block. Few rows need a lookup: for ReversesIndex the block itself shows which,
+// and for ReversedBy the index of reversed entries does.
 
 // linkScan is a scan of Journal with columns.Links.
 type linkScan struct {
@@ -91,6 +92,8 @@ func zeros(memory []int64, n int) []int64 { return append(memory[:0], make([]int
 func (r *linkReader) linkReversals(b *columns.Batch) error {
 	r.reverses = zeros(r.reverses, b.Rows)
 	for row := range b.Rows {
+		// With this mark, the original need not be stored under the row's reference and actor, as
+		// when it belongs to another client. Only the statement in the log names it.
 		if markOf(b.Texts[columns.Mark].At(row)).Has(effects.ReversesOther) {
 			entry, err := r.readLog(b, row)
 			if err != nil {

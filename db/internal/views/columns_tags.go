@@ -39,6 +39,8 @@ func (v *View) newTagScan(
 
 // Only implements columns.TagScan.
 func (s *tagScan) Only(key, value string) {
+	// Cut the object {"key":"value"} down to key":"value". If any value is wanted, the closing
+	// quote goes too.
 	text := journal.AppendTagsJSON(nil, []journal.Tag{{Key: key, Value: value}})
 	s.key, s.needle = key, text[len(`{"`):len(text)-len("}")]
 	if value == "" {
@@ -73,7 +75,8 @@ type tagReader struct {
 	entries      []uint32
 }
 
-// Read implements columns.Reader.
+// Read implements columns.Reader. For the table Tags, it repeats the columns of a journal row for
+// each of its tags.
 func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 	if r.scan.table == columns.Journal {
 		return r.readJournal(block, set)
@@ -89,6 +92,7 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 		r.cutTags(b)
 	}
 	out := &r.batch
+	// The mask selects the columns before TagsJSON, which a tag shares with its journal entry.
 	out.Gather(b, set&(1<<columns.TagsJSON-1), r.entries)
 	out.Texts[columns.TagKey], out.Texts[columns.TagValue] = r.keys, r.values
 	size := out.Bytes() + cap(r.keys.Bytes) + cap(r.values.Bytes) + 4*cap(r.entries)
@@ -119,6 +123,7 @@ func (r *tagReader) cutTags(b *columns.Batch) {
 
 // readJournal reads a block of Journal with the tags as they are at the view.
 func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, error) {
+	// The stored block is right as it is if no later tag can affect what the caller reads.
 	if s := r.scan; !set.Has(columns.TagsJSON) || len(s.later.keys) == 0 ||
 		s.key != "" && !s.later.keys[s.key] {
 		return r.Reader.Read(block, set)

@@ -45,6 +45,7 @@ func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	m := &l.modules
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	// The cache is valid if it was read at this index or later, or if no module has changed since.
 	if m.all != nil && (at <= m.at || juno.Index(m.changed.Load()) <= m.at) {
 		return m.all, nil
 	}
@@ -240,6 +241,7 @@ func (v *View) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 			if err != nil {
 				return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
 			}
+			// The element of a deleted row stays in the state, without a record.
 			if record == nil {
 				continue
 			}

@@ -116,6 +116,9 @@ func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed b
 // seekDirectory gives the view the ledger's directory, or a new one of at most limit accounts.
 func (v *View) seekDirectory(limit int) error {
 	u, keeper := &v.listed, &v.l.directory
+	// There is nothing to build if the view has a directory or gets one from find, if it must not
+	// use caches, or if a new one could not be kept. A ledger without a cache of balances ends with
+	// uncommitted entries.
 	if u.directory != nil || v.fromLog || v.l.balances == nil ||
 		!keeper.find(u, v.at, nil) || u.directory != nil {
 		return nil
@@ -133,6 +136,8 @@ func (v *View) eachListedKind(use func(string, journal.Kind)) (listed bool, _ er
 	if err := v.seekDirectory(anyNumber); err != nil || u.directory == nil {
 		return false, err
 	}
+	// Merge the directory with the changed accounts, which are read from the store, in order of
+	// name.
 	code := uint32(0)
 	useWhile := func(before func(name string) bool) {
 		for ; int(code) < len(u.accounts) && before(u.names.Text(code)); code++ {

@@ -106,6 +106,9 @@ func (v *View) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 			return nil, v.l.store.Damaged(err)
 		}
 		var all []hopper.Change
+		// The result of a program lists its changes. That list is used unless the program was part
+		// of a journal command, or the list lacks the values of balances outside the sender's
+		// scope. Otherwise the changes are read from the store.
 		if did != nil && e.command.Language != juno.LanguageJournal &&
 			!slices.ContainsFunc(did.Diff, state.Concealed) {
 			all = did.Diff

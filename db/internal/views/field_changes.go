@@ -92,6 +92,7 @@ type accountTrail struct {
 	fields     map[string]string // as the last step left them; nil before the account exists
 }
 
+// ofEntry appends a row for each field of an account that a step of the log entry changed.
 func (c *fieldChanges) ofEntry(
 	rows []books.FieldChange, e *decoded,
 ) ([]books.FieldChange, error) {
@@ -113,6 +114,8 @@ func (c *fieldChanges) ofEntry(
 			}
 		}
 		t := trails[s.name]
+		// After the last step for an account, use the stored settings rather than the computed
+		// ones.
 		if t.now = t.now.with(s); i == last[s.name] {
 			t.now = t.after
 		}
@@ -211,6 +214,7 @@ func (v *View) settingsAt(name string, at juno.Index) (*accountSettings, error) 
 	return &accountSettings{owner: a.Owner, guard: a.Guard, floor: a.Floor, terms: terms}, err
 }
 
+// with returns the settings after a step, without modifying a. It returns nil if a is nil.
 func (a *accountSettings) with(s accountStep) *accountSettings {
 	if a == nil {
 		return nil
@@ -224,6 +228,7 @@ func (a *accountSettings) with(s accountStep) *accountSettings {
 	return &next
 }
 
+// fields returns the settings as the table shows them, by field name, or nil if a is nil.
 func (a *accountSettings) fields() map[string]string {
 	if a == nil {
 		return nil

@@ -224,6 +224,7 @@ func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRo
 	// The account was created with money, so the row of its first change shows the opening.
 	case next != nil && next.head.Index == made:
 		c.opening = false
+	// The opening precedes all changes, so it comes first going forward, and last going backward.
 	case next == nil || !m.descending:
 		c.opening = false
 		e, err := c.entryAt(made)
@@ -394,8 +395,8 @@ type accountVersion struct {
 	from, to juno.Index
 }
 
-// accountOf returns an account as it was right after an entry. Most accounts never change, and are
-// read only once.
+// accountOf returns an account as it was right after an entry. It first reads the newest version,
+// and an older one only if that is too new. Most accounts never change, and are read only once.
 func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, error) {
 	if c.NoDetails { // only its creation matters, which never changes
 		at = c.v.at
@@ -505,6 +506,7 @@ func (c *changeRows) fill(
 	if at.Index == a.Created {
 		row.Change = changeCreated
 	}
+	// The first change of a balance starts from zero, so Delta is already right.
 	if row.Version <= 1 {
 		return nil
 	}

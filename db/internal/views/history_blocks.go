@@ -94,7 +94,8 @@ func (b *blockChanges) readEntry() (err error) {
 	return err
 }
 
-// nextIndex returns the next log entry that may have rows. plain is true if it created no account.
+// nextIndex returns the next log entry that may have rows. plain is true if the entry is known to
+// have created no account, which means that it is not in b.made.
 func (b *blockChanges) nextIndex() (_ juno.Index, plain bool) {
 	if b.ahead >= 0 && (len(b.made) == 0 || b.postings.index(b.ahead) < b.made[0].from) {
 		return b.postings.index(b.ahead), true

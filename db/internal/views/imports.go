@@ -13,8 +13,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// ImportRecords returns the records of imports; records with the same id are consecutive. It
-// removes what a record says about accounts for which its signer did not speak (see speakers.go).
+// ImportRecords returns the records that the importer of files stores about its imports, as
+// references with a reserved prefix. Records with the same id are consecutive. It removes what a
+// record says about accounts for which its signer did not speak (see speakers.go).
 func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	prefix := append([]byte{journal.ReferenceKind}, imports.Prefix...)
 	w := v.walkKeys(prefix, books.Keys{}, v.at)
@@ -62,6 +63,7 @@ func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 		f.id, f.accounts = r.ID, map[string]string{}
 	}
 	by := author{client: r.Signer, index: r.LogIndex}
+	// An undo is checked against an account of the same signer's earlier records of this import.
 	if account := f.accounts[r.Signer]; r.Part == imports.UndoPart && account != "" {
 		return f.v.speaksFor(by, account)
 	}
@@ -84,10 +86,12 @@ func (v *View) subjectsOf(r *imports.Record) (all []string, _ error) {
 	for i := range r.Statements {
 		all = append(all, r.Statements[i].Account)
 	}
+	// The links of a record are dropped if it has no account to check them against.
 	if r.Account == "" {
 		r.Links = nil
 		return all, nil
 	}
+	// The record's account covers the first statement's, so checking the statements is enough.
 	if len(r.Links) == 0 && len(all) > 0 && imports.Covers(r.Account, all[0]) {
 		return all, nil
 	}
@@ -95,11 +99,14 @@ func (v *View) subjectsOf(r *imports.Record) (all []string, _ error) {
 	if exists || len(r.Links) > 0 || err != nil {
 		return append(all, r.Account), err
 	}
+	// The name is no account, so use the first account below it. The character ';' follows ':'.
 	below, err := v.FirstAccount(books.Keys{From: r.Account + ":", To: r.Account + ";"})
 	return append(all, cmp.Or(below, r.Account)), err
 }
 
-// DatedAfter returns the last entry whose references lack their accounting dates.
+// DatedAfter returns the log index after which references record their accounting dates, or 0 if no
+// reference lacks its date. References have dates only since juno.RulesAtomic, so under older rules
+// it returns the view's index.
 func (v *View) DatedAfter() (juno.Index, error) {
 	if rules, err := v.Rules(); rules < juno.RulesAtomic || err != nil {
 		return v.at, err

@@ -75,6 +75,7 @@ const laterTagBytes = 128
 
 var laterSeed = maphash.MakeSeed()
 
+// bit returns the word of the filter and the bit in it that stand for a reference.
 func (t *laterTags) bit(reference string) (word *uint64, bit uint64) {
 	hash := maphash.String(laterSeed, reference)
 	at, _ := bits.Mul64(hash, uint64(len(t.filter)))

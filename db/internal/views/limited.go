@@ -332,6 +332,7 @@ var publicSettings = strings.Fields(`admin_threshold checkpoint_every closed_thr
 func (l *limitedView) Settings() (sql.Cursor[sql.SettingRow], error) {
 	rows, err := l.v.Settings()
 	return filtered(l, rows, err, func(r *sql.SettingRow) (sql.SettingRow, bool) {
+		// The settings of a client are named like "quota_bytes/shop".
 		_, client, _ := strings.Cut(r.Name, "/")
 		return sql.SettingRow{Name: r.Name, Value: r.Value, SetIndex: r.SetIndex},
 			slices.Contains(publicSettings, r.Name) || l.scope.Owns(client)
@@ -384,6 +385,8 @@ func (l *limitedView) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], e
 // reader sees. It also returns the operations of the reader's own commands that name no account.
 func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	return l.v.operations(r, kind, func(r *sql.OperationRow, o *hopper.Op) (bool, error) {
+		// An operation on a pending entry is masked, unless the reader's own command named the
+		// entry. That excludes a Void for which the ledger found the entry's client by itself.
 		namedByReader := l.scope.Owns(r.Actor) && !effects.HasFoundClient(o)
 		if name, is := pendingOfOperation(o, r.Actor); is && !namedByReader {
 			return l.maskPendingOperation(r, name)

@@ -59,9 +59,9 @@ func (s *masker) touches(e *effects.Entry) bool {
 	return false
 }
 
-// mask keeps the postings in the scope, and their payments. If more than two postings are paired
-// into payments and one of them is hidden, the payments would reveal its amount. Each posting of
-// the scope then stands for one payment with a hidden counterparty.
+// mask keeps the postings in the scope, and their payments. If more than two postings in a currency
+// are paired into payments and one of them is hidden, the payments would reveal its amount. Each
+// such posting of the scope then stands for one payment with a hidden counterparty.
 func (s *masker) mask(e effects.Entry) effects.Entry {
 	s.whole = slices.AppendSeq(s.whole[:0], e.Postings())
 	s.countParts(s.whole)
@@ -96,6 +96,8 @@ func (s *masker) mask(e effects.Entry) effects.Entry {
 	return e
 }
 
+// countParts fills s.parts for the postings of one journal entry. The two postings of a transfer
+// are not counted, because they are paired with each other.
 func (s *masker) countParts(lines []effects.Line) {
 	if s.parts == nil {
 		s.parts = make(map[string]partLines)
@@ -113,7 +115,8 @@ func (s *masker) countParts(lines []effects.Line) {
 	}
 }
 
-// isTransferLine reports whether a line is one of the two that a transfer makes.
+// isTransferLine reports whether a posting is one of the two that a transfer makes. These are
+// adjacent, and have the same operation number.
 func isTransferLine(lines []effects.Line, i int) bool {
 	return i > 0 && lines[i-1].Op == lines[i].Op || i+1 < len(lines) && lines[i+1].Op == lines[i].Op
 }

@@ -48,6 +48,8 @@ func (m *paymentMask) compute(r *scopedReader, block int) error {
 	}
 	m.computed, m.payments, m.entries = 0, m.payments[:0], m.entries[:0]
 	m.ofPostings = m.ofPostings[:0]
+	// Each round masks one journal entry, and adds one element to m.ofPostings for each of its
+	// postings in the scope. next is the first row of transfers that is not read yet.
 	for next := 0; len(m.ofPostings) < len(r.own); {
 		row := int(r.own[len(m.ofPostings)])
 		m.readLines(postings, row)
@@ -111,6 +113,7 @@ func (m *paymentMask) readPayments(b *columns.Batch, row int, postings *columns.
 // postings and issues or redeems money. The kind that the reader sees depends on that pairing,
 // which blocks do not store.
 func (m *paymentMask) readPairing(postings *columns.Batch, row int) error {
+	// The kind 0 is state.OpTransfer, an ordinary transfer.
 	own, issues := m.entry.Payments, func(p effects.Payment) bool { return p.Kind != 0 }
 	if len(m.entry.Lines) <= 2 || !slices.ContainsFunc(own, issues) {
 		return nil
@@ -156,6 +159,7 @@ func (m *paymentMask) readTransfers(r *scopedReader, block int, set columns.Set)
 		out.Texts[c].Reset()
 		out.Amounts.Reset() // harmless before Amount, which is the last column filled
 		for i := range m.payments {
+			// The amount is a row number (see paymentMask). A negative one refers to postings.
 			if row, _, _ := m.payments[i].Amount.Fraction(); row < 0 {
 				m.addCell(out, c, &m.payments[i], postings, int(^row))
 			} else {

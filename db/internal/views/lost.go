@@ -72,7 +72,8 @@ func (v *View) ReportsAt(t juno.Millis) (bool, error) {
 	return first <= journal.DateOf(t), err
 }
 
-// latestDate returns the date of journal.LatestKey after an entry, 0 if there is none.
+// latestDate returns the value of journal.LatestKey right after an entry, or 0 if there is none.
+// That is the latest date that an entry has named, apart from the future dates that the sums cover.
 func (v *View) latestDate(at juno.Index) (journal.Date, error) {
 	latest, _, err := store.Parsed(v.l.store, []byte(journal.LatestKey), at, journal.ParseBooks)
 	return latest, err
@@ -104,6 +105,7 @@ func (v *View) LostTag(key string) (books.LostTag, error) {
 			return books.LostTag{}, nil
 		}
 	}
+	// The lost entries may have the tag. Report also whether a reversal may name one of them.
 	reversed, err := v.targetsOfReversals()
 	some := len(reversed) > 0 && reversed[0].from < first
 	return books.LostTag{MayHave: true, MayBeReversed: some}, err
@@ -135,6 +137,8 @@ func (v *View) shiftFuture(x *indexedShifts, at juno.Index, back bool, charge fu
 			return err
 		}
 		key := journal.AppendPairKey(nil, "", s.Account, s.Currency)
+		// Of(true) is the sum of the debits, and Of(false) the sum of the credits. Adding the
+		// debits and subtracting the credits undoes the postings.
 		x.shift(key, *s.Of(!back))
 		x.shift(key, s.Of(back).Neg())
 		if err := charge(); err != nil {
@@ -149,6 +153,7 @@ func (v *View) futureSums(scan *books.BalanceScan, at juno.Index) sql.Cursor[boo
 	const afterNames = "\xff" // no UTF-8 has this byte
 	w := v.walkKeys([]byte(journal.FuturePrefix), books.Keys{}, at)
 	w.skipTo(scan.Date.String() + afterNames)
+	// Before the first entry there are no sums.
 	w.over = at == 0
 	var row books.Sums
 	next := func() (*books.Sums, error) {

@@ -94,6 +94,7 @@ func (v *View) Nodes() (sql.Cursor[sql.NodeRow], error) {
 	epochs := v.epochsAt()
 	config := epochs[len(epochs)-1].config
 	live := make(map[juno.NodeID]sql.NodeRow)
+	// The live status of nodes describes the present, so a view of the past has none.
 	if known := v.l.options.Tables.Nodes; known != nil && v.l.present(v.at) {
 		rows, err := known(scope.Lift(v.ctx)) // limitedView hides the hashes
 		if err != nil {
@@ -136,6 +137,7 @@ func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if err != nil {
 		return nil, err
 	}
+	// unread is not empty while an upgrade of the rules is still scanning the state.
 	unread, _, err := store.Parsed(v.l.store, []byte(journal.UpgradeKey), v.at,
 		journal.ParseUpgrade)
 	if err != nil {
@@ -196,6 +198,7 @@ func (v *View) Evidence() (sql.Cursor[sql.EvidenceRow], error) {
 		return rowsOf[sql.EvidenceRow](v, nil, nil)
 	}
 	rows, err := v.l.options.Tables.Evidence(v.ctx)
+	// A view of the present also shows evidence about entries after its index.
 	if !v.l.present(v.at) {
 		rows = slices.DeleteFunc(rows, func(r sql.EvidenceRow) bool { return r.LogIndex > v.at })
 	}

@@ -82,6 +82,8 @@ type pendingSource struct {
 
 func (v *View) newPendingSource(log *pendingLog) *pendingSource {
 	p := &pendingSource{Source: v.l.options.Source, log: log, overlay: v.l.store.NewOverlay(v.at)}
+	// If the committed part of the incomplete index block may have anything for the indexes, the
+	// block must be indexed even if no step adds to it.
 	if juno.Index(v.l.annotated.Load()) >= store.BlockStart(store.BlockOf(v.at+1)) {
 		p.annotated = []uint64{store.BlockOf(v.at + 1)}
 	}
@@ -185,6 +187,8 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	for i := range p.overlay.Records {
 		p.next.features.note(p.overlay.Records[i].Key)
 	}
+	// The writer of the store has not indexed the blocks that the uncommitted entries complete, so
+	// their records are added to the overlay.
 	elements := len(p.overlay.Records)
 	for _, block := range slices.Compact(p.annotated) {
 		p.next.annotated.Store(uint64(store.BlockStart(block)))

@@ -76,6 +76,7 @@ func pendingOf(st *effects.Applied, actor string) (journal.Name, bool) {
 func pendingOfOperation(o *hopper.Op, actor string) (journal.Name, bool) {
 	switch o.Kind {
 	case "pending", "adjust", "void", "expire":
+		// The value names the client that placed the entry. Without one, that is the actor.
 		client, _ := o.Value.(hopper.Text)
 		return journal.Name{Reference: o.Name, Client: cmp.Or(string(client), actor)}, true
 	}

@@ -11,7 +11,8 @@ import (
 )
 
 // pendingLog is the committed log followed by one uncommitted entry for each step of a SQL
-// transaction. The uncommitted entries have no chain hashes.
+// transaction. The uncommitted entries have no chain hashes, and all have the same time and signer.
+// batched says that their commands belong to an atomic batch, rather than being signed alone.
 type pendingLog struct {
 	Log
 	head    juno.Index // the last committed entry

@@ -62,12 +62,14 @@ func (p *pendingPage) next() (name string, entry journal.Pending, _ error) {
 		return p.nextOfRest()
 	}
 	n, err := p.nextName()
+	// The page ends only between log entries, so that it has all rows of its last one.
 	if err != nil || n.name == "" || n.index != p.last && p.scan.Page.Enough() {
 		p.ranges, p.ready = nil, nil
 		p.cursor.restart(span{})
 		return "", entry, err
 	}
 	p.left--
+	// If the lookups have cost too much, scan the rest instead, from the start of a log entry.
 	if p.left < 0 && n.index != p.last {
 		p.rest = p.v.walkPending(&p.scan)
 		return p.nextOfRest()

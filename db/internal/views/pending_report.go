@@ -10,8 +10,9 @@ import (
 )
 
 // Report implements query.View. It tries the writes of a transaction, and passes a row for each
-// reported step to add. If r.After is set, the trial continues from the writes that an earlier one
-// left in keptCache.
+// reported step to add. The steps before r.From are reported only if they are refused. If r.After
+// is set, the trial continues from the writes that an earlier one left in keptCache. If r.Keep is
+// set, it may leave the writes of the steps before r.From there for the next trial.
 func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
 	if r.States {
 		return v.states(w.Client, r, add)
@@ -45,6 +46,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	})
 	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
 		next.name = keptName{w.Kept(r, v.at), scope.From(v.ctx)}
+		// The cache entry takes over the state machine, so that modules are not checked again.
 		next.machine, next.loaded, v.machine, v.loaded = v.machine, v.loaded, nil, nil
 		v.l.kept.put(next)
 	}
@@ -60,10 +62,13 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 		sums, err = r.sums()
 	}
 	applied := result.Status == juno.StatusOK
+	// An applied step needs no row if it precedes the reported steps, or if it has the plain result
+	// and the caller wants no keys.
 	if err != nil || applied && (i < of.From || result == store.Accepted && !of.Keys) {
 		return true, err
 	}
 	t := &sqlquery.Tried{Step: i, Result: result}
+	// A replayed command repeats an earlier result, and moves nothing.
 	_, replayed := replay.First(&result)
 	if applied && !replayed && result != store.Accepted {
 		t.Moves = r.Moves()
@@ -78,6 +83,8 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 	if of.Sums {
 		row = append(row, sqlquery.SumsCell(sums))
 	}
+	// A refusal ends the trial, unless a reported step is refused for something that exists
+	// already.
 	return applied || i >= of.From && sqlquery.Continues(result.Code), add(row)
 }
 

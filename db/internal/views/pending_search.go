@@ -84,6 +84,7 @@ func (s *nameSearch) read(n int) error {
 		}
 		s.names = append(s.names, string(s.cursor.name))
 		s.bytes += nameBytes + int64(len(s.cursor.name))
+		// Without memory for the names the search ends incomplete, and its caller goes on scanning.
 		if len(s.names) >= namesFree && reserve(&s.held, int(s.bytes)) != nil {
 			s.close()
 		}
@@ -160,6 +161,7 @@ func (w *pendingWalk) prefersLookups() bool {
 		if s.names[0] > string(w.walk.rest()) {
 			break
 		}
+		// The walk has returned this wanted entry, which saved a lookup.
 		w.saved += stepsPerLookup
 	}
 	w.looksUp = w.looksUp || w.saved <= 0 || len(s.names) == 0

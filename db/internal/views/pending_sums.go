@@ -87,6 +87,8 @@ func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error 
 			continue
 		}
 		key, err := r.elementOf(&e, s, values)
+		// Add the sum to the newest value of the element: from an earlier sum, else from a step,
+		// else from the store.
 		value := values[string(key)]
 		if i, written := records[string(key)]; value == nil && written {
 			value = p.overlay.Records[i].Value

@@ -12,6 +12,9 @@ import (
 // Proofs returns who attested what: one row per vote of a commit certificate. The row's log index
 // is the entry that the certificate commits. The signed hash belongs to the position that the node
 // had prepared then, which is the same entry or a later one.
+//
+// A certificate covers the entries after the previous certificate, up to its own. So the scan must
+// first find where the coverage of its first certificate begins.
 func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
 	p := &proofScan{v: v, ProofScan: scan, size: proofChunkMin, stop: func() {}}
 	p.From = v.firstEntry(p.From)
@@ -122,6 +125,7 @@ func (p *proofScan) loadBackward() (bool, error) {
 		}
 		covers = c.Pos.Index + 1
 	}
+	// If the part had no certificate, the next call reads a larger part with the same end.
 	if known {
 		p.To = until
 	}

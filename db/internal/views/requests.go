@@ -64,6 +64,7 @@ func (l *Ledger) findRequest(
 	r := l.readings.of(client)
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	// The cache serves only searches that begin at the same entry.
 	if r.from != from {
 		r.from, r.to, r.entries = from, from, make(map[juno.RequestID]juno.Index)
 	}

@@ -108,6 +108,7 @@ func (v *View) restatements(
 	if len(closes) == 0 {
 		return rowsOf[books.Restatement](v, nil, err)
 	}
+	// Only a change after the first close can be a restatement.
 	r.From = max(r.From, closes[0].Index+1, v.l.base+1)
 	s := &restatementSearch{
 		v: v, Range: r, Inputs: in, shown: shown, through: closes[len(closes)-1].Through,
@@ -124,6 +125,7 @@ func (v *View) restatements(
 	}
 	slices.SortStableFunc(s.rows,
 		func(a, b books.Restatement) int { return cmp.Compare(a.LogIndex, b.LogIndex) })
+	// Step numbers the rows of one log entry.
 	for i := 1; i < len(s.rows); i++ {
 		if s.rows[i].LogIndex == s.rows[i-1].LogIndex {
 			s.rows[i].Step = s.rows[i-1].Step + 1
@@ -186,6 +188,7 @@ func (s *restatementSearch) changes(
 	if err != nil {
 		return nil, err
 	}
+	// The value before the range gets the index 0. It supplies the first old text, but no row.
 	if before != nil {
 		versions = append(versions, store.Change{Value: before})
 	}
@@ -260,6 +263,7 @@ func (s *restatementSearch) findKinds() error {
 			return s.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", w.Key, err))
 		}
 		name := string(w.rest())
+		// The kind cannot have changed if the account is as it was created, or has no terms.
 		if a.Created == w.Changed || a.Terms() == nil || !s.shown.Covers(name) {
 			return nil
 		}
@@ -335,8 +339,9 @@ func (v *View) hasPosting(account string, days books.Period, before juno.Index) 
 	}
 }
 
-// hasLostPosting reports whether an entry that is not retained posts to an account, and whether all
-// of these postings might be dated after a day.
+// hasLostPosting reports whether an entry that is not retained posts to an account, which shows as
+// a balance after the last lost entry. uncertain is true if all of these postings might be dated
+// after the given day.
 func (v *View) hasLostPosting(account string, day journal.Date) (found, uncertain bool, _ error) {
 	lost := min(v.l.FirstEntry()-1, v.at)
 	if lost == 0 {

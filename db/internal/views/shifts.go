@@ -54,9 +54,10 @@ func (v *View) shifts(
 	}
 	read, triedColumns := 0, false
 	err := v.scanIndex([]byte{store.SpaceShift}, func(key, value []byte) error {
+		// The key of a record ends with the number of its block and the number of its part.
 		from, part := blockOfKey(key[:len(key)-8]), binary.BigEndian.Uint64(key[len(key)-8:])
-		// The switch waits for entries that the log holds, because only the index knows the lost
-		// ones.
+		// The switch to column blocks happens between index blocks, and waits for entries that the
+		// log holds, because only the index knows the lost ones.
 		if read += len(value); read > indexBytesMax && part == 0 && !triedColumns &&
 			from >= v.l.FirstEntry() {
 			var ok bool
@@ -110,6 +111,8 @@ func (x *indexedShifts) add(record []byte) error {
 	for d.Rest() > 0 && d.Err() == nil {
 		days := shiftDays{journal.Date(d.Uvarint()), journal.Date(d.Uvarint())}
 		group := juno.NewDecoder(d.Bytes(d.Rest()))
+		// A shift matters only if the scan's date is between its two days. It is then taken out if
+		// it is dated later, and added if it was committed later.
 		if from, to := days.span(); x.scan.Date < from || x.scan.Date >= to {
 			continue
 		}

@@ -112,6 +112,7 @@ func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 		}
 		sums.add(l, accounts[i], units)
 	}
+	// The amounts that have no exact form in units are listed separately.
 	for n, i := range b.Amounts.ExactRows {
 		if counted := indexes[i] <= q.cut; counted == (dates[i] > q.date) {
 			amount := b.Amounts.Exact[n]

@@ -115,6 +115,8 @@ func (v *View) signersFor(by author) (all [][]*juno.KeyRecord, _ error) {
 		case err != nil:
 			return nil, err
 		case !found || !k.ValidAt(by.index):
+		// With unknown keys, each key is a set of its own. Known keys have signed together, as one
+		// set.
 		case by.keys == nil || all == nil:
 			all = append(all, []*juno.KeyRecord{&k})
 		default:

@@ -79,8 +79,9 @@ func (v *View) addReferenced(found spans, name journal.Name) (spans, error) {
 	return found.add(ref.Entry()), err
 }
 
-// earlyTags lists the scheduled payments that were pending and tagged before the log entry first.
-// They are the only entries that can be in a log that begins there while their Tag is not.
+// earlyTags lists the scheduled payments that were pending and tagged before the log entry first. A
+// log that begins there can have such a payment although it lacks the Tag, so the index does not
+// lead to it. Any other entry precedes its Tag.
 type earlyTags struct {
 	first juno.Index
 	names []journal.Name
