@@ -28,6 +28,7 @@ const (
 // read returns the accounts of one name, and of one currency if the scan has it.
 func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], error) {
 	c.reads++
+	// The reference executor of the tests must not depend on the cache.
 	if c.reads <= readsBefore || r.plan.substitute != nil {
 		return v.Accounts(s)
 	}

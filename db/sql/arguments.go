@@ -84,6 +84,7 @@ func (p *plan) latestMoment(args []juno.Arg) (latest juno.Millis) {
 	if len(p.times) == 0 {
 		return 0
 	}
+	// The stand-in clock only records that an expression has read it.
 	env, clock := *p.env, false
 	env.Now = func() time.Time { clock = true; return time.Unix(0, 0) }
 	values, err := p.arguments(&env, args)

@@ -31,6 +31,8 @@ var relations = sync.OnceValue(func() map[string]*execute.Table {
 		t := &execute.Table{Handle: relation, Position: -1}
 		for _, c := range relation.Columns {
 			column := execute.Column{Operators: "="}
+			// Only the name and the type of a column are known here, so they serve to guess how
+			// many rows an equality leaves.
 			switch {
 			case c.Name == "oid":
 				column.Index = execute.FewRows

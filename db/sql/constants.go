@@ -24,6 +24,8 @@ func evaluate(
 		return e.Value, true, nil
 	case e.Op == tree.OpParam && e.Index < len(params):
 		return params[e.Index], true, nil
+	// A comparison of numbers is computed by its function. IS and IS NOT begin with 'I', and 'N' is
+	// PostgreSQL's category of the numeric types.
 	case e.Op == tree.OpCompare && e.Name[0] != 'I' && e.Args[0].Type.Category() == 'N':
 		test := *e
 		test.Op, test.Func = tree.OpCall, arrays.Comparison(e.Name, e.Args[0].Type)

@@ -22,8 +22,8 @@ func parseDate(s string) (journal.Date, bool) {
 	return day, ok && day.Valid()
 }
 
-// narrowDate bounds the accounting date of a scan. Both bounds are inclusive, also for < and >; the
-// executor drops the rows that are equal.
+// narrowDate bounds the accounting date of a scan. In op, 'l' stands for <= and 'g' for >=. Both
+// bounds are inclusive, also for < and >; the executor drops the rows that are equal.
 func (s *scan) narrowDate(op byte, text string) {
 	text = text[:min(len(text), dateBytes)]
 	if _, err := journal.ParseDate(text); err != nil {

@@ -73,6 +73,7 @@ func describeWith(
 			shape[i].Kind, open = openKind, true
 		}
 	}
+	// Plan once to infer the unknown kinds, and then again with them, as an execution would.
 	if open {
 		p, err := planFor(shape)
 		if err != nil {

@@ -51,7 +51,8 @@ type diskUse struct {
 	unchecked int64 // bytes that may be taken before the disk is asked again
 }
 
-// take reserves n bytes for a statement that already has had bytes.
+// take reserves n more bytes for a statement. The argument had is what the statement has reserved
+// so far.
 func (d *diskUse) take(n, had int64) error {
 	if most := d.bytesMax / diskShare; had+n > most {
 		return refuseAs(stateResources,

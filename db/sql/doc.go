@@ -26,6 +26,17 @@
 // (access.go). In the files pending*.go, "pending" means the uncommitted writes of a SQL
 // transaction; in tables_pending.go it means journal entries that reserve money.
 //
+// The code uses these further terms:
+//   - A moment is a log index at which a table is read, and a view is the ledger at one moment.
+//   - A column block stores a range of the log column by column (package columns). Long scans read
+//     blocks instead of the log.
+//   - A page is the first rows in some order, as for ORDER BY … LIMIT (execute.Page).
+//   - A native scalar function is one that the resolver only declares, and that this package
+//     computes, in Go or by calling SQLite.
+//   - A statement computes only while it has a slot, and a lane is a set of such slots (lane.go).
+//   - The substitute is a simple executor that tests compare the engine with (substitute.go).
+//   - A reference is the name that a client gives to a journal entry.
+//
 // # Time
 //
 // Every table of the ledger has a hidden column as_of, the log index at which it is read. "FROM

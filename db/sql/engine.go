@@ -198,8 +198,9 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return rows, r.Locate(err)
 }
 
-// schedule starts a statement once it has a slot. If suspended statements hold the memory that it
-// needs, it starts again after them.
+// schedule starts a statement once it has a slot. If that fails with juno.ErrBusy, as when
+// suspended statements hold the memory that it needs, it tries once more, queuing behind the
+// others. A report on a transaction's writes is not tried again.
 func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err error) {
 	running, quick := e.lanes(budget.ClientOf(ctx))
 	if running.tryEnter() {
@@ -273,6 +274,7 @@ func (e *Engine) planWith(
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
+	// A plan that names tables of contracts is valid only until a module changes.
 	if ok && p.contracts != nil {
 		now, err := b.contracts(ctx)
 		if err != nil {
@@ -307,6 +309,8 @@ func (e *Engine) planWith(
 	p.contracts = contracts
 	if p.bytes()+len(key.shape) <= planBytesMax && p.substitute == nil {
 		e.mu.Lock()
+		// A plan is not cached if its tables of contracts are outdated, or belong to one
+		// transaction.
 		if contracts == nil || contracts == e.known {
 			e.plans.put(key, p)
 		}
@@ -421,6 +425,7 @@ func (e *Engine) give(a *answer) {
 	switch {
 	case a.broken:
 		a.run.conn.abandon()
+	// Keep no more idle connections than statements can compute at once.
 	case e.closed, !a.run.conn.reusable(), len(e.idle) >= e.slots.Size()+e.quick.Size():
 		a.run.conn.close()
 	default:

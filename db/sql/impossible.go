@@ -14,10 +14,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A condition such as side = 'debit' is valid, and finds nothing. The resolver lists such
-// conditions, and each execution checks them, because a plan knows neither the values of its
-// arguments nor the ledger's currencies. A check that cannot be made gives no warning and no error:
-// nodes must agree on a result whether they check or not.
+// This file warns of conditions that can never be true. For example, side = 'debit' is valid but
+// finds nothing, because the column holds only D and C. The resolver lists such conditions with the
+// domain of their column, its possible values. Each execution checks them, because a plan knows
+// neither the values of its arguments nor the ledger's currencies. A check that cannot be made
+// gives no warning and no error: nodes must agree on a result whether they check or not.
 
 // currenciesShown is how many currencies a warning lists.
 const currenciesShown = 20
@@ -95,8 +96,8 @@ func (d *domainChecker) check(test *tree.DomainTest) string {
 	return ""
 }
 
-// hasSentinel reports whether an expression is computed from an argument such as 'all' in
-// $1 = 'all' OR side = upper($1).
+// hasSentinel reports whether an expression is computed from a sentinel, an argument value that
+// turns a condition off. An example is 'all' in $1 = 'all' OR side = upper($1).
 func (d *domainChecker) hasSentinel(e *tree.Expr) bool {
 	if e.Op == tree.OpParam && e.Index < len(d.run.params) {
 		v := d.run.params[e.Index]
@@ -154,7 +155,8 @@ func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) str
 	case w == nil && len(prefixes) > 0: // a regular expression may match the key after tag/
 		return ""
 	}
-	// Any text may follow a prefix such as tag/, so the beginning of the pattern decides.
+	// Any text may follow a prefix such as tag/. So the pattern can match if one of its beginnings
+	// matches the prefix. Shorten it element by element, and try each.
 	for ; w != nil && len(w.elements) > 0; w.elements = w.elements[:len(w.elements)-1] {
 		if slices.ContainsFunc(prefixes, matches) {
 			return ""
@@ -172,6 +174,8 @@ func (d *domainChecker) matcher(
 	name, negated := strings.CutPrefix(test.Matcher.Name, "!")
 	args := []types.Value{{Class: types.String}, {Class: types.String, Text: pattern}}
 	subject, match := 0, test.Matcher.Scalar
+	// The regular expressions are tested by their own functions below. The function regexp takes
+	// the pattern first.
 	switch name {
 	case "regexp":
 		slices.Reverse(args)

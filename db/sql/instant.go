@@ -58,11 +58,13 @@ func (t instant) upward() juno.Millis {
 // parseInstant reads a time as people, SQLite's date functions and other databases write it.
 func parseInstant(s string) (instant, bool) {
 	s = strings.ToUpper(strings.TrimSpace(types.RFC3339(s)))
+	// Turn "2026-03-31 23:59:59 +01" into "2026-03-31T23:59:59+01".
 	if len(s) > len("2006-01-02") && s[len("2006-01-02")] == ' ' {
 		s = s[:len("2006-01-02")] + "T" + strings.Replace(s[len("2006-01-02 "):], " +", "+", 1)
 	}
 	for i, layout := range instantLayouts {
 		for _, zone := range zoneLayouts {
+			// A date without a time of day takes no zone.
 			if i == 0 && zone != "" {
 				break
 			}

@@ -117,6 +117,7 @@ type liteRows struct {
 // query starts a statement, which the caller closes.
 func (c *conn) query(text string, args []types.Value) (liteRows, error) {
 	s, rc := liteRows{c, text, c.idle[text]}, int32(lite.SQLITE_OK)
+	// The statement is taken out of idle while it runs, so a nested use prepares its own.
 	c.idle[text] = 0
 	if s.handle == 0 {
 		s.handle, rc = c.create(text, func(text, out uintptr) int32 {
@@ -203,6 +204,7 @@ func (s *liteRows) Cell(column int) (v types.Value, _ error) {
 // Close implements execute.Rows.
 func (s *liteRows) Close() {
 	c := s.conn
+	// Keep at most one idle statement for each text.
 	if s.handle == 0 || c.idle[s.text] != 0 {
 		lite.Xsqlite3_finalize(c.tls, s.handle)
 		return

@@ -294,6 +294,7 @@ func (w *wildcards) compile() error {
 			c, size = utf8.DecodeRuneInString(rest)
 			e.r, rest = w.folding.fold(c), rest[size:]
 		case c == many:
+			// Consecutive wildcards for any text mean the same as one.
 			if n := len(w.elements); n > 0 && w.elements[n-1].many {
 				continue
 			}
@@ -323,6 +324,7 @@ func runeSet(text string) (wildcard, string) {
 		if c == ']' && !first {
 			return e, text
 		}
+		// A '-' between two characters makes a range.
 		if n := len(e.set); c == '-' && !first && text != "" && text[0] != ']' {
 			c, size = utf8.DecodeRuneInString(text)
 			e.set[n-1].high, text = c, text[size:]

@@ -73,7 +73,8 @@ func (r *run) Returned(name string, err error) error {
 	return named(name, err)
 }
 
-// liteFunction returns a function or a binary operator of SQLite.
+// liteFunction returns a function or a binary operator of SQLite. The statement that calls it is
+// rebuilt whenever other arguments are JSON than before.
 func (r *run) liteFunction(name string) types.Scalar {
 	var text string
 	var marks []bool
@@ -105,6 +106,7 @@ func liteCall(name string, args []types.Value) (text string, marks []bool) {
 			params[i] = "json(?)"
 		}
 	}
+	// A name that does not begin with a letter is an operator.
 	if name[0] < 'a' || name[0] > 'z' {
 		return "SELECT " + strings.Join(params, name), marks
 	}
@@ -114,7 +116,8 @@ func liteCall(name string, args []types.Value) (text string, marks []bool) {
 // workBytes returns the memory of which the operators of a statement get their shares.
 func (r *run) workBytes() int64 { return cmp.Or(r.limits.BytesMax, r.options.statementBytes()) }
 
-// Vector implements execute.Database.
+// Vector implements execute.Database. It takes a free slot of the statement's lane for each worker
+// after the first, and does not wait for any. release frees those slots.
 func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 	h := &vector.Host{
 		Context: r.ctx, Env: r.env, Params: r.params, Native: r.sharedNative, Memory: r.memory,

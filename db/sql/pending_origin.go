@@ -8,7 +8,7 @@ import (
 )
 
 // origin says how a value depends on provisional log indexes, which are the indexes of uncommitted
-// entries.
+// entries. The values are ordered: trace only ever raises the origin of a node.
 type origin uint8
 
 const (
@@ -66,6 +66,8 @@ func (o *origins) ofOutput(q *tree.Query, i int) origin {
 		if q.Select != nil {
 			return o.ofExpr(q.Select.Results[i], q.Select)
 		}
+		// INTERSECT and EXCEPT return rows of their left side. A UNION of different origins counts
+		// as computed, because its rows cannot all be masked in the same way.
 		if op := q.SetOp; op != nil {
 			left := o.ofOutput(op.Left, i)
 			if op.Op == "UNION" && o.ofOutput(op.Right, i) != left {
@@ -143,6 +145,8 @@ func isExtreme(e *tree.Expr) bool {
 // Other operands only select or count, as the index does in balance(account, log_index).
 func passesValue(e *tree.Expr, i int) bool {
 	isElse := i == len(e.Args)-1
+	// The operands of OpCase are pairs of a condition and a result, and then the ELSE. OpSwitch has
+	// the tested value before them.
 	switch e.Op {
 	case tree.OpCase:
 		return i%2 == 1 || isElse

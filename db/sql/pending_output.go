@@ -54,6 +54,7 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	if joinsEvidence(parts) {
 		s.Warnings = append(s.Warnings, evidenceWarning)
 	}
+	// No result depends on a provisional index.
 	if len(m.known) == 0 {
 		return nil
 	}
@@ -80,11 +81,13 @@ func (m *masker) masked(e *tree.Expr, in *tree.Select) *tree.Expr {
 	return m.copies[e]
 }
 
+// maskComputed returns the masked copy of an expression whose origin is computed.
 func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 	c := *e
 	switch e.Op {
 	case tree.OpColumn:
 		q := queryOf(e.Source)
+		// If the subquery cannot get a masked copy, an integer is masked by its value alone.
 		if !takesColumns(q, e.Source.CTE) {
 			if e.Type == types.Int8 {
 				return maskByValue(e)
@@ -180,6 +183,8 @@ func (m *masker) maskedColumn(q *tree.Query, i int) int {
 // addColumn adds a hidden result column to a query, and returns its position. The column has no
 // expression yet, and does not count when duplicates are removed.
 func addColumn(q *tree.Query, c tree.Column) int {
+	// A UNION would compare the new column, so it becomes a SELECT DISTINCT over a UNION ALL.
+	// DISTINCT then becomes DISTINCT ON the earlier results.
 	if q.SetOp != nil && !q.SetOp.All {
 		q.SetOp.All = true
 		all := selectFrom(&tree.Query{SetOp: q.SetOp, Columns: q.Columns})

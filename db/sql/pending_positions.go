@@ -100,6 +100,7 @@ func (r *pendingRows) column(i int, out *result) {
 		out.time(r.run.pendingTime())
 		return
 	}
+	// A payment id is replaced only if it is the transfer id, rather than chosen by a client.
 	id := r.text(i)
 	if r.run.provisional && id != "" && id == r.text(r.table.column(transferIDColumn)) {
 		_, op, _ := strings.Cut(id, ".")

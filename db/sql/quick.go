@@ -32,7 +32,9 @@ const (
 // errNotQuick ends the try of a statement.
 var errNotQuick = errors.New("sql: the statement is not quick")
 
-// startLater starts a statement for which there is no slot.
+// startLater starts a statement for which there is no slot. It waits for an ordinary slot or a
+// quick one, whichever comes first. If it gets its client's ordinary slot but not the engine's, it
+// is tried in the quick lane too.
 func (e *Engine) startLater(
 	ctx context.Context, q *request, running, quick lane,
 ) (juno.Rows, error) {

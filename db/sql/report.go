@@ -97,6 +97,7 @@ func (r *report) rates(n int) (*books.Rates, error) {
 	if !r.arguments[n].given {
 		return nil, nil
 	}
+	// places stays -1 if there is no such currency. One without a fixed scale gets the most places.
 	code, places := r.arguments[n].text, -1
 	currencies, err := r.view.Currencies()
 	err = books.ForEach(currencies, err, func(c *CurrencyRow) error {

@@ -69,6 +69,7 @@ func (r *reportSource) PrefersTurnovers(p books.Period) bool {
 		return false
 	}
 	defer scan.Close()
+	// saved is the number of rows that balances would cost, less the rows that turnovers would.
 	saved, last := postingsPerBalance*scan.Dictionary(columns.Account).Len(), int64(p.To)
 	day := func(millis int64) int64 { return int64(journal.DateOf(juno.Millis(millis))) }
 	for block := range scan.Blocks() {

@@ -34,6 +34,8 @@ var errSeveralCurrencies = errors.New("name the currency as third argument")
 // currenciesNamedMax is how many currencies of an account an error names.
 const currenciesNamedMax = 20
 
+// showBalance reads the arguments (account [, index [, currency]]), and passes that balance to
+// show. The result is NULL if an argument is.
 func showBalance(c *caller, a arguments, o *result, show func(juno.Amount, string)) error {
 	for i := range a {
 		if a[i].IsNull() {
@@ -46,6 +48,7 @@ func showBalance(c *caller, a arguments, o *result, show func(juno.Amount, strin
 		if a[1].Class != types.Integer {
 			return fmt.Errorf("%.40q is not a log index", a.text(1))
 		}
+		// An index of the transaction's own writes can be read here, although AS OF refuses it.
 		if n := a[1].Int; c.run.isPending(n) {
 			moment = juno.Index(n)
 		} else {
@@ -154,6 +157,8 @@ func (a arguments) octets(i int, what string, into []byte) error {
 	return err
 }
 
+// instrFunc is instr(text, part): the position of the first match from 1, or 0 without one. It
+// counts bytes if both arguments are blobs, and otherwise characters.
 func instrFunc(_ *caller, a arguments, o *result) error {
 	if a[0].IsNull() || a[1].IsNull() {
 		o.null()

@@ -8,6 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// instant reads the i-th argument as a time, given as a text or as milliseconds since 1970. NULL
+// gives the zero instant.
 func (a arguments) instant(i int) (instant, error) {
 	switch a[i].Class {
 	case types.Null:
@@ -40,6 +42,7 @@ func (r *run) statementTime() juno.Millis {
 	return r.timed
 }
 
+// indexAtFunc is index_at(time), the last entry committed at or before that time.
 func indexAtFunc(c *caller, a arguments, o *result) error {
 	t, err := a.instant(0)
 	if err != nil {
@@ -56,6 +59,7 @@ func indexAtFunc(c *caller, a arguments, o *result) error {
 	return err
 }
 
+// lastIndexFunc is last_index(), the head of the statement.
 func lastIndexFunc(c *caller, _ arguments, o *result) error {
 	o.integer(int64(c.run.head.Index))
 	return nil

@@ -33,6 +33,8 @@ func (c *backwardReferences) Next() (*books.Reference, error) {
 
 // readLast replaces the last range by its rows, or by its halves.
 func (c *backwardReferences) readLast() error {
+	// A range with more than shortRows rows is halved, unless they all have one reference.
+	// afterUnicode sorts after every UTF-8 text, and stands in for a missing upper bound.
 	const shortRows, afterUnicode = 16, "\xf8"
 	keys := c.ranges[len(c.ranges)-1]
 	c.ranges = c.ranges[:len(c.ranges)-1]
@@ -64,7 +66,8 @@ func (c *backwardReferences) readLast() error {
 // Close implements Cursor.
 func (c *backwardReferences) Close() {}
 
-// between returns a text in the middle of [from, to).
+// between returns a text in the middle of [from, to). It reads both as numbers in base 256, and
+// takes their mean.
 func between(from, to string) string {
 	var sum big.Int
 	digits := make([]byte, len(from)+1)

@@ -48,6 +48,8 @@ func (s *scan) wants(r *run) error {
 	if s.From >= min(s.To, r.first) || !s.ofLog {
 		return nil
 	}
+	// s.low and s.high say that a condition set the lower or the upper bound. The request is
+	// explicit if a lower bound precedes the held entries, or an upper bound leaves none of them.
 	if s.low || s.high && s.To <= r.first {
 		return r.lacks()
 	}
@@ -126,6 +128,7 @@ func (s *scan) narrowCovers(v types.Value) {
 
 // setArgument stores an argument of a table-valued function. NULL counts as not given.
 func (s *scan) setArgument(c *columnInfo, v types.Value) error {
+	// The hidden columns of the arguments are named argument1 to argument4.
 	number := int(c.name[len(c.name)-1] - '1')
 	a := &s.arguments[number]
 	storage := v.Class
@@ -209,6 +212,7 @@ func (s *scan) narrowTime(r *run, op byte, v types.Value) error {
 	if err != nil {
 		return err
 	}
+	// A time before the held log is refused, because the earlier commit times are unknown.
 	if through == 0 && r.first > 1 {
 		return r.lacks()
 	}
@@ -279,12 +283,15 @@ func (s *scan) narrowText(by push, op byte, text string) {
 	default:
 		return
 	}
+	// Two different equalities on one column leave no row.
 	if *place != "" && *place != text {
 		s.none = true
 	}
 	*place = text
 }
 
+// narrowName applies a bound to the range. In op, 'l' stands for <= and 'g' for >=. The bound for >
+// stays inclusive; the executor drops the rows that are equal.
 func (s *keyRange) narrowName(op byte, text string) {
 	switch op {
 	case '>', 'g':

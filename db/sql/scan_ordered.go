@@ -32,11 +32,14 @@ type orderedRows struct {
 
 // openOrdered returns nil unless a scan should be read along the index of references.
 func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
+	// The index serves only a page of a long range of the log. It lacks the rows without a
+	// reference, so those must not come first.
 	if page == nil || page.Wanted == 0 || !t.ofLog() || r.limits.ListMin == 0 ||
 		s.To < s.From+r.limits.EntriesMin ||
 		page.NullsFirst && s.references == (keyRange{}) {
 		return nil, nil
 	}
+	// If another condition has an index, that is used instead.
 	others := *s
 	others.references = keyRange{}
 	if others.looksUp() {
@@ -102,6 +105,8 @@ func (c *orderedRows) next() (bool, error) {
 		if more, err := c.reader.next(); !more || err != nil {
 			return false, err
 		}
+		// Skip the references that the index has already supplied, which are those up to c.last in
+		// the direction of the page.
 		c.reader.column(column, cell)
 		if cell.IsNull() || c.last == "" ||
 			cell.Text != c.last && cell.Text < c.last == c.page.Descending {
@@ -143,6 +148,8 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series = strings.TrimRight(c.last, "0123456789")
 	}
+	// Once the previous row has counted as found, go on with the next first digit. A reference
+	// without trailing digits has no series, and needs no witness.
 	if ranked := c.page.Found; ranked > c.witnessed {
 		if c.series == c.last {
 			return false, nil

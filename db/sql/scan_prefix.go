@@ -86,6 +86,8 @@ func (p keyPrefix) follow(key string) (has bool, next string) {
 	}
 	last.inKey = -1
 	at := 0
+	// Match the key rune by rune. at is the length matched so far. On a mismatch, the next spelling
+	// keeps the key up to the last branch, and continues with the lowest spelling.
 	for i, r := range p.text {
 		start := at
 		for _, spelling := range p.folding.appendSpellings(make([]rune, 0, spellingsMax), r) {

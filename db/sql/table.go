@@ -174,6 +174,7 @@ func (r *rows[R]) column(i int, out *result) {
 		r.given[i-r.asOf].show(out)
 	case i == r.asOf+r.args:
 		out.integer(int64(r.at))
+	// A hidden column after as_of has moved one position up, because as_of has no field.
 	default:
 		r.fields[i-1].get(out, r.row)
 	}
@@ -362,6 +363,8 @@ func (t *tableInfo) keys() (key, unique []string) {
 	}
 	for _, c := range strings.Split(t.key, ", ") {
 		switch c = strings.Trim(c, `"`); c {
+		// The hidden column as_of is left out. The hidden key of an account stands for its name and
+		// currency. Any other hidden column means that the table has no visible key.
 		case asOfColumn:
 		case accountKeyColumn:
 			named := slices.IndexFunc(t.columns, func(c columnInfo) bool {

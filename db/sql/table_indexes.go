@@ -57,7 +57,8 @@ func (t *tableInfo) describe() *tableInfo {
 }
 
 // operators returns the operators whose bounds on a column narrow a scan, as for
-// execute.Column.Operators.
+// execute.Column.Operators. Each is one character: 'l' is <=, 'g' is >=, '^' is execute.HasPrefix,
+// and '|' is execute.EitherEquals.
 func (t *tableInfo) operators(column int) string {
 	switch c := &t.columns[column]; {
 	case c.name == rareColumns[t.name]:

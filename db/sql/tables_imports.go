@@ -10,6 +10,7 @@ import (
 	"juno/internal/command/journal"
 )
 
+// sumOfImport adds up a count over the records of one import.
 func sumOfImport(r books.ImportRun, count func(*books.ImportRecord) int) (n int64) {
 	for i := range r {
 		n += int64(count(&r[i]))
@@ -17,6 +18,8 @@ func sumOfImport(r books.ImportRun, count func(*books.ImportRecord) int) (n int6
 	return n
 }
 
+// batchesOfImport returns the log entries of an import as a JSON array of inclusive ranges, such as
+// [[18,25]]. Each record is followed by the commands that it counts.
 func batchesOfImport(r books.ImportRun) string {
 	var all []string
 	for i := range r {

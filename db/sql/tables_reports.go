@@ -181,6 +181,7 @@ func (c *accountStatement) begin() (err error) {
 	for _, a := range opened {
 		c.balances[a.currency] = a.balance
 	}
+	// The opening has a row for each currency of the closing, with zero for one that came later.
 	if c.opening, err = c.rows(statementOpening, before, closed); err != nil {
 		return err
 	}
@@ -360,6 +361,7 @@ func (r *run) boundary(a argument) (juno.Index, error) {
 		return juno.Index(a.value), nil
 	}
 	before := juno.Millis(a.value) - 1
+	// The time is after the uncommitted entries too.
 	if r.pending && before >= max(r.pendingTime(), r.head.Time) {
 		return r.present().Index + 1, nil
 	}

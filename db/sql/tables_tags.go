@@ -94,6 +94,8 @@ func (t *entryTags) load(index juno.Index) error {
 	if t.journal != nil {
 		return t.advance()
 	}
+	// passed is how many log entries the scan has covered. If lookups are still few, or rare among
+	// those entries, read only this entry. Otherwise keep a cursor over the rest.
 	rest, passed := Range{From: index, To: t.long.To}, index-t.long.From
 	if t.long.Descending {
 		rest, passed = Range{From: t.long.From, To: index + 1, Descending: true}, t.long.To-index
@@ -132,6 +134,7 @@ func (t *entryTags) advance() (err error) {
 				t.texts = append(t.texts, "")
 			}
 			t.texts[e.Entry] = string(journal.AppendTagsJSON(nil, e.Tags))
+		// The cursor has passed the current entry, in the direction of the scan.
 		case e.LogIndex > t.index != t.long.Descending:
 			return nil
 		}

@@ -77,6 +77,8 @@ func (t *turn) isOver() bool {
 	now := time.Now()
 	t.used, t.began = t.used+now.Sub(t.began), now
 	t.slices++
+	// Give way to a waiting statement that is due within the horizon, or before this one's fixed
+	// due time. Also switch lanes if the ledger has begun or ceased to be written.
 	before := now.Add(budget.Horizon)
 	if t.last.After(before) {
 		before = t.last
@@ -172,6 +174,7 @@ type writeWatch struct {
 func (w *writeWatch) recent(head juno.Index, now time.Time) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	// The head moved at some time after the previous call. Assume the earliest.
 	if head != w.head {
 		w.moved = w.seen
 	}
@@ -192,6 +195,8 @@ type loadWatch struct {
 func (w *loadWatch) starved(now time.Time, cpu time.Duration) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	// Accumulate by how much the CPU time fell short of 90% of the time passed, with older slices
+	// fading. A long gap and an unknown CPU time (0) are ignored.
 	if passed := now.Sub(w.seen); passed < writingTime && cpu != 0 {
 		w.shortfall = w.shortfall*7/8 + passed*9/10 - (cpu - w.cpu)
 	}

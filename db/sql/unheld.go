@@ -33,6 +33,7 @@ var datedByState = []string{
 	"cluster", "created_at", "halted", "open", "protect_clients", "upgrading",
 }
 
+// settingUnheld reports whether the entry that set a setting is unknown.
 func settingUnheld(r *SettingRow) bool {
 	return r.SetIndex == 0 && r.Value != "" && !slices.Contains(datedByState, r.Name)
 }

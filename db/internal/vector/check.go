@@ -254,6 +254,8 @@ func isTotalCall(e *tree.Expr) bool {
 	if !totalFunctions[e.Func.Name] || slices.ContainsFunc(e.Args[at+1:], readsRow) {
 		return false
 	}
+	// The categories are PostgreSQL's: 'S' for strings, and 'D' for dates and times. A string that
+	// becomes a date would have to be parsed.
 	switch t := e.Args[at].Type; t.Category() {
 	case 'S':
 		return at == 0 && e.Type.Category() != 'D'

@@ -71,6 +71,8 @@ func (w *worker) filter(e *tree.Expr) filter {
 			rows = candidates(rows)
 		}
 		truth(rows, holds)
+		// This loop, like the others here, avoids a branch: it writes every row, and advances only
+		// past those that it keeps.
 		n := 0
 		for _, r := range rows {
 			out[n] = r
@@ -138,6 +140,8 @@ type bound struct {
 	holds  [3]bool // its result if the column is less than, equal to, greater than value
 }
 
+// boundOf returns the bound that an expression is, or nil. IS and IS NOT, which begin with 'I', are
+// no bounds.
 func (w *worker) boundOf(e *tree.Expr) *bound {
 	if e.Op != tree.OpCompare || e.Name[0] == 'I' {
 		return nil
@@ -179,6 +183,7 @@ func (b *bound) checkSummary(s *columns.Summary) verdict {
 	switch {
 	case !slices.Contains(possible, true):
 		return noRow
+	// A commit time of 0 is shown as NULL, for which no comparison holds.
 	case !slices.Contains(possible, false) && (b.column != columns.CommittedAt || low.n > 0):
 		return everyRow
 	}
@@ -209,6 +214,8 @@ func (b *bound) from(side, scale int) interval {
 // accepted returns the integers for which the comparison holds, or, if inverted is set, for which
 // it does not hold.
 func (b *bound) accepted(scale int) (_ interval, inverted bool) {
+	// The first case is > and its negation <=, and the second is >= and <. What remains is = and
+	// <>.
 	switch b.holds {
 	case [3]bool{false, false, true}, [3]bool{true, true, false}:
 		return b.from(2, scale), b.holds[0]
@@ -222,6 +229,8 @@ func (b *bound) accepted(scale int) (_ interval, inverted bool) {
 	return interval{in.first, in.first}, b.holds[0]
 }
 
+// byRange compiles the bound on a counted column to a test of the stored integers. The interval
+// depends on the scale of a block's amounts.
 func (b *bound) byRange() filter {
 	w, out, value := b.w, b.w.newRows(), b.w.column(b.column)
 	isAmount, byScale, inverted := b.column == columns.Amount, map[int]interval{}, false
@@ -233,6 +242,7 @@ func (b *bound) byRange() filter {
 			byScale[scale] = in
 		}
 		ints, n, out := w.ints[b.column], 0, out
+		// The fast loop below needs an interval that is not empty, and units for all amounts.
 		if isAmount && len(w.exact) > 0 || in.first > in.last {
 			for _, r := range rows {
 				holds := (ints[r] >= in.first && ints[r] <= in.last) != inverted
@@ -253,6 +263,7 @@ func (b *bound) byRange() filter {
 	}
 }
 
+// byCode compiles an equality on a coded column to a comparison of codes.
 func (b *bound) byCode() filter {
 	if b.value.Class != types.String {
 		check(errClass)
@@ -307,8 +318,8 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 	}
 }
 
-// MayContain reports whether a text may contain an ASCII literal, ignoring case. It is false only
-// if the text is ASCII and lacks the literal.
+// MayContain reports whether a text may contain an ASCII literal, ignoring case. The literal must
+// not be empty. The result is false only if the text is ASCII and lacks the literal.
 func MayContain(text, literal string) bool {
 	const lower = 'a' - 'A'
 	first := literal[0] | lower

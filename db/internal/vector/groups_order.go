@@ -36,6 +36,8 @@ func (s *sorted) setPart(v types.Value, offset int) {
 	case types.Integer:
 		s.high, s.low = uint64(v.Int)^sign, 1
 	case types.Float:
+		// Flip the sign bit, and all bits of a negative number, so that the order is the same as
+		// for unsigned integers.
 		bits := math.Float64bits(v.Float)
 		s.high, s.low = bits^(uint64(int64(bits)>>63)|sign), 1
 	default:

@@ -41,6 +41,8 @@ func repeats(e *tree.Expr) bool {
 // memoized returns a numbering that applies compute to many rows. compute must depend on the value
 // of e alone. It is not called again for a row that is known to have the value of an earlier row.
 func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
+	// An expression of one textual column is cached by its recent texts. One of several columns is
+	// not cached.
 	switch c, _ := onlyColumn(e); {
 	case !repeats(e) && bits.OnesCount64(uint64(uses(e))) == 1:
 		return w.byText(c, compute)
@@ -144,6 +146,8 @@ func periodOf(t, grain int64, zone *time.Location) (from, to int64) {
 	return from, to
 }
 
+// byInteger caches the results by the integer of a column. For amounts, the cache holds only for
+// one scale.
 func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering {
 	known, scale, charged := map[int64]uint32{}, 0, 0
 	return func(rows []row, out *ids) {

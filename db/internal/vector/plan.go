@@ -9,6 +9,10 @@
 // A column is coded if it holds the codes of a dictionary, textual if it holds texts, and counted
 // if it holds integers that are ordered like their values. An expression is fixed if it reads no
 // column. A block's summary has bounds of its counted columns, by which the block may be skipped.
+// An expression is bare if it is just a column.
+//
+// A block stores amounts as units, integers at the block's scale: 12.50 at scale 2 is 1250. The few
+// amounts that do not fit that form are stored apart, and are called exact.
 //
 // A statement must return the same rows in the same order with and without this package. So it
 // calls the same functions as the executor, and reports no SQL error itself. If a function fails,
@@ -78,6 +82,7 @@ func (f *Fragment) keyed(kind Kind, keys []*tree.Expr) *Fragment {
 	}
 	g := *f
 	g.Kind, g.keys = kind, keys
+	// log_index by itself is accepted only as a key of Top.
 	suits := func(e *tree.Expr) bool {
 		return isOrdered(e.Type) && (kind == Top || !is(e, columns.LogIndex))
 	}

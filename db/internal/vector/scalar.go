@@ -150,6 +150,7 @@ func outcomes(operator string) [3]bool {
 	case "<>", "IS NOT":
 		return [3]bool{true, false, true}
 	}
+	// The remaining operators are <, <=, > and >=.
 	return [3]bool{operator[0] == '<', len(operator) == 2, operator[0] == '>'}
 }
 
@@ -161,6 +162,7 @@ func (w *worker) comparison(e *tree.Expr, left, right scalar) scalar {
 		switch a, b := left(r), right(r); {
 		case !a.IsNull() && !b.IsNull():
 			return types.Boolean(holds[1+sign(w.compare(t, a, b))])
+		// IS and IS NOT treat two NULLs as equal.
 		case takesNull:
 			return types.Boolean(holds[1] == (a.Class == b.Class))
 		}
@@ -168,6 +170,8 @@ func (w *worker) comparison(e *tree.Expr, left, right scalar) scalar {
 	}
 }
 
+// inFixedList compiles IN with fixed values to a binary search. If the list has a NULL, a value
+// that is not found gives NULL instead of false.
 func (w *worker) inFixedList(e *tree.Expr, operand scalar) scalar {
 	t, missing := e.Args[0].Type, types.Boolean(false)
 	order := func(a, b types.Value) int { return w.compare(t, a, b) }

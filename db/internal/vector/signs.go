@@ -78,6 +78,7 @@ func (w *worker) nonZero(e *tree.Expr) filter {
 		return func(rows []row) []row {
 			chosen := keep(rows)
 			found := otherwise(without(zeros, rows, chosen))
+			// The result is the rows that pass in either branch, in their original order.
 			return without(out, rows, without(zeros, without(zeros, rows, found), then(chosen)))
 		}
 	}

@@ -149,6 +149,7 @@ func (s *sums) amounts(factor int64) func([]row, *ids) {
 			}
 			t.units = sum
 			t.count++
+			// In a dialect that shows trailing zeros, the sum has the places of its longest term.
 			for showsPlaces && t.places < uint16(scale) &&
 				u%powersOfTen[uint16(scale)-t.places] != 0 {
 				t.places++
@@ -205,6 +206,7 @@ func (s *sums) addNumber(group uint32, term numbers.Decimal) {
 		s.rescale(group, scale)
 	}
 	u, ok := term.Units(int(t.scale))
+	// If the term or the sum does not fit, the excess goes to rests. The XORs detect an overflow.
 	switch sum := t.units + u; {
 	case !ok:
 		s.addRest(group, term)
@@ -235,6 +237,8 @@ func (s *sums) addRest(group uint32, term numbers.Decimal) {
 	s.rests[group] = rest.Add(term)
 }
 
+// noteDenominator makes s.denominator a multiple of n. It gives up if that grows too large, because
+// whether a partial sum overflows could then depend on the order of the terms.
 func (s *sums) noteDenominator(n *big.Int) {
 	common := new(big.Int).GCD(nil, nil, s.denominator, n)
 	if s.denominator.Mul(s.denominator, common.Quo(n, common)).BitLen() > juno.AmountBitsMax {
@@ -289,6 +293,7 @@ func (s *sums) result(group uint32) (types.Value, error) {
 	if rest, ok := s.rests[group]; ok {
 		sum = sum.Add(rest)
 	}
+	// Adding a zero with that many places restores the trailing zeros that the sum shows.
 	sum = sum.Trim().Add(numbers.NewDecimal(0, int(t.places)))
 	if s.f.Name == "avg" {
 		return numbers.SumResult(&s.call, "avg", sum, t.count)

@@ -53,6 +53,7 @@ func (t Turnovers) Fragment() *Fragment {
 		}},
 	}
 	if t.Together {
+		// This key is NULL for every row, whatever its argument is.
 		f.keys[0] = callOf(types.Text, f.keys[1], func(string) types.Value { return types.Value{} })
 	}
 	if t.Wants != nil {
