@@ -42,6 +42,8 @@ func (m *Machine) States(
 	if err != nil {
 		return err
 	}
+	// The digests must show only what both the client and the reader of the view may see, so the
+	// run gets the intersection of their scopes.
 	reader := r.scope
 	r.client, r.scope = client, scope.Scope{}
 	if err := r.loadScope(); err != nil {
@@ -49,6 +51,8 @@ func (m *Machine) States(
 	}
 	sameScope := r.scope.For(client) == reader
 	r.scope = r.scope.Intersect(reader)
+	// A digest includes the entries that r.client has signed. A limited reader may see only its
+	// own.
 	if reader.Limited() && !sameScope {
 		r.client = reader.Client()
 	}
@@ -113,6 +117,7 @@ func stateOf(view View, name string) (s AccountState, err error) {
 // another key of package statekey.
 func (j *journalRun) checkState(e *journal.Expectation) error {
 	k, digest := statekey.Account.Key(e.Account), e.State
+	// Since juno.RulesHold the digest may begin with the kind of a state key, as in "settings:…".
 	if j.progress.follows(juno.RulesHold) {
 		k, digest = statekey.Expected(e.Account, e.State)
 	}

@@ -56,6 +56,8 @@ func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	t := attempt{state: newAttemptView(view)}
 	m.verdict = verdict{}
 	err := t.decide(m, entries)
+	// The first attempt decides, unless the batch has both a replay and a command that restates an
+	// account (atomic_retry.go).
 	if err != nil || m.verdict.culprit != 0 || !t.restates || t.first.entry == 0 {
 		return err
 	}

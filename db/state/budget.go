@@ -7,9 +7,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// These are the costs of a command in addition to its gas, and to one unit for each byte of its
-// text and its value. They are part of juno.RulesJournal. No cost may depend on what a machine has
-// cached.
+// The cost of a command is what it takes from the budget of its batch (see costOf). It is the gas
+// of its programs, one unit for each byte of its text and its value, and further amounts such as
+// the following. These constants are part of juno.RulesJournal. No cost may depend on what a
+// machine has cached.
 const (
 	// writtenBytesPerUnit is how many bytes of written keys and values cost one unit.
 	writtenBytesPerUnit = 4
@@ -38,6 +39,8 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 			return result, err
 		}
 	}
+	// Guards outside programs get a limit of gas that grows with the length of the text (see
+	// passes).
 	r.guardGas = int64(cost.GuardsFirst + cost.GuardsPerByte*len(c.Text))
 	switch {
 	case r.progress.atomic:

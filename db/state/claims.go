@@ -73,6 +73,8 @@ func (r *run) admitAccount(name, owner string) error {
 		if ok, err := r.authorized(g); err != nil {
 			return err
 		} else if !ok {
+			// The refusal mentions operators only if the guard admits them, which it may not under
+			// client protection (see namespaceGuard).
 			whom := " and operators"
 			if g.Kind != hopper.GuardAny || g.Parts[0].Kind != hopper.GuardOps {
 				whom = ""

@@ -63,6 +63,8 @@ func (r *run) dailySince(name string, a *Account) (journal.Date, error) {
 		}
 		return journal.ParseBooks(value)
 	case a.sumsDaily():
+		// The account has always been an asset. It has daily sums since it was opened, or since the
+		// ledger left juno.RulesJournal if that was later.
 		raised, err := r.raised()
 		return max(journal.DateOf(a.Opened), raised.Day), err
 	}
@@ -91,6 +93,7 @@ func (r *run) markDaily(name string, a *Account) error {
 func (r *run) undated(
 	of journal.BalanceDay, a *Account, element []byte,
 ) (u journal.Undated, stored bool, err error) {
+	// The summary is stored like a daily sum, under the date 0.
 	of.Date = 0
 	value, err := r.view.Get(journal.AppendDailyKey(r.m.key[:0], of))
 	switch {
@@ -138,6 +141,7 @@ func (r *run) sumDaily(account, currency string, element []byte, after juno.Amou
 		of.Date = r.today()
 	}
 	value, err := r.view.Get(journal.AppendDailyKey(r.m.key[:0], of))
+	// This is the first change of the balance on that date, and may be its first daily sum of all.
 	if value == nil && err == nil {
 		var a *Account
 		if a, err = r.account(account); a == nil || err != nil {
@@ -178,8 +182,9 @@ type datedBalance struct {
 	element []byte
 	// undated summarizes the postings that are in no daily sum.
 	undated journal.Undated
-	// stored is the balance at the end of the day, with the sign that the state uses. If undated
-	// hides that day, it is the present balance instead.
+	// stored is the stored balance at the end of the day. If some undated postings may be on either
+	// side of that day (journal.Undated.Hides), that amount is unknown, and stored is the present
+	// balance instead.
 	stored juno.Amount
 }
 

@@ -50,7 +50,38 @@
 //   - Gas measures the work of a command. The commands of a client's batch share a budget of gas
 //     (budget.go).
 //   - A trial executes one command without keeping its effects, and a [Rehearsal] does so for the
-//     commands of a SQL transaction.
+//     commands of a SQL transaction. The reader is whoever asked for one, and may be limited too.
+//   - A client numbers its commands with request ids, and its window records the used ones. A batch
+//     is a sequence of commands under one signature, after an entry that is called its head. An
+//     atomic batch applies all its commands or none (atomic.go).
+//   - A command restates an account if it creates or configures one that already is as the command
+//     wants it (atomic_retry.go).
+//   - A stored balance is credits less debits. Its book balance, which reports show, has the
+//     opposite sign for assets and expenses.
+//   - A side is the debits, or the credits, of one account in one currency. The lines of a journal
+//     entry are its postings as they were written, which may repeat a side.
+//   - The pending sums of an account are its totals in open pending entries (pending_held.go). Its
+//     daily sums are its net changes by accounting date (daily.go).
+//   - The stored name of a statement is its reference. A statement without one may get a name from
+//     its payment id, or from the pending entry that it captures.
+//   - A state key names a part of the state on which a SQL transaction can depend, such as one
+//     balance (key_state.go). It is not the key of an element.
+//   - An item is an element as programs see it: an account, a balance, a row and so on.
+//   - An operator is a client with the right to issue money and to configure accounts.
+//     Administrators are not clients: they sign changes of the membership and of the [Mode], such
+//     as a halt, a resume or an upgrade. An order that changes the mode has a nonce, which must
+//     increase.
+//   - A recovery is an entry that continues the ledger under a new identity with new nodes, for
+//     example after the loss of a quorum. A sandbox is a recovery that also replaces all keys, to
+//     make a copy for tests (recovery.go).
+//
+// These names recur in the code:
+//
+//   - A run is the execution of one entry, and a journalRun the execution of a journal command
+//     within it. run.unified reports whether the ledger has juno.RulesAtomic or later rules.
+//   - A slot is the working copy of one balance (ledger.go). The class of an account is the part of
+//     it that a payment checks (decoded.go).
+//   - A run that is staged reads its own writes (staged.go).
 //
 // # Rules versions
 //
@@ -124,7 +155,7 @@
 //
 //   - All balances of a currency, including the balance of IssuanceAccount, add up to zero.
 //   - A refused command has changed nothing but the progress, its client's window and quota, and
-//     the record of its idempotency key.
+//     the record of its idempotency key. Its entry may also have taken a step of an upgrade.
 //   - The pending sums of an account are the sums of its postings in all open pending entries.
 //   - Only accounts that exist have balances, in currencies that exist, in their scale.
 //   - Two ledgers that ever differed in a result or a write have different values of

@@ -176,8 +176,9 @@ type ElementKey struct {
 	Row string
 }
 
-// ParseKey parses the key of an element. It accepts exactly the keys that the Append functions give
-// for valid names. For other bytes it returns an error that wraps juno.ErrMalformed.
+// ParseKey parses the key of an element. It accepts the keys that the Append functions give for
+// valid names. For a malformed key it returns an error that wraps juno.ErrMalformed. The class and
+// the name of a claim are not checked.
 func ParseKey(key []byte) (k ElementKey, err error) {
 	k.Kind = KindOf(key)
 	rest := key

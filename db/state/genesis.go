@@ -17,6 +17,8 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 	if err := g.Check(); err != nil {
 		return nil, err
 	}
+	// Genesis.Contracts is the rules version with which the ledger begins, or 0 if it runs no
+	// programs.
 	if err := checkRules(g.Contracts); err != nil {
 		return nil, err
 	}

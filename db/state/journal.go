@@ -90,6 +90,8 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 		} else {
 			j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
 		}
+		// A plain result is enough if the text shows all that the command did (see record).
+		// Otherwise outcome adds the operations, or the error of a failed program.
 		if result = accepted; err != nil || len(j.did.Ops) > 0 {
 			result = j.outcome(&j.did)
 		}
@@ -191,7 +193,9 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	return j.book(i, st)
 }
 
-// record adds the operations of the i-th statement to the operations in the result.
+// record adds the operations of the i-th statement to the operations in the result. It is called
+// for a statement whose effects do not follow from its text, such as a program or a Reverse, so
+// that readers of the log need not execute it again.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
 	j.did.Ops = j.fx.statements[i].AppendHeading(j.did.Ops, i)
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {

@@ -126,6 +126,8 @@ func (r *run) checkClient(name string) error {
 
 // setAccount executes a SetAccount.
 func (j *journalRun) setAccount(s *journal.Settings) error {
+	// The accounts of the system and the vaults have no settings. The other reserved names, which
+	// are the accounts of keys, may have them.
 	if strings.HasPrefix(s.Name, "sys:") || strings.HasPrefix(s.Name, "v:") {
 		return refuseReserved(s.Name)
 	}
@@ -218,6 +220,7 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	}
 	operator := slices.ContainsFunc(env.Signers, func(s hopper.Signer) bool { return s.Operator })
 	t := a.terms.With(s, journal.Signer{Client: j.client, Key: j.signer.Public, Operator: operator})
+	// Once an operator has set the limits, the owner cannot change them any more (see checkMaySet).
 	t.Managed = t.Managed || operator && s.ChangesLimits()
 	if len(t.Tags) > journal.TagsMax || max(len(t.Floors), len(t.Ceilings)) > journal.LimitsMax {
 		return refuse(juno.CodeSize, "an account has at most %d tags, and limits in %d currencies",
@@ -236,6 +239,7 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 		return err
 	}
 	after := AppendAccount(j.m.value[:0], a)
+	// Settings that change nothing restate the account, as a retry of an atomic batch does.
 	if bytes.Equal(before, after) {
 		j.restated = a
 	}

@@ -26,6 +26,8 @@ func (j *journalRun) assert(asserted *journal.Assertion) error {
 	case err != nil:
 		return err
 	case b.undated.Hides(of.Date):
+		// The state has postings without a date that may be before or after this day, so the
+		// balance of the day is unknown.
 		return refuseUndated(of, &b.undated)
 	case asserted.Cleared:
 		if err := j.checkCleared(asserted, a); err != nil {
@@ -37,6 +39,8 @@ func (j *journalRun) assert(asserted *journal.Assertion) error {
 	if err := j.beginDaily(of, a, b.element); err != nil {
 		return err
 	}
+	// The assertion is stored with the stored balance of its day, also if it asserts the cleared
+	// balance. A later comparison then shows whether entries have changed that day (see falsified).
 	return j.putSigned(journal.AppendAssertionKey(j.m.key[:0], of), b.stored)
 }
 

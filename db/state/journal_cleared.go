@@ -45,6 +45,7 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 	of := asserted.BalanceDay
 	of.Date = recorded.Date
 	b, err := j.balanceOn(of, a)
+	// An import records debits less credits, which is the opposite of a stored balance.
 	switch cleared := recorded.Cleared.Neg(); {
 	case err != nil:
 		return err
@@ -70,6 +71,8 @@ func (j *journalRun) clearedOn(
 			}
 		}
 	}
+	// A bank statement that overlaps the days after last.Date, up to day, may have changed the
+	// cleared balance since it was recorded.
 	for i := range all {
 		if s := &all[i]; last.Date < day && s.From <= day && last.Date < s.Through {
 			if counts, err := j.counts(s); counts || err != nil {
@@ -108,6 +111,8 @@ func (j *journalRun) counts(s *importedStatement) (bool, error) {
 // statementsOf returns the bank statements of a balance, in log order. It leaves out the statements
 // of imports that were undone.
 func (j *journalRun) statementsOf(of journal.BalanceDay) (all []importedStatement, failed error) {
+	// An import keeps its records under references of the form "import:run:ID:PART". One part lists
+	// its bank statements, and another exists if the import was undone.
 	prefix := append([]byte{journal.ReferenceKind}, journal.ImportPrefix...)
 	undone := map[[2]string]bool{}
 	err := j.view.Scan(prefix, nil, func(key, value []byte) bool {

@@ -22,7 +22,8 @@ const refundingModule = "reversal"
 // contractedPrefix is the common prefix of the keys of that contract's payments.
 var contractedPrefix = AppendRowPrefix(nil, refundingModule, "payments")
 
-// isContracted reports whether a statement paid through that contract.
+// isContracted reports whether a statement has written a row of that contract, as a payment through
+// it does.
 func isContracted(st *effects.Applied) bool {
 	return slices.ContainsFunc(st.Ops, func(o hopper.Op) bool {
 		return o.Kind == hopper.OpPut && o.Item.Name == refundingModule
@@ -72,6 +73,8 @@ func (r *run) hasContractedPayments() (bool, error) {
 // checkUncontracted refuses to reverse a journal entry whose refunds the contract counts.
 func (j *journalRun) checkUncontracted(name string, ref *journal.Reference) error {
 	contracted := ref.Contracted
+	// An earlier payment lacks the flag, and has a claim under its entry and its payee instead. Any
+	// credited account may be that payee.
 	for _, p := range ref.Postings {
 		if contracted || p.Debit || !j.unified() {
 			continue

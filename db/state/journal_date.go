@@ -63,6 +63,7 @@ func (r *run) noteLatest(day journal.Date) error {
 
 // checkAhead refuses a date after today that is further ahead than the operators allow.
 func (j *journalRun) checkAhead(day journal.Date) error {
+	// The number of days is encoded as the limit of a quota (see closeAhead).
 	bound, value, err := readQuota(j.view, keyAhead)
 	today := journal.DateOf(j.entry.Time)
 	if value == nil || err != nil || uint64(day.DaysAfter(today)) <= bound.Limit {
@@ -83,6 +84,7 @@ func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) err
 		if err != nil {
 			return err
 		}
+		// The sums are encoded like pending sums: one for the debits, and one for the credits.
 		sums, err := journal.ParseHeld(before)
 		if err != nil {
 			return err

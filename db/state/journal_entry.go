@@ -93,6 +93,7 @@ func (j *journalRun) runProgram(
 		return errProgram
 	}
 	st.Ops, j.did.Diff = out.Ops, append(j.did.Diff, out.Diff...)
+	// The postings of a "Post … run" are the payments that its program has made.
 	for n := 0; n < len(out.Ops) && st.Verb == journal.Post; n++ {
 		st.Entry.Postings = effects.AppendPostings(st.Entry.Postings, &out.Ops[n])
 	}

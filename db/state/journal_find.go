@@ -93,6 +93,7 @@ func (j *journalRun) resolve(
 					min(found.Entry(), p.Entry()), max(found.Entry(), p.Entry()))
 			}
 			found = p
+			// The text does not name the client, so the result must record it.
 			if anyClient {
 				st.Found = use.name.Client
 			}
@@ -108,6 +109,8 @@ func (j *journalRun) resolve(
 // indexed is true, which means that the Reverse gives a log index to tell them apart.
 func (j *journalRun) paymentsOf(use *storedEntry, indexed bool) ([]*storedEntry, error) {
 	own := []*storedEntry{use}
+	// A pending entry has no postings, until the ledger makes it as a scheduled payment. Posted is
+	// then the entry of that payment.
 	if len(use.Postings) > 0 && (use.Posted == 0 || !indexed) {
 		return own, nil
 	}
@@ -115,6 +118,8 @@ func (j *journalRun) paymentsOf(use *storedEntry, indexed bool) ([]*storedEntry,
 		return own, err
 	}
 	captures, err := j.entriesUnder(journal.CapturesPrefix(use.name))
+	// Without captures, the reference itself is returned, so that checkReversible can explain why
+	// it cannot be reversed.
 	if len(captures) == 0 || use.Posted != 0 {
 		captures = append(captures, use)
 	}

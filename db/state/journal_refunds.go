@@ -58,9 +58,11 @@ func (e *storedEntry) rest() []journal.Posting {
 // as they were written.
 func (e *storedEntry) leftByLine(sum *sums) []journal.Posting {
 	lines, left := e.Lines(), e.Reversible()
+	// Nothing was refunded, or the rest is already stored line by line.
 	if len(left) == len(lines) {
 		return left
 	}
+	// All of the entry was reversed, so zero is left of each line.
 	if len(left) == 0 {
 		return sum.less(lines, lines)
 	}
@@ -146,6 +148,8 @@ func (j *journalRun) changeLeft(e *storedEntry, part []journal.Posting, restore 
 	// If this entry is itself a refund, pass the change on to the entries that it has refunded.
 	for _, of := range e.Refunds {
 		part := swapped(change[of.From:of.To])
+		// Skip an entry whose refund has not changed. A refund of zero is passed on all the same,
+		// because it decides whether the refunded entry counts as reversed.
 		if journal.AllZero(part) && !journal.AllZero(lines[of.From:of.To]) {
 			continue
 		}

@@ -46,6 +46,8 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 	case j.progress.follows(juno.RulesParties) && j.isWithdrawal(first):
 		return nil, j.refuseOther(j.lead, first, "it was withdrawn")
 	case byStatement && c.Reference == "":
+		// A command without a reference of its own is compared statement by statement, so a retry
+		// may group the statements differently.
 		return j.repeatsStatements(first)
 	case c.Sole() != nil:
 		return j.repeatsStatement(0, first)
@@ -81,6 +83,8 @@ func (j *journalRun) repeatsStatements(lead *journal.Reference) (*journal.Refere
 			outcome.Index, outcome.Time = first.Index, first.Time
 		}
 		outcome.Value, outcome.Notice = first.StatementValue(), cmp.Or(outcome.Notice, first.Notice)
+		// The statements may come from several commands, whose values do not fit into one result. A
+		// value that does not fit is left out.
 		if more := journal.AppendValue(values, i, outcome.Value); len(more) <= j.valueBytesMax() {
 			values = more
 		}

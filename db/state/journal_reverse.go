@@ -33,6 +33,8 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 		return err
 	}
 	for _, p := range e.Postings {
+		// Under juno.RulesJournal a reversal may name no reserved account. Later rules allow the
+		// ones that an ordinary payment may name.
 		if reserved(p.Account) && (!j.unified() || payment.CheckAccount(p.Account, "") != nil) {
 			if j.hides(original) {
 				return concealed(juno.CodeReserved)
@@ -66,6 +68,8 @@ func isDebit(p journal.Posting) bool { return p.Debit }
 // state, so the refusal does not name them.
 func (j *journalRun) checkReversalScope(name string, postings []journal.Posting) error {
 	for _, p := range postings {
+		// Later rules restrict only the debits. Under juno.RulesJournal the credits must be in the
+		// scope too.
 		if allowed, err := j.scopeAllows(&p); err != nil {
 			return err
 		} else if !allowed || !j.unified() && !j.scope.Covers(p.Account) {
@@ -184,6 +188,8 @@ func (j *journalRun) reversePart(
 		return nil, err
 	}
 	if err := deduct(name, left, part, "left"); err != nil {
+		// The refusal of deduct quotes an amount that is left. With two postings, that is an amount
+		// which the sender can see. With more, it may be a hidden one.
 		if j.hides(e) && len(left) > 2 {
 			return nil, refuse(juno.CodeExcess, "a posting is more than is left of %q", name)
 		}
@@ -219,6 +225,8 @@ func (j *journalRun) keepGroup() error {
 	for _, e := range j.fx.movements.Of(j.fx.statements) {
 		ref.Contracted = ref.Contracted || isContracted(&j.fx.statements[e.Place])
 		latest = max(latest, cmp.Or(e.Date, j.today()))
+		// A refund of an earlier statement of this group has already lowered what is left of that
+		// statement, so a reversal of the group leaves it out.
 		if effects.RefundsWithin(j.fx.statements, e.Place, j.client) {
 			continue
 		}

@@ -70,8 +70,8 @@ func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
 }
 
 // warnOfClosing warns of what is still wrong in the period that the i-th statement closes: money in
-// suspense accounts, and false assertions. The period begins after the day after, and ends with the
-// day through.
+// suspense accounts, and false assertions. The books were closed through the date in the argument
+// after, and are now closed through the date in through.
 func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
 	warnings, err := j.suspended(through)
 	if err == nil {
@@ -122,6 +122,7 @@ func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) 
 	err = j.gather(prefix, nil, func(key, _ []byte) (bool, error) {
 		account, currency, _ := bytes.Cut(key[1:], []byte{separator})
 		of := journal.BalanceDay{Date: day, Account: string(account), Currency: string(currency)}
+		// Accept "suspense" and "suspense:bank", but not "suspenseful".
 		if next := key[len(prefix)]; (next == separator || next == ':') &&
 			j.scope.Covers(of.Account) {
 			all = append(all, of)

@@ -59,6 +59,8 @@ func (r *run) limitKept(c *juno.Command, result *juno.Result) {
 func (r *run) chargeKept(
 	out *hopper.Outcome, language juno.Language, text string, limit int64, first int,
 ) {
+	// A limit of 0 means the default. The gas of a Hoplite program counts only its steps, so a
+	// lower limit does not restrict what it keeps.
 	if limit == 0 || language == juno.LanguageHoplite && limit < hopper.GasDefault {
 		limit = hopper.GasDefault
 	}
@@ -94,6 +96,7 @@ func (r *run) keptBy(out *hopper.Outcome, first int) int {
 			bytes += r.bytesOf(w)
 		}
 	}
+	// The claims that the program has caused are not among its changes.
 	for i := first; i < len(r.fx.Writes); i++ {
 		if w := &r.fx.Writes[i]; KindOf(w.Key) == kindClaim {
 			bytes += r.bytesOf(w)

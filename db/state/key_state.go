@@ -46,6 +46,9 @@ func (r *run) shows(k statekey.Key) bool {
 	case statekey.Row:
 		return validModule(name) && r.scope.CoversModule(name)
 	case statekey.Element:
+		// The name is the key of an element. It is accepted only if no other kind of state key
+		// covers that element. A limited sender may read only the labels, the currencies and the
+		// modules in its scope.
 		element, err := ParseKey([]byte(name))
 		if err != nil || keyOf([]byte(name)) != k {
 			return false

@@ -22,6 +22,7 @@ func (r *run) checkLanguage(c *juno.Command) error {
 		return refusalOf(e)
 	}
 	switch text := syntax.SkipBlanks(c.Text); {
+	// The parser refuses an empty text with a better message.
 	case text == "":
 	case language != c.Language:
 		return refuseLanguage(language, c.Language)
@@ -33,6 +34,8 @@ func (r *run) checkLanguage(c *juno.Command) error {
 
 // languageOf returns the language of a text under the rules of the ledger.
 func (r *run) languageOf(text string) juno.Language {
+	// A verb that later rules have added does not make the text a journal command here, because old
+	// logs must replay to the same results.
 	if !r.unified() && syntax.HasLaterVerb(text) {
 		return juno.DetectLanguage(text)
 	}

@@ -50,6 +50,8 @@ func (r *run) checkTerms(c *balanceChange) error {
 		c.floor = c.floor && !r.unified()
 		return r.checkFloor(c)
 	}
+	// r.ceilings covers all accounts, except in a rehearsal for a limited reader (see
+	// Rehearsal.Add).
 	if direction == 0 || c.terms == nil || !r.ceilings.Covers(c.account) {
 		return nil
 	}
@@ -135,7 +137,8 @@ func (r *run) authorized(g *hopper.Guard) (bool, error) {
 	return r.passes(g, env.Signers)
 }
 
-// checkSlots calls checkChange for each balance that a transfer or an adjustment has changed.
+// checkSlots calls checkChange for each balance that a transfer or an adjustment has changed. It
+// skips an account without terms, whose only limit is the floor of zero that move has checked.
 func (r *run) checkSlots() error {
 	for i := range r.m.slots {
 		if err := r.checkSlot(&r.m.slots[i]); err != nil {

@@ -131,8 +131,9 @@ func NewMachine() *Machine {
 // the head of an atomic batch, the caller must call Decide.
 //
 // A refused command changes only the session elements, its sender's quota and the record of its
-// idempotency key. A log that Prefix has validated has no malformed payload, unknown key or
-// repeated request id. If Apply meets one all the same, it refuses the entry.
+// idempotency key, although its entry may also take a step of an unfinished upgrade. A log that
+// Prefix has validated has no malformed payload, unknown key or repeated request id. If Apply meets
+// one all the same, it refuses the entry.
 //
 // Apply returns an error if it cannot execute the entry at all. For example, the view cannot be
 // read, has malformed elements or is not the state right before the entry, the entry raises the
@@ -165,6 +166,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	if err == nil && r.stepDue(&progress) {
 		err = r.claimStep(&progress)
 	}
+	// The batch began with this entry if no batch was in progress before it.
 	if err == nil && r.progress.atomic {
 		err = m.verdict.check(cmp.Or(progress.BatchHead, e.Index), &result)
 	}

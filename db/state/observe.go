@@ -52,6 +52,7 @@ func (r *run) observeAll() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	// Each range is scanned twice, for its accounts and for its balances.
 	r.cost += int64(2*cost.Scan*len(ranges) + scannedCost*len(names))
 	lines := answer{waiting: names}
 	for _, of := range ranges {
@@ -90,6 +91,8 @@ func scanNames(view View, kind Kind, of scope.Range, yield func(key, value []byt
 	if one && kind == KindBalance {
 		prefix = append(prefix, separator)
 	}
+	// The key of an account has no separator at its end, so for a single name the scan must stop at
+	// a longer one, such as "ab" after "a".
 	return view.Scan(prefix, nil, func(key, value []byte) bool {
 		return (!one || kind == KindBalance || len(key) == len(prefix)) && yield(key, value)
 	})

@@ -60,6 +60,7 @@ func Operations(c *juno.Command, r *juno.Result) []Op {
 		statements, _ := effects.Due(r) // there are none after an error
 		return appendJournalOps(nil, new(effects.Movements), statements)
 	}
+	// A built-in command has no gas in its result, and a program always has some (see run.outcome).
 	if c.Language == juno.LanguageJournal || r.Gas != 0 {
 		statements, err := effects.AppliedBy(c, r, verbOf)
 		if err != nil {
@@ -125,6 +126,7 @@ func (fx *Effects) Annotated(t juno.Millis) bool {
 			return true
 		}
 	}
+	// A built-in command or a program outside a journal command has no statements.
 	for i := 0; i < len(fx.Ops) && len(fx.statements) == 0; i++ {
 		if fx.Ops[i].Label != "" {
 			return true

@@ -12,6 +12,8 @@ import (
 // may then run as a program.
 func (st *Statement) parseHoplite(text string) *Refusal {
 	s := scanner{rest: text}
+	// A text that begins with "transfer(" has no memo. In any other text, the part before ##CODE is
+	// the memo, and the command follows it.
 	if !s.take(juno.VerbTransfer) {
 		if data, program, found := strings.Cut(text, juno.CodeMark); found {
 			st.Memo, s.rest = data, program

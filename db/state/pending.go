@@ -139,6 +139,7 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 		return err
 	}
 	j.putPending(p)
+	// The text does not name the client whose entry was found, so the result must record it.
 	if st.Found != "" {
 		return j.record(i, nil)
 	}
@@ -224,6 +225,7 @@ func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
 		if a == nil || err != nil || !l.Debit && !j.scope.Covers(l.Account) {
 			return false, err
 		}
+		// The signers must own the account of a credit, and must not own the account of a debit.
 		if owns, err := j.authorized(a.DebitGuard()); owns == l.Debit || err != nil {
 			return false, err
 		}

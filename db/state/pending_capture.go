@@ -40,6 +40,8 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 		return refuse(juno.CodeAmount, "%q is in several currencies, and is captured whole",
 			p.name.Reference)
 	case whole || !keep:
+		// A forced capture may follow a failed scheduled payment, whose error code no longer
+		// applies.
 		p.Code = ""
 		if err := j.end(p, journal.StateCaptured); err != nil {
 			return err
@@ -61,6 +63,8 @@ func (j *journalRun) checkCapturable(p *pendingEntry, force bool) error {
 	if err := j.checkHolder(p, nil, "capture"); err != nil {
 		return err
 	}
+	// A hold may be past its deadline before the ledger has expired it. A scheduled payment that is
+	// due cannot be forced, because the ledger is about to capture it.
 	expires := p.State == journal.StatePending && !p.Scheduled
 	if force && (expires || p.State == journal.StateExpired) {
 		return nil
@@ -168,10 +172,12 @@ func (r *run) checkUnfunded(debit *journal.Posting) error {
 		return nil
 	}
 	s := &r.m.slots[r.findSlot(debit.Account, debit.Currency)]
+	// The credits of this capture cover the debit.
 	if s.balance.Amount.Cmp(s.initial) >= 0 {
 		return nil
 	}
 	c := s.change(s.initial, s.balance.Amount)
+	// The debit is still in the pending sums, and must not count against the funds twice.
 	c.held = &journal.Held{Debits: beyond(s.held.Debits, debit.Amount.Neg())}
 	return r.conceal(s.name, r.checkFloor(c))
 }

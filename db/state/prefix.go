@@ -72,8 +72,8 @@ type openBatch struct {
 // own.
 type undo struct {
 	// requests belongs to the client whose request id the entry has used, and is nil if it has used
-	// none. window is that client's previous window, and index is the previous content of the id's
-	// place.
+	// none. window is that client's previous window, and index is the value that requests.at
+	// returned for the id before.
 	requests *requests
 	request  juno.RequestID
 	window   Window

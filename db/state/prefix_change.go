@@ -69,6 +69,7 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	if err != nil {
 		return err
 	}
+	// Changes of client protection are numbered separately from halts, resumes and upgrades.
 	newest := p.mode.Nonce
 	if c.ProtectClients != nil {
 		if p.rules < juno.RulesJournal { // rule: protect-rules
@@ -168,6 +169,7 @@ func (p *Prefix) forget(n int) {
 func (p *Prefix) Lookup(client string, request juno.RequestID) (index juno.Index, used bool) {
 	r := p.clients[client]
 	if r == nil || r.window.Fits(request) {
+		// Request ids begin with 1, so 0 counts as used.
 		return 0, request == 0
 	}
 	if r.window.Old(request) {

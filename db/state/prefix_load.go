@@ -155,6 +155,7 @@ func (p *Prefix) recallRequest(key juno.KeyID, id juno.RequestID, index juno.Ind
 // otherwise nil.
 func (p *Prefix) Recalled() error {
 	b := p.batch
+	// The count is 0 until Recall has seen the head of the batch.
 	if b == nil || (b.head.Count > 0 && b.at+juno.Index(b.leaves.Len()) == p.last) {
 		return nil
 	}

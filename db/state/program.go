@@ -162,6 +162,7 @@ func (r *run) env() (*hopper.Env, error) {
 		if err != nil {
 			return nil, err
 		}
+		// In an open ledger every client has the rights of an operator.
 		env.Signers = append(env.Signers, hopper.Signer{
 			Key: hopper.Key(record.Public), Client: client,
 			Operator: open || record.Role == juno.RoleOperator,
@@ -193,6 +194,8 @@ func (m *Machine) programs() *hopper.Interpreter {
 // outcome turns the outcome of a program into a result. If that is a refusal, it discards the
 // effects.
 func (r *run) outcome(out *hopper.Outcome) juno.Result {
+	// The gas is at least 1, because readers of the log tell by it that a result has a record of
+	// operations (see Operations).
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
 	r.concealDiff(out.Diff)
 	effects := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}

@@ -35,6 +35,8 @@ func (r *run) programState() hopper.State {
 // the rules version and whether there is a scope, because the interpreter refuses a state that does
 // not enforce them.
 func (r *run) baseEnv() hopper.Env {
+	// Programs count time in microseconds. r.heldAt replaces the entry's time while deadlines are
+	// held (see readHeldAt).
 	env := hopper.Env{
 		Time: hopper.Time(cmp.Or(r.heldAt, r.entry.Time)) * 1000, Index: r.entry.Index,
 		Rules: r.progress.knownRules(), Limited: r.scope.Limited(),

@@ -35,6 +35,8 @@ func (j *journalRun) setQuota(st *journal.Statement) error {
 	}
 	q.Limit = st.Limit
 	j.m.staged.put(key, before, journal.AppendQuota(j.m.value[:0], q))
+	// Only a storage quota needs the flag. The limit of a batch is always looked up (see
+	// checkBatchQuota).
 	j.progress.quotas, j.setsQuota = j.progress.quotas || !st.Batch, true
 	return nil
 }

@@ -14,6 +14,10 @@ import (
 // Rehearsal executes the commands of one sender one after the other, as an atomic batch would, but
 // without changing the ledger. SQL transactions use it. Unlike a batch, it can continue after a
 // refusal, which changes nothing.
+//
+// A transaction is rehearsed again for later statements. To avoid executing all its earlier
+// commands each time, the caller can pass their net changes of balances to Add, or keep their
+// writes with Keep and Resume (rehearsal_kept.go).
 type Rehearsal struct {
 	// first is the template from which the run of each command is copied.
 	first run
@@ -23,7 +27,7 @@ type Rehearsal struct {
 	// reads wraps state, and records what the current command reads.
 	reads recordingView
 	fx    Effects
-	// changes are the changes of balances by the last command, if its result has gas.
+	// changes are the changes of balances by the last command; see Changes.
 	changes []Change
 	// valued is true if the last command was applied and has a value.
 	valued bool
@@ -33,7 +37,7 @@ type Rehearsal struct {
 	resultBytes int
 	// start is the index of the first entry of the rehearsal.
 	start juno.Index
-	// due is the position in the queue of deadlines at which the next step begins.
+	// due is the position in the queue of deadlines at which the next call of takeDue continues.
 	due journal.Place
 }
 
@@ -70,7 +74,8 @@ func (h *Rehearsal) Bytes() int { return h.state.bytes + h.resultBytes }
 // Writes returns the elements that the last call of Execute or Add changed.
 func (h *Rehearsal) Writes() []Write { return h.fx.Writes }
 
-// Annotated returns Effects.Annotated for the last command.
+// Annotated reports whether the last command has a date other than its commit day, a tag or a
+// label, which queries find through an index (see Effects.Annotated).
 func (h *Rehearsal) Annotated() bool {
 	return h.run.entry != nil && h.fx.Annotated(h.run.entry.Time)
 }
@@ -106,6 +111,8 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 	}
 	result, err := r.execute(c)
 	h.spent += r.progress.spent
+	// The command repeats an earlier one of this rehearsal. An atomic batch would refuse that, and
+	// only ForReading, which sets lasting, allows it.
 	if first, ok := replay.First(&result); ok && first.Index >= h.start && !h.state.lasting {
 		result = refuseTwice.Result()
 	}
@@ -115,6 +122,8 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 		return result, err
 	}
 	h.valued = result.Value != ""
+	// A result has gas if the text does not show all that the command did, as for a program or a
+	// reversal.
 	if result.Gas != 0 {
 		if err := h.noteChanges(); err != nil {
 			return result, err
@@ -131,6 +140,8 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 // for a write of the rehearsal itself, because that index will belong to another entry.
 func (r *run) writerOf(key []byte, index juno.Index) string {
 	if h := r.rehearsal; h != nil && r.progress.follows(juno.RulesHold) {
+		// The writes of earlier rehearsals of the transaction are below this one's, if Keep or
+		// Resume was called.
 		kept, resumed := h.state.base.(*keptWrites)
 		if index == r.entry.Index || h.state.byKey[string(key)] != nil ||
 			resumed && kept.byKey[string(key)] != nil {
@@ -167,14 +178,18 @@ func (h *Rehearsal) noteChanges() error {
 	return nil
 }
 
-// Add changes a balance in entry e by the sum of payments that were tried before. It checks only
-// that the account has the funds for that sum. In an open ledger it creates a missing account, as
-// transfer(…) does.
+// Add adds an amount to a balance, as if in entry e. The amount stands in for earlier commands of
+// the transaction, which are then not executed again. For example, two payments of 3 and 4 from one
+// account become a change of -7. Add checks that the account can pay a negative amount, but checks
+// no guard and no ceiling. In an open ledger it creates a missing account, as transfer(…) does.
 //
-// Nothing proves that those payments had funds. With money that it does not have, a limited reader
-// could probe the ceiling of a hidden account, and so find its balance. From here on the ceilings
-// of hidden accounts are therefore not checked, and their balances need not be changed.
+// The amount comes from the caller, and nothing proves that any payment brought it about. A limited
+// reader could thus give itself money, pay it to a hidden account until the ceiling refuses it, and
+// so find that account's balance. After a call of Add, the rehearsal therefore checks only the
+// ceilings of accounts in the scope. Add ignores a credit of a hidden account, and refuses a debit
+// of one.
 func (h *Rehearsal) Add(e *juno.Entry, c Change) (juno.Result, error) {
+	// ceilings is the set of accounts whose ceilings are checked. It begins as all accounts.
 	h.first.ceilings = h.first.scope
 	r := h.begin(e)
 	var err error
@@ -190,6 +205,7 @@ func (h *Rehearsal) Add(e *juno.Entry, c Change) (juno.Result, error) {
 	return accepted, nil
 }
 
+// add changes a balance in the scope for Rehearsal.Add.
 func (r *run) add(c Change) error {
 	if _, err := r.readCurrency(c.Currency); err != nil {
 		return err

@@ -10,6 +10,7 @@ var refuseNothingDue = refuse(juno.CodeNoEntry, "no deadline has passed")
 
 // takeDue rehearses one step of ending the pending entries whose deadline has passed.
 func (h *Rehearsal) takeDue(r *run) (juno.Result, error) {
+	// Only the first entry of the rehearsal has to find its position in the queue.
 	if r.entry.Index == h.start {
 		if err := h.findDue(); err != nil {
 			return accepted, err
@@ -24,6 +25,7 @@ func (h *Rehearsal) takeDue(r *run) (juno.Result, error) {
 	if err != nil {
 		return result, err
 	}
+	// A step that has found a due deadline has moved on in the queue.
 	if r.progress.due == h.due {
 		return refuseNothingDue.Result(), nil
 	}
@@ -42,7 +44,7 @@ func (h *Rehearsal) findDue() error {
 	h.due = progress.due
 	if progress.Index >= h.start {
 		// The progress has no history, so it is newer than this view of an earlier entry. Search
-		// the whole queue instead.
+		// the whole queue instead. The time 0 would mean that there is no deadline.
 		h.due = journal.Place{Time: 1}
 	}
 	return err

@@ -59,6 +59,8 @@ func keyOfScan(prefix []byte) statekey.Key {
 		// depend on.
 		return ""
 	case k.Kind() == statekey.Balance && bytes.IndexByte(prefix, separator) >= 0:
+		// The prefix includes the whole name of an account, so the scan reads only its balances or
+		// its pending sums. The state key of the account covers them.
 		return k.Lock()
 	}
 	return statekey.Everything
@@ -97,13 +99,17 @@ func (h *Rehearsal) Keys() (read, created, written []string) {
 	var s statekey.Sets
 	for i := range h.fx.Writes {
 		switch w := &h.fx.Writes[i]; {
+		// The flags that payments set in an account are not part of its settings (see stateOfKey).
 		case onlyMarks(w):
 		case w.Before == nil && (KindOf(w.Key) == kindReference || keyOf(w.Key).Overwritten()):
+			// The command has taken the name of a reference, a payment id, an account or a pending
+			// entry.
 			s.Created = append(s.Created, keyOf(w.Key))
 		default:
 			s.Written = append(s.Written, keyOf(w.Key))
 		}
 	}
+	// A command without a value shows the transaction nothing of what it has read.
 	if h.valued {
 		s.Read = slices.Clone(h.reads.scanned)
 		start := 0

@@ -43,9 +43,10 @@ func (r *run) stepDue(before *Progress) bool {
 	case r.entry.Type == juno.EntryMode:
 		return true
 	case r.entry.Type == juno.EntryCommand && len(r.fx.Writes) == 0:
-		// A refusal or a replay must change nothing.
+		// A command without writes, such as most refusals and replays, must remain without any.
 		return false
 	}
+	// Any other entry takes a step only if it is the first in its interval of stepMillis.
 	return r.entry.Time/stepMillis != before.Time/stepMillis
 }
 
@@ -71,6 +72,7 @@ func (r *run) claimStep(before *Progress) error {
 		return err
 	}
 	r.progress.claiming = read.next != ""
+	// An upgrade that ends in its first step stores no position.
 	if stored != nil || r.progress.claiming {
 		r.fx.write(keyUpgrade, stored, journal.AppendUpgrade(r.m.value[:0], read.next))
 	}
