@@ -99,9 +99,9 @@ func (l *Ledger) rebuilding(index juno.Index) error {
 // isInterim reports whether a state lacks history that the archive has.
 func (l *Ledger) isInterim(s *db.Ledger) bool { return l.archive != nil && s.FirstEntry() > 1 }
 
-// awaitsHistory reports whether s is an interim state, and no entries have been given up as lost.
-// If some have, s serves like any state that begins with a snapshot, until the archive has those
-// entries again.
+// awaitsHistory reports whether s is an interim state, and no entries have been given up. An
+// operator can give up entries that the archive has lost. In that case s serves like any state that
+// begins with a snapshot, until the archive has those entries again.
 func (l *Ledger) awaitsHistory(s *db.Ledger) bool {
 	return l.isInterim(s) && len(l.coverage.Last().GivenUp) == 0
 }

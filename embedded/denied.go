@@ -70,6 +70,7 @@ func (l *Ledger) deny(client string, command []byte, reason error) {
 func deniedText(s string) string {
 	s = juno.Clean(s)
 	for i := range s {
+		// The character that begins at i may have up to 4 bytes.
 		if i > deniedTextMax-4 {
 			return s[:i]
 		}

@@ -65,13 +65,39 @@
 //     state's missing history from the archive.
 //   - export*.go, import*.go and update*.go write and read copies of the ledger.
 //
-// They use these further terms. A sync point is an entry at which the state is durable, so that a
-// snapshot can be made of it. The sources are the archive and the copies in Options.RepairFrom. The
-// guard (package takeover) compares the log with the archive, and decides whether the directory may
-// write.
+// They use these further terms:
 //
-// An epoch is a period with one fixed membership. A checkpoint is an entry at which the voters sign
-// the hash of the state. A node is in quarantine, and refuses requests, if the other voters
-// contradict its state or its history. A directory is fenced, and writes nothing, once it has read
-// in the archive that another directory was promoted. A scrub rereads the files to find damage.
+//   - An epoch is a period with one fixed membership. The file of epochs keeps the changes between
+//     them, so that the log may drop those.
+//   - Besides its entries, the log has records, such as certificates and the hard state, which is
+//     what a voter must not forget. A certificate has the votes of a quorum. A commit certificate,
+//     also called a proof, shows that an entry and all before it are committed. It is detached if
+//     it can be checked without the log.
+//   - A checkpoint is an entry at which the voters sign the hash of the state. A sync point is an
+//     entry at which the state is durable, so that a snapshot can be made of it.
+//   - The engine orders the commands. It is Juno's own, whose algorithm is called the core, or
+//     another one such as CometBFT (engine.go). Labels such as H4 and X3 name rules in
+//     docs/SPECIFICATION.md.
+//   - The archive is a copy of the log in a folder or a bucket. The setting log_kept says which
+//     entries the log must keep: all (datadir.KeepAll), the ones that are not archived
+//     (datadir.KeepUnarchived), or just the ones that the node needs. The sources are the archive
+//     and the copies in Options.RepairFrom.
+//   - An interim state begins with a snapshot, and serves while the backfill rebuilds the whole
+//     history from the archive.
+//   - A copy is a directory from a backup or an import, until a node first starts in it. A file
+//     marks it as one (package copymark). A standby is a copy that updates keep current.
+//   - The guard (package takeover) compares the log with the archive, and decides whether the
+//     directory may write. A directory is fenced, and writes nothing, once it has read in the
+//     archive that another directory was promoted to be the writer. It is retired if a recovery has
+//     continued the ledger under a new identity.
+//   - The file "held" remembers a verified position of the log, which exposes a log that was
+//     replaced by an older one (position.go).
+//   - Administrators can halt the ledger, and a resume ends the halt. A pending entry reserves
+//     money, and the node ends it at its deadline, unless a resume has held the deadlines.
+//   - A limited reader is a client that may see only some accounts. Its scope is in the context of
+//     its calls (scope.go).
+//   - A node is in quarantine, and refuses requests, if the other voters contradict its state or
+//     its history. A scrub rereads the files to find damage.
+//   - A witness is a third party that cosigns the history, so that a fork can be detected.
+//   - A function with a parameter of type inside.Key can be called only by Juno's own programs.
 package embedded

@@ -41,10 +41,12 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 	if halted, _, err := l.Halted(context.Background()); halted || err != nil {
 		return err
 	}
+	// These entries have no sender, so the rehearsal needs no real key and no commands.
 	h, err := state.NewMachine().Rehearse(l.db().State(), &juno.KeyRecord{}, 0)
 	if err != nil {
 		return err
 	}
+	// The caller may keep the values of the writes.
 	h.ForReading()
 	// A node appends a term start first, and then no-op entries while deadlines are due.
 	for index, kind := head.Index+1, juno.EntryTermStart; ; index, kind = index+1, juno.EntryNoop {

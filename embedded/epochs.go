@@ -20,6 +20,7 @@ func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The genesis of a recovered ledger has the changes of its predecessors.
 	if len(l.dir.Genesis.Recoveries) > 0 {
 		all = l.dir.Genesis.Epochs(all)
 	}
@@ -101,6 +102,7 @@ func (l *clusterLog) noteEpochs() error {
 // entered is called when the node has started, and whenever a new membership comes into force. It
 // updates the directory's files in the background.
 func (l *Ledger) entered() {
+	// The update may wait long for a quorum, so the job only starts a goroutine for it.
 	l.snapshots.put(func(ctx context.Context) {
 		l.snapshots.beside.Go(func() {
 			err := l.updateMembershipFiles(ctx)

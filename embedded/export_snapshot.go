@@ -116,9 +116,11 @@ func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, err
 	store := l.db()
 	lo, _ := store.Held()
 	head := store.Head()
+	// The ledger has no entry yet.
 	if head.Index < lo {
 		return true, nil
 	}
+	// The state can be read only from lo up to the head.
 	v, err := store.View(ctx, min(max(last, lo), head.Index))
 	if err != nil {
 		return false, err

@@ -17,6 +17,8 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 	if !l.logOnly() {
 		logged, err = l.db().Mode(ctx)
 	}
+	// A halt takes effect without a vote, so the directory may have a newer one than the entries of
+	// the log show.
 	s := halt.InDirectory(l.fsys, l.dir.Path, l.log.wal()).
 		Or(halt.State{Number: logged.Nonce, Halted: logged.Halted})
 	return s.Halted, s.Number, err

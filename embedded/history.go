@@ -132,6 +132,7 @@ func (h history) Entry(index juno.Index) (juno.Entry, error) {
 // Pos implements db.Log.
 func (h history) Pos(index juno.Index) (juno.Pos, error) {
 	pos, err := h.Log.Pos(index)
+	// The node may repair a damaged recent entry from its memory. Then read it again.
 	if h.ledger.repairedFresh(err, index) {
 		pos, err = h.Log.Pos(index)
 	}
@@ -221,6 +222,7 @@ func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained
 				err = h.scanLog(from, to, hashes, next)
 			}
 		}
+		// If the log has dropped the next entry meanwhile, another round reads it from the archive.
 		dropped := errors.Is(err, wal.ErrOutOfRange) && 0 < from && from < to &&
 			from <= h.startAfter(err).Index
 		if !dropped && (err != nil || !more || from >= to) {

@@ -86,6 +86,7 @@ var ErrLogLost = errors.New("the log is gone")
 // A directory gets its log when it is made. Only older releases left the log of a single node to
 // the first start.
 func (l *Ledger) mayBeginLog() error {
+	// A reader may go on too, because it creates the empty log only in memory (see readLog).
 	if !l.dir.LogBegun() && l.alone() && (!l.readOnly || l.reader != nil) {
 		return nil
 	}

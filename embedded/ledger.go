@@ -180,7 +180,8 @@ type Ledger struct {
 	derived   derivedRepairs
 	check     stateCheck
 	damage    damageRecord
-	repairer  *repair.Repairer
+	// repairer repairs the log from the sources.
+	repairer *repair.Repairer
 	// watching counts the goroutines that end with derived.ctx.
 	watching sync.WaitGroup
 	// scrubber is nil for a reader.
@@ -192,6 +193,7 @@ type Ledger struct {
 	closeOnce sync.Once
 	closeErr  error
 
+	// registry lists the running queries of the client protocol; see internals.Registry.
 	registry atomic.Pointer[activity.Registry]
 }
 
@@ -224,6 +226,7 @@ func Open(path string, o Options) (*Ledger, error) {
 func (l *Ledger) openLocked(o Options) (*Ledger, error) {
 	if o.Resume != nil {
 		l.resuming.Store(true)
+		// The resume makes this directory the only writer.
 		o.intent |= takeover.Hold
 	}
 	if err := l.startAll(o); err != nil {
@@ -257,9 +260,12 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.readIdentity(o.keyless); err != nil {
 		return err
 	}
+	// The backup of an earlier release is recognized by a missing file, which the start may create.
+	// So its mark must first say that it is a backup.
 	if err := takeover.KeepBackup(l.fsys, l.dir.Path); err != nil {
 		return err
 	}
+	// The backup of a cluster's voter has forgotten its later votes, and must not vote again.
 	l.readOnly = l.readOnly || l.checkVoter() != nil
 	l.repairer.Named = o.RepairFrom
 	// The start may replace a damaged control file. The first check reports the damage, and the
@@ -353,6 +359,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if o.Warn == nil {
 		o.Warn = func(string) {}
 	}
+	// The genesis of a recovered ledger includes its recoveries, which must be verified before they
+	// are used.
 	if len(dir.Genesis.Recoveries) > 0 {
 		if _, err := verify.FromGenesis(dir.Genesis, juno.ClusterID{}); err != nil {
 			return nil, fmt.Errorf("genesis of %s: %w", dir.Path, err)
@@ -416,6 +424,7 @@ func (l *Ledger) openLog() error {
 	}
 	o := l.logOptions()
 	log, err := wal.OpenUnmended(o)
+	// If the directory remembers a position, it once had a log, and a missing log is lost.
 	if errors.Is(err, wal.ErrNoLog) && o.Held == (juno.Pos{}) {
 		if err := l.mayBeginLog(); err != nil {
 			return err

@@ -38,6 +38,7 @@ type confirmation struct {
 // if the archive has not confirmed the entries yet. It returns index itself if no confirmation is
 // needed.
 func (l *clusterLog) confirmed(index juno.Index) juno.Index {
+	// The log drops only whole segments, so last may be before index.
 	last := l.wal().InternalDroppable(inside.Key{}, index+1)
 	if last <= l.Start().Index || !l.confirms() {
 		return index

@@ -69,6 +69,8 @@ func (l *clusterLog) deletable(needless juno.Index) juno.Index {
 	case datadir.KeepAll:
 		return 0
 	case datadir.KeepUnarchived:
+		// The archive has lost entries or was begun again, or the record of its contents is
+		// damaged.
 		if l.readBack.coverage.Last().Distrusted() {
 			return 0
 		}

@@ -35,6 +35,8 @@ const (
 func (l *clusterLog) retainIfNeeded() error {
 	ctx, cancel := context.WithTimeout(context.Background(), consultEvery)
 	defer cancel()
+	// Where deletions need a confirmation (log_confirm.go), the archive must deliver the entries
+	// once more.
 	if !l.mustRetain() && (!l.confirms() || l.archiveHolds(ctx, l.lastProven())) {
 		return nil
 	}
@@ -162,6 +164,7 @@ func (l *Ledger) retainedLogs() (all []retainedLog) {
 	for _, name := range names {
 		r := retainedLog{path: filepath.Join(parent, name)}
 		_, err := fmt.Sscanf(name, retainedFormat, &r.first, &r.last)
+		// Reset names a log 0-0 if it cannot read it. The entries of such a log are unknown.
 		if err == nil && r.first > 0 {
 			all = append(all, r)
 		}

@@ -149,5 +149,6 @@ func (l *Ledger) adoptNodeKey() error {
 // quorum of its voters knows of the epoch. Until then this node may be the only one that does, and
 // the others may know it by its previous key.
 func hasCommittedInEpoch(s *cluster.Status) bool {
+	// s.Base is the position after which the current term began.
 	return s.TermKnown && s.Term.Epoch() == s.Config.Epoch && s.Committed.Index > s.Base.Index
 }

@@ -104,6 +104,7 @@ func (l *Ledger) signQuery(ctx context.Context, r *juno.QueryReceipt) error {
 	if err != nil {
 		return err
 	}
+	// The node signs as a voter of the current epoch, even if the entry is from an earlier one.
 	by.Node, by.Term = l.id, max(r.Header.Term, juno.TermOf(epoch, 0))
 	by.Sign(key, l.cluster)
 	r.Readings = []juno.Reading{by}

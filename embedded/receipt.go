@@ -142,6 +142,8 @@ func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 	if errors.Is(err, db.ErrRange) {
 		return false, nil
 	}
+	// Only an entry that has ended pending entries has gas in its result. Those entries may belong
+	// to any client.
 	return result.Gas != 0 && !scope.From(ctx).Limited(), err
 }
 
@@ -185,6 +187,8 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 			return err
 		}
 	}
+	// A recovery changes the ledger hash, and the cosigners have signed under the hash of the
+	// entry's epoch.
 	cosigned, ledger := deal.Cosigned(&c), l.dir.Genesis.IDOf(r.Entry.Term.Epoch())
 	for i := range c.Cosigners {
 		record, known, err := l.db().Key(ctx, c.Cosigners[i].Key)

@@ -20,6 +20,8 @@ import (
 // the node to the network adds the fields about the network.
 func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	status := l.Status()
+	// The hash is read without the caller's scope. The end of this function removes what a limited
+	// reader may not see.
 	at, hash, err := l.ProjectedHash(scope.Lift(ctx))
 	rules, errRules := l.db().Rules(ctx)
 	// A damaged state that this ledger will rebuild is no error. The report shows it as stalled.

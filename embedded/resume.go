@@ -23,10 +23,13 @@ func InternalOpenFor(
 // admitChange asks the guard whether an entry of the administrators may be appended. For a resume
 // it also calls Guard.Confirm, which makes the only voter the writer, as a resume at a start does.
 func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
+	// The resume of Options.Resume needs no confirmation, because the start has already made this
+	// directory the writer.
 	if err := l.guard.CheckFence(); err != nil || kind != juno.EntryMode || l.resuming.Load() {
 		return err
 	}
 	m, err := juno.ParseModeChange(payload)
+	// A halt, an upgrade and a change of client protection are not resumes.
 	if err != nil || m.Halted || m.Rules != 0 || m.ProtectClients != nil {
 		return err
 	}

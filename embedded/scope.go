@@ -15,6 +15,7 @@ func (l *Ledger) AsReader(ctx context.Context, key juno.KeyID) (context.Context,
 	if known || l.node == nil {
 		return reader, nil
 	}
+	// A key is valid from the entry after the one that registers it.
 	if record, logged := l.node.Key(key); logged && record.From > 0 {
 		if err := l.AwaitExecuted(ctx, record.From-1); err != nil {
 			return nil, err

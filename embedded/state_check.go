@@ -38,7 +38,8 @@ type stateCheck struct {
 	checkpoint atomic.Pointer[statecheck.Verdict]
 	// executedTime is the time of the newest executed entry. backfill.executing guards it.
 	executedTime juno.Millis
-	// readiness is the other input of the node's verdict, besides the quarantine.
+	// readiness decides, together with the quarantine, whether the node serves requests
+	// (state_verdict.go).
 	readiness readiness
 
 	// mu guards transport, and the contents of samples and received.
@@ -136,6 +137,7 @@ func (l *Ledger) watchStates(ctx context.Context) {
 	l.loadOutcomes()
 	defer func() { l.recordEngineRejection(l.node.Err()) }()
 	l.check.applied = l.db().Applied()
+	// inherited is true if an earlier run has begun the quarantine.
 	inherited := l.check.refusal() != nil
 	for tick := time.Tick(compareEvery); ; {
 		select {

@@ -20,7 +20,9 @@ import (
 
 var _ optional.StateRebuilder = (*states)(nil)
 
-// RebuildState implements optional.StateRebuilder.
+// RebuildState implements optional.StateRebuilder. The node calls it if the voters have signed
+// another hash at a checkpoint. It leaves the verdict for watchStates, and returns false if a
+// rebuild has already failed to help.
 func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 	if s.check.incurable.Load() {
 		return false
@@ -31,7 +33,8 @@ func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 	return true
 }
 
-// obeyVerdict begins or ends a quarantine.
+// obeyVerdict acts on a comparison with the voters. If they confirm the state, it ends any
+// quarantine. If they contradict the state, it begins or continues one.
 func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	c, cause := &l.check, v.Err()
 	switch {

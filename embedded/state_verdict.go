@@ -10,6 +10,10 @@ import (
 
 // readiness holds the results of the readiness checks that the owner of the node's transport makes.
 // A ledger that nobody checks has no outage.
+//
+// They are an input of the health.Verdict that this file computes, which tells the node's ports
+// whether to serve reads and writes. That is not the statecheck.Verdict of state_check.go, which
+// compares state hashes.
 type readiness struct {
 	outage health.Outage
 	// keyRefused is true if the newest check has found health.KeyRefused.

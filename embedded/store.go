@@ -115,6 +115,9 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 		l.noteBackfill(err)
 	}
 	opened, err := db.Open(l.dbOptions())
+	// db.ErrBehind means that the log has dropped the entries that follow the stored state.
+	// db.ErrDiverged means that the state contradicts the log, and db.ErrNoBase that a shortened
+	// log has no snapshot to begin with.
 	if tiered && l.reader == nil && errors.Is(err, db.ErrBehind) {
 		opened, err = l.openBehind()
 	}
