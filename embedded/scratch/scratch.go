@@ -25,8 +25,8 @@ type Ledger struct {
 	now atomic.Int64 // in milliseconds
 }
 
-// Start creates a ledger at the present time. The first client is its operator; without any, that
-// is "operator".
+// Start creates a ledger whose clock shows the present time, with a client for each name. The first
+// client is the ledger's operator. Without names, there is one client, named "operator".
 func Start(clients ...string) (*Ledger, error) {
 	if len(clients) == 0 {
 		clients = []string{"operator"}
@@ -69,6 +69,7 @@ func (l *Ledger) Advance(ctx context.Context, d time.Duration) error {
 	if _, err := clock.Apply(ctx, api.Text(`(list "the clock was advanced")`)); err != nil {
 		return err
 	}
+	// The ledger ends due entries in log entries of its own, so check again after each new one.
 	for {
 		head := l.Head().Index
 		due, err := l.hasDue(ctx, now)

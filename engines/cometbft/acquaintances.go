@@ -61,7 +61,7 @@ func (k *acquaintances) note(peer p2p.ID, node juno.NodeID, key juno.PublicKey) 
 	return true
 }
 
-// add notes in the file that a membership names a peer by a key.
+// add records that a peer is a member with the given key. If the key is new, it rewrites the file.
 func (k *acquaintances) add(peer p2p.ID, node juno.NodeID, key juno.PublicKey) error {
 	if !k.note(peer, node, key) {
 		return nil

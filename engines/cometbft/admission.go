@@ -32,13 +32,16 @@ type admission struct {
 	shown  []juno.PublicKey
 	pinned map[p2p.ID]string // the addresses of the peers that config.toml names
 
-	mu   sync.Mutex
+	mu sync.Mutex
+	// told has the newest introduction that each member has sent over Juno's transport.
 	told map[juno.NodeID]toldIntroduction
 	// newcomers has, by address, the start times of the connections that are not admitted yet.
 	newcomers map[netip.Addr][]time.Time
-	dialed    map[p2p.ID]time.Time
+	// dialed has the time of the last outbound connection to each peer; see dialEvery.
+	dialed map[p2p.ID]time.Time
 	// banned has the time at which the ban of each peer ends.
 	banned map[p2p.ID]time.Time
+	// before has the keys with which pinned peers were members, in this run or an earlier one.
 	before acquaintances
 }
 
@@ -67,12 +70,13 @@ const (
 	// stays until the next check, because it may be about to announce its new key.
 	admissionEvery = 2 * time.Second
 	// bannedFor is how long a member is banned after it has sent a wrong chunk of a state. It can
-	// do so only once in that time, so the transfer can finish. The ban ends because the chunk may
-	// have been right for a snapshot that was abandoned.
+	// do so only once in that time, so the transfer can finish. The ban is not permanent because
+	// the member may be correct: its chunk may have belonged to a snapshot that this node had
+	// abandoned.
 	bannedFor = 10 * time.Minute
 	// addressQuery is the prefix of the ABCI query with which CometBFT filters addresses.
 	addressQuery = "/p2p/filter/addr/"
-	// introductionKey is where a peer's introduction is kept.
+	// introductionKey is the key under which a p2p.Peer stores its introduction.
 	introductionKey = "juno"
 	// heartbeatsMark follows the introduction of a node that sends heartbeats. Earlier releases
 	// skip it.
@@ -166,6 +170,7 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 	}
 	go closeOnQuit(p, a.node.comet.Quit())
 	a.mu.Lock()
+	// The connection is admitted, so its address has one fewer among the newcomers.
 	if from, ok := netip.AddrFromSlice(p.RemoteIP()); ok && len(a.newcomers[accounted(from)]) > 0 {
 		a.newcomers[accounted(from)] = a.newcomers[accounted(from)][1:]
 	}
@@ -191,7 +196,8 @@ func closeOnQuit(p p2p.Peer, quit <-chan struct{}) {
 	}
 }
 
-// admits reports whether a peer may be connected.
+// admits reports whether a peer may be connected. The keys that count are the ones in its
+// handshake, any that it has announced since, and any that were recorded for it.
 func (a *admission) admits(peer p2p.ID, who introduction) bool {
 	a.mu.Lock()
 	if t := a.told[who.node]; t.peer == peer {
@@ -213,10 +219,12 @@ func (a *admission) admits(peer p2p.ID, who introduction) bool {
 		}
 		return true
 	}
+	// This node may not have heard of the peer's membership yet. But a peer that an earlier
+	// membership named, and the present one does not, was removed or has lost its key.
 	return pinned && a.isBehind() && !a.knew(&who)
 }
 
-// remember notes which member a peer of config.toml is.
+// remember records that a peer of config.toml is the member m, if it has shown m's key.
 func (a *admission) remember(peer p2p.ID, m juno.Member, shown []juno.PublicKey) {
 	if !slices.Contains(shown, m.Public) {
 		return

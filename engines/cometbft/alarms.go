@@ -16,7 +16,8 @@ import (
 	"juno/cluster"
 )
 
-// alarmsMax bounds the alarms that are kept.
+// alarmsMax bounds the alarms that are kept. An alarm is a warning for the operator, which the
+// node's status shows.
 const alarmsMax = 100
 
 // raise adds an alarm, unless it repeats the newest one.
@@ -44,9 +45,11 @@ func (n *Node) FinalizeBlock(
 	return n.application.FinalizeBlock(ctx, r)
 }
 
-// checkRecord looks for the first vote of this node after its record, in the commit of a block. If
-// that vote is older than the start, the directory is an old copy. Comparing heights would not do,
-// because a node that catches up votes again for blocks that are long decided.
+// checkRecord detects a node that was started from an old copy of its directory. It looks for a
+// vote of this node in the commit of a block above the height that the voting record had at the
+// start. If the first such vote is older than the start, the key has cast a vote that the record
+// lacks. The height alone would not show that, because a node that catches up votes again for
+// blocks that are long decided.
 func (n *Node) checkRecord(height int64) {
 	comet := n.stores.Load()
 	if comet == nil || height <= n.recorded {
@@ -61,6 +64,7 @@ func (n *Node) checkRecord(height int64) {
 			n.raise(time.Now(), "the key of this node has cast votes that its voting record "+
 				"lacks, as in an old copy: give it a new key with juno node recover")
 		}
+		// Only the first vote is checked, so all later calls return at once.
 		n.recorded = math.MaxInt64
 	}
 }

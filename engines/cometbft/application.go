@@ -33,7 +33,7 @@ type application struct {
 	changed func(*block)
 	notary  *notary
 
-	// keyring is a copy of the clients' keys, which never changes.
+	// keyring is a copy of the clients' keys. A copy is never modified, only replaced.
 	keyring atomic.Pointer[juno.Keyring]
 	// committed records up to which block CometBFT has committed; see heights.
 	committed heights
@@ -48,7 +48,7 @@ type application struct {
 	finalized int64 // height of the newest block that was executed
 }
 
-// codeRefused is the code of a transaction that brings nothing into the log.
+// codeRefused is the ABCI code of a refused transaction or query.
 const codeRefused = 1
 
 // Info implements abci.Application.
@@ -66,7 +66,8 @@ func (a *application) Info(
 	if held > a.chain.document.InitialHeight {
 		r.LastBlockHeight = held - 1
 	}
-	// If the file of heights shows that CometBFT has committed the block, there is no need.
+	// If the file of heights shows that CometBFT has committed that block, it need not be delivered
+	// again. Later blocks up to the noted height have added no entries, so the state is the same.
 	if noted := a.committed.read(); noted >= held && noted > 0 {
 		_, state, err := a.options.StateHash(ctx)
 		if err != nil {
@@ -77,7 +78,8 @@ func (a *application) Info(
 	return r, nil
 }
 
-// height returns the height of the newest block that the log holds entries of, 0 for none.
+// height returns the height of the block that has brought the ledger to the end of its log, or 0 if
+// no block has added an entry yet.
 func (a *application) height() (int64, error) {
 	if a.tip.Index == 0 {
 		return 0, nil
@@ -112,6 +114,7 @@ func (a *application) CheckTx(
 	}
 	all, errs := a.read([][]byte{r.Tx})
 	err := errs[0]
+	// Steps are added by the proposer of a block, and never come from the mempool.
 	if err == nil && all[0].steps > 0 {
 		all[0], err = nil, errStepsPlace
 	}
@@ -161,7 +164,7 @@ func (a *application) Commit(
 	return &abci.ResponseCommit{}, nil
 }
 
-// warn notes that the file of heights was not written.
+// warn logs an error, if there is one, in writing the file of heights or removing a temporary file.
 func (a *application) warn(err error) {
 	if err != nil {
 		a.log.Warn("the next start executes more blocks again", "err", err)

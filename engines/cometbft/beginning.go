@@ -27,12 +27,13 @@ type beginning struct {
 	// state is the state hash before the first block.
 	state juno.Hash
 	// last is the last entry before the first block, or zero if the ledger did not move.
-	last   juno.Pos
-	halt   uint64 // see Origin
-	rounds int64  // see Origin.Rounds; 0 for a ledger that did not move
+	last juno.Pos
+	// halt is Origin.Halt, or 0 if the ledger did not move.
+	halt   uint64
+	rounds int64 // see Origin.Rounds; 0 for a ledger that did not move
 }
 
-// moved is the part of genesis.json that is Juno's own.
+// moved is Juno's own part of genesis.json, the member app_state. Entry and Hash are Origin.Last.
 type moved struct {
 	Entry juno.Index `json:"entry,string"`
 	Hash  string     `json:"hash"`
@@ -91,7 +92,7 @@ func parseBeginning(text []byte) (*beginning, error) {
 // heightOf returns the height of the block whose entries have the term t.
 func (b *beginning) heightOf(t juno.Term) int64 { return int64(t.Round()) - b.rounds }
 
-// newBeginning returns the beginning for a ledger that has no entry yet.
+// newBeginning returns the beginning of a ledger that has run on CometBFT from its genesis.
 func newBeginning(g *juno.Genesis) (*beginning, error) {
 	elements, err := state.Genesis(g)
 	if err != nil {

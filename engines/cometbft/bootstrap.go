@@ -26,8 +26,10 @@ import (
 type bootstrap struct {
 	ends       []juno.EpochChange // of all epochs up to the checkpoint
 	checkpoint *juno.CheckpointCertificate
+	// last is the header of the block, and next the header of the following one, which has the
+	// state hash after the block.
 	last, next *types.SignedHeader
-	// turns belong to the next block and the one after it. They are not signed.
+	// turns decide who proposes the next block and the one after it. No signature covers them.
 	turns [2]turns
 	// state is CometBFT's state after the block. The method check computes it.
 	state sm.State
@@ -117,7 +119,8 @@ func decodeHeader(d *juno.Decoder) *types.SignedHeader {
 	return h
 }
 
-// errNotYet says that the next two blocks are not there yet.
+// errNotYet says that a bootstrap cannot be built yet. The commit of the next block is stored only
+// with the block after that, so two further blocks must exist.
 var errNotYet = errors.New("the next two blocks are missing")
 
 // newBootstrap reads what CometBFT holds about the state after a block.
@@ -153,6 +156,7 @@ func newBootstrap(height int64, blocks *store.BlockStore, states sm.Store) (*boo
 // are already proven, and is extended with the new ones.
 func (b *bootstrap) check(members *verify.Memberships, chain *types.GenesisDoc) error {
 	for i := range b.ends {
+		// ends[i] ends epoch i. Skip the ends that are already proven.
 		if known := members.Newest().Config().Epoch; uint32(i) < known {
 			continue
 		}
@@ -178,6 +182,8 @@ func (b *bootstrap) check(members *verify.Memberships, chain *types.GenesisDoc) 
 		ChainID: chain.ChainID, InitialHeight: chain.InitialHeight,
 		LastBlockHeight: last.Height, LastBlockID: last.Commit.BlockID, LastBlockTime: last.Time,
 		LastValidators: sets[0], Validators: sets[1], NextValidators: sets[2],
+		// CometBFT looks up validators and parameters at the height of their last change. This node
+		// will have no earlier heights, so both count as having just changed.
 		LastHeightValidatorsChanged: next.Height + 1, ConsensusParams: *chain.ConsensusParams,
 		LastHeightConsensusParamsChanged: next.Height,
 		AppHash:                          next.AppHash, LastResultsHash: next.LastResultsHash,

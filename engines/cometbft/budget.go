@@ -5,13 +5,18 @@ import (
 	"juno/internal/command/cost"
 )
 
-// budgets is the gas that each client has in a proposed block. It stays near cost.Budget, which
-// bounds the delay for the others. That is the proposer's choice: a block with more is valid.
+// budgets is the estimated gas that each client has used in a block that this node proposes.
+// Keeping it near cost.Budget bounds the time for which one client can delay the others. The limit
+// is the proposer's own choice: a block that exceeds it is valid.
 type budgets map[string]int64
 
-// admits charges a transaction to its client, and reports whether it fits. After one that does not,
-// none of that client does, which keeps their order. Payments fit until the budget is
-// exceeded, so that one program's window of them takes one block.
+// admits charges a transaction to its client, and reports whether it fits into the block. Once a
+// transaction does not fit, no later command of that client does, which keeps their order.
+// Transactions without commands always fit.
+//
+// A transaction of variable cost, such as a program, must end within the budget. Any other one,
+// such as a batch of payments, need only begin within it, so that the payments that a client has
+// sent together tend to share a block.
 func (b budgets) admits(t *transaction, ring *juno.Keyring) bool {
 	if t.steps > 0 {
 		return true

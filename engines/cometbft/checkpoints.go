@@ -40,7 +40,8 @@ func (b *block) isCheckpoint(chain *beginning) bool {
 	return before/every < last/every || before > 0 && before == chain.last.Index
 }
 
-// checkpoint keeps the state after the newest block, and signs it.
+// checkpoint keeps the state after the newest block, and has the notary sign it. It does nothing if
+// the log ends inside a client's batch, where no checkpoint can be taken.
 func (n *Node) checkpoint() error {
 	root, whole, err := n.options.States.Checkpoint(n.tip)
 	if err != nil || !whole {
@@ -49,6 +50,8 @@ func (n *Node) checkpoint() error {
 	return n.notary.checkpoint(n.tip, root)
 }
 
+// checkpoint makes the state hash root at a position this node's newest checkpoint. It signs the
+// checkpoint if the node was a voter for that entry, and sends it to the others.
 func (n *notary) checkpoint(at juno.Pos, root juno.Hash) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -120,6 +123,7 @@ func (n *notary) certify() error {
 	k := &juno.CheckpointCertificate{
 		Epoch: mine.Epoch, Index: mine.Index, Hash: mine.Hash, StateRoot: mine.StateRoot,
 	}
+	// Collect one quorum of matching votes. Their signatures were not verified on arrival.
 	for _, m := range config.Voters {
 		p := n.states.votes[m.ID]
 		if p == nil || !p.agrees(mine) || len(k.Votes) == config.Quorum() {

@@ -10,10 +10,13 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// The channels of blocks and of transactions each have a second one with zstd frames. A
-// peer lists its channels in the handshake, so one of release 0.6.0 gets the plain ones. All
-// messages of a channel take the same way, because a proposal must arrive before its parts.
-// The ids stay below 0x80, because CometBFT's limit for a packet allows them only one varint byte.
+// compressedBit is set in the id of a CometBFT channel to give the id of its compressed form, whose
+// messages are zstd frames. The channels for blocks and for transactions each have such a form. A
+// peer lists its channels in the handshake, so a peer of release 0.6.0 gets the plain ones.
+//
+// Even small messages are compressed, because the order is kept only within a channel, and a
+// block's proposal must arrive before its parts. The ids stay below 0x80, because CometBFT's size
+// limit for a packet assumes an id of one varint byte.
 const compressedBit = 0x04
 
 // The options are constant, so the constructors do not fail.
@@ -42,7 +45,8 @@ func (t compressedChannel) descriptor() *p2p.ChannelDescriptor {
 	return &c
 }
 
-// compress returns the form of a message that a peer understands.
+// compress returns a message in compressed form if the peer has a compressed channel for it, and
+// otherwise unchanged.
 func compress(to p2p.Peer, e p2p.Envelope) p2p.Envelope {
 	info, _ := to.NodeInfo().(p2p.DefaultNodeInfo)
 	if !info.HasChannel(e.ChannelID | compressedBit) {
@@ -57,7 +61,8 @@ func compress(to p2p.Peer, e p2p.Envelope) p2p.Envelope {
 	return e
 }
 
-// receive hands a message to a reactor, under the limits of the plain channel.
+// receive passes a message to a reactor. It first decompresses a message of the compressed channel,
+// and applies the size limit and the filter of the plain channel to it.
 func (t compressedChannel) receive(r p2p.Reactor, e p2p.Envelope) error {
 	frame, ok := e.Message.(*gogotypes.BytesValue)
 	if !ok {

@@ -18,8 +18,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// silentConnectionMax is how long a connection is kept to a member that is silent on both
-// transports. CometBFT would keep it for minutes, and refuse the member's next one as a duplicate.
+// silentConnectionMax is how long a CometBFT connection may be idle, while its member sends no
+// heartbeats either, before it is closed. CometBFT would keep it for minutes, and refuse the
+// member's next connection as a duplicate.
 const silentConnectionMax = 2 * emptyBlocksEvery
 
 // addressedTransport is a cluster.Transport that knows the addresses in force, after flags and
@@ -58,7 +59,8 @@ func (n *Node) keepConnected() {
 	lines := n.comet.Switch().(*p2p.Switch)
 	for {
 		select {
-		// Two members that dial each other at the same moment may refuse both connections.
+		// The pause is random, because two members that dial each other at the same moment may
+		// refuse both connections.
 		case <-time.After(rand.N(2 * heartbeatEvery)):
 		case <-n.life.Done():
 			return
@@ -69,6 +71,7 @@ func (n *Node) keepConnected() {
 			p := lines.Peers().Get(known.peer)
 			n.noteLink(m, known, p != nil)
 			switch {
+			// A member cannot be dialled before a heartbeat has given its peer ID.
 			case m.ID == n.options.ID || known.peer == "":
 			case p == nil && known.alive():
 				go n.dial(lines, m, known.heartbeat) // it ends with the handshake's timeout
@@ -106,6 +109,8 @@ type missingLink struct {
 	since   time.Time
 }
 
+// noteLink records in n.unlinked whether a member that sends heartbeats lacks a connection, and
+// since when.
 func (n *Node) noteLink(m juno.Member, known member, linked bool) {
 	if linked || m.ID == n.options.ID || known.peer == "" || !known.alive() {
 		n.unlinked.Delete(m.ID)

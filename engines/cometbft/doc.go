@@ -12,9 +12,10 @@
 // [Engine] replaces the consensus below package embedded. Everything above stays as it is: the log,
 // the state machine with its contracts, SQL, snapshots, and the client protocol.
 //
-// A *transaction* is what one signature covers: a command, a whole batch of a client, or a change
-// of keys, membership or mode. Its bytes are version (1), number of entries (uvarint), and of each
-// entry its type (1) and payload (length-prefixed). Numbers in parentheses are lengths in bytes.
+// A *transaction* is a command, a whole batch of a client, or a change of keys, membership or mode.
+// The *mode* says whether the ledger is halted, and which version of its *rules* is in force. The
+// bytes of a transaction are version (1), number of entries (uvarint), and for each entry its type
+// (1) and payload (length-prefixed). Numbers in parentheses are lengths in bytes.
 //
 // A *block* appends the entries of its transactions to the log, in their order. They get the
 // block's time, and a term that consists of the epoch and the block's height. An *epoch* is the
@@ -47,7 +48,17 @@
 // one, and sends none. An observer that lags fetches many blocks at once (follow.go).
 //
 // The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
-// against which new entries are validated before they are written.
+// against which new entries are validated before they are written. The *tip* is the index and chain
+// hash of the log's last entry.
+//
+// A cluster.Proposal is a transaction that a client has given to this node, with the means to
+// answer that client. It is unrelated to CometBFT's proposal of a block. A client numbers its
+// commands with *request numbers*, each of which is executed at most once. An *observer* is a
+// member that does not vote. A *frame* is a message on Juno's own transport.
+//
+// Two files in the home record progress. The *voting record* has the last vote that the node signed
+// for CometBFT, so that it never signs a conflicting one. The *file of heights* has a height up to
+// which CometBFT has committed the blocks (heights.go).
 //
 // # Guarantees
 //

@@ -15,31 +15,36 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// If pending entries are due at a block's time, the proposer begins the block with a transaction of
-// no-op entries, the steps. A proposer that leaves them out only delays them until the next
-// proposer's turn.
+// This file makes deadlines pass. If pending entries are due at a block's time, the proposer begins
+// the block with a transaction of no-op entries, the steps. A proposer that leaves them out only
+// delays them until the next proposer's turn.
 
 const (
-	// dueLook is how often a validator looks whether a deadline has passed.
+	// dueLook is how often a node checks whether a deadline has passed.
 	dueLook = 50 * time.Millisecond
 	// wakeAgain is how long the wake transaction may go unchecked before it is replaced. The
 	// mempool can silently drop a transaction that it has accepted.
 	wakeAgain = 2 * time.Second
 	// blockLagMax is how far the time of a block may be behind the proposer's clock if the block is
-	// to hold transactions. An idle ledger has a block in half of that.
+	// to hold transactions. A block's time comes from the votes for the previous block, so after an
+	// outage it is old, and the entries would get that old time. An idle ledger makes a block in
+	// half of blockLagMax.
 	blockLagMax = 2 * emptyBlocksEvery
 	// deferralsMax is how many blocks in a row a proposer leaves empty for that reason: its own
 	// clock may be wrong, and a validator that holds the time back must not stop the ledger.
 	deferralsMax = 8
 )
 
-// deadlines is the application's state of time. It is guarded by application.mu.
+// deadlines is the application's state for processing deadlines. It is guarded by application.mu.
 type deadlines struct {
-	// round is the number of steps in the next block.
-	round     int
+	// round is the number of steps in the next block that has any. It is unrelated to CometBFT's
+	// rounds.
+	round int
+	// deferrals counts this node's empty proposals in a row; see deferralsMax.
 	deferrals int
-	// wake is in the mempool while something is due, because only a transaction makes an idle
-	// CometBFT propose. It never gets into a block or to a peer. nil: there is none.
+	// wake is a dummy transaction that stays in the mempool while something is due, because only a
+	// transaction makes an idle CometBFT propose at once. It never gets into a block or to a peer.
+	// It is nil if there is none.
 	wake     []byte
 	wakes    uint64    // makes each one differ, since the mempool remembers them
 	wakeSeen time.Time // when wake was made or last checked
@@ -68,6 +73,7 @@ func (a *application) propose(r *abci.RequestPrepareProposal, now time.Time) [][
 	}
 	steps := slices.Repeat([]juno.Entry{{Type: juno.EntryNoop}}, max(1, a.round))
 	txs := a.choose(append([][]byte{appendTransaction(nil, steps)}, r.Txs...))
+	// CometBFT's transactions alone may fill the block, so the last ones make way for the steps.
 	for len(txs) > 0 && types.ComputeProtoSizeForTxs(types.ToTxs(txs)) > r.MaxTxBytes {
 		txs = txs[:len(txs)-1]
 	}
@@ -87,8 +93,8 @@ func (c *txChecker) checkSteps() error {
 
 var errStepsPlace = errors.New("noop entries are the proposer's, and come first in a block")
 
-// apply executes the entries of a block. It sets the number of steps in the next block from the
-// time that these steps took.
+// apply executes the entries of a block. It executes the steps separately, to measure them: if
+// deadlines are still due afterwards, their duration sets the number of steps in the next block.
 func (a *application) apply(b *block) error {
 	steps := 0
 	for steps < len(b.entries) && b.entries[steps].Type == juno.EntryNoop {
@@ -143,7 +149,8 @@ func (a *application) nextWake(now time.Time) []byte {
 	return a.wake
 }
 
-// checkWake is CheckTx for the transaction wake, which CometBFT asks again after each block.
+// checkWake is CheckTx for the wake transaction. CometBFT checks it again after each block, and
+// removes it from the mempool once it is refused.
 func (a *application) checkWake() *abci.ResponseCheckTx {
 	if now := time.Now(); a.dueBy(now) {
 		a.wakeSeen = now

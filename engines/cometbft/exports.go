@@ -16,9 +16,10 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// exports carries exports of the log between members, because a new node has no client's key. The
-// receiver repeats its request for each chunk. A lost frame ends the stream, and the restore
-// continues it with another member.
+// exports transfers exports of the log between members, over Juno's transport. A new node cannot
+// request one as a client would, because it has no client's key. The receiver sends the same
+// request again for each chunk, which paces the sender. A lost frame ends the stream by a timeout,
+// and the restore then continues with another member.
 type exports struct {
 	node *Node
 
@@ -36,11 +37,13 @@ type exportChunk struct {
 	data   []byte
 }
 
+// These are the values of exportChunk.status.
 const chunkMore, chunkEnd, chunkFailed = 0, 1, 2
 
 const exportChunkBytes = 256 << 10
 
-// exportChunkWithin also leaves the receiver the time to execute a chunk.
+// exportChunkWithin is how long either side waits for the other. It includes time for the receiver
+// to execute a chunk.
 var exportChunkWithin = 20*time.Second + transit.Time(exportChunkBytes, 0)
 
 var errExportSilent = errors.New("the export has timed out")
@@ -73,7 +76,8 @@ func (e *exports) ExportAfter(
 	}
 }
 
-// receive takes a frameChunk. It returns at once.
+// receive handles a frameChunk. It does not block: a chunk of another stream, or one that was not
+// requested yet, is dropped.
 func (e *exports) receive(d *juno.Decoder) {
 	stream, c := d.U64(), exportChunk{d.U8(), d.Bytes(exportChunkBytes)}
 	e.mu.Lock()
@@ -83,7 +87,8 @@ func (e *exports) receive(d *juno.Decoder) {
 	}
 }
 
-// serve takes a frameExport. It returns at once.
+// serve handles a frameExport, without blocking. A request with a new stream number starts an
+// upload, and cancels the member's previous one. A repeated request releases the next chunk.
 func (e *exports) serve(to juno.NodeID, d *juno.Decoder) {
 	stream, after, upto := d.U64(), juno.Index(d.U64()), juno.Index(d.U64())
 	ledger, ok := e.node.options.Machine.(optional.ExportedLedger)

@@ -52,6 +52,8 @@ func (a *application) finalize(
 		return nil, err
 	}
 	b := &block{height: r.Height, time: r.Time, before: a.prefix.Config()}
+	// held is the height of the newest block in the log. After a restart CometBFT may deliver that
+	// block again, and it must not be executed twice.
 	switch {
 	case r.Height < held:
 		return nil, fmt.Errorf("the log goes on to block %d already: the blocks of CometBFT are "+
@@ -82,6 +84,7 @@ func (a *application) finalize(
 
 // extend brings the transactions of a block into the log, and executes them when they are durable.
 func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
+	// The times of entries never decrease.
 	now := max(juno.Millis(r.Time.UnixMilli()), a.time)
 	a.epoch = a.prefix.Config().Epoch
 	all, errs := a.read(r.Txs)

@@ -16,16 +16,18 @@ import (
 	"juno"
 )
 
-// CometBFT's gossip gives a node that is behind one block per round trip, and nearby voters make
-// blocks faster. So an observer asks for many at once, on a channel that releases up to 0.7.0 do
-// not list in their handshake. A message is its kind (1), the first height (8), and in an answer
-// each block and its commit, in CometBFT's encoding and length-prefixed.
+// CometBFT's gossip gives a node that is behind one block per round trip, and voters that are close
+// to each other make blocks faster than that. So an observer requests many blocks at once, on a
+// channel that releases up to 0.7.0 do not list in their handshake. A message has its kind (1) and
+// the first height (8). An answer continues with each block and its commit, in CometBFT's encoding
+// and length-prefixed.
 const (
 	followChannel = 0x48
 	followAsk     = 1
 	followAnswer  = 2
 
-	// An answer has at most followBlocks and followBytes. The gossip brings a longer block.
+	// An answer has at most followBlocks blocks and followBytes bytes. A block that is too large
+	// for that arrives by the gossip.
 	followBlocks, followBytes = 128, 2 << 20
 	// followLead is how many blocks a peer must be ahead to be asked.
 	followLead = 2
@@ -73,6 +75,8 @@ func (f *follower) Receive(e p2p.Envelope) {
 	}
 }
 
+// answer returns the message with the stored blocks from a height on, as many as fit. It may have
+// none.
 func (f *follower) answer(from int64) []byte {
 	b, s := juno.AppendU64([]byte{followAnswer}, uint64(from)), f.node.stores.Load()
 	for h := from; s != nil && h < from+followBlocks; h++ {
@@ -101,6 +105,7 @@ func (f *follower) run() {
 			return
 		}
 		next := n.done.Load() + 1
+		// WaitSync is true while CometBFT's own block sync or state sync is catching up.
 		if !n.observesAt(next) || n.comet.ConsensusReactor().WaitSync() {
 			continue
 		}
@@ -127,6 +132,8 @@ func (n *Node) observesAt(height int64) bool {
 	return !votes
 }
 
+// fetch asks a peer for the blocks from a height on, and executes them. Late answers to earlier
+// requests are skipped.
 func (f *follower) fetch(from p2p.Peer, height int64) error {
 	from.TrySend(followMessage(juno.AppendU64([]byte{followAsk}, uint64(height))))
 	for late := time.After(followWithin); ; {
@@ -183,7 +190,8 @@ func (f *follower) ingest(block *types.Block, commit *types.Commit) error {
 	if err != nil {
 		return err
 	}
-	// The quorum of the commit has checked the block's evidence.
+	// The empty evidence pool skips the check of the block's evidence, which the quorum that signed
+	// the commit has made.
 	validator := sm.NewBlockExecutor(nil, log.NewNopLogger(), nil, nil, sm.EmptyEvidencePool{}, nil)
 	candidate, err := consensus.NewIngestCandidate(block, parts, commit, nil,
 		validator.ValidateBlock)

@@ -27,7 +27,8 @@ type forwarder struct {
 	more chan struct{} // capacity 1: all is not empty any more
 }
 
-// forwarded is a transaction that a client has given to this node.
+// forwarded is a transaction that a client has given to this node. It is sent next at the time due,
+// which is zero at first, and copies counts how often it was sent.
 type forwarded struct {
 	key    transactionKey
 	tx     []byte
@@ -139,7 +140,7 @@ func batches(all [][]byte) iter.Seq[[][]byte] {
 	}
 }
 
-// take removes what is due.
+// take removes the transactions that are due from the list, and returns them.
 func (f *forwarder) take(now time.Time) (due []forwarded) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

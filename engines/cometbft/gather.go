@@ -16,11 +16,11 @@ const (
 	gatherWithin = 200 * time.Millisecond
 )
 
-// PrepareProposal implements abci.Application. CometBFT asks for a block right after one that has
-// changed the state, to sign the new hash, and otherwise as soon as there is a transaction. Clients
-// that have just got their outcomes are about to send their next commands, which would have to wait
-// for that nearly empty block. So the proposal is held back briefly, until no more transactions
-// arrive.
+// PrepareProposal implements abci.Application. CometBFT asks for a block as soon as there is a
+// transaction. It also asks right after a block that has changed the state, so that the new state
+// hash gets signed. At that moment the clients of that block are about to send their next commands,
+// which would have to wait for a nearly empty block. So the proposal is held back briefly, until no
+// more transactions arrive.
 func (n *Node) PrepareProposal(
 	ctx context.Context, r *abci.RequestPrepareProposal,
 ) (*abci.ResponsePrepareProposal, error) {

@@ -20,8 +20,8 @@ import (
 type heartbeat struct {
 	executed, certified juno.Index
 	// sent is the time by the sender's clock. echo repeats the field sent of the newest heartbeat
-	// from the receiver. It reveals a heartbeat that has waited in a queue while the receiver was
-	// away.
+	// that the sender has got from the receiver. The receiver compares echo with its own clock, and
+	// so recognizes a stale heartbeat that has waited in a queue.
 	sent, echo juno.Millis
 	port       uint32
 	peer       p2p.ID
@@ -42,7 +42,8 @@ func decodeHeartbeat(d *juno.Decoder) heartbeat {
 	}
 }
 
-// beat sends a heartbeat. The caller holds mu.
+// beat sends a heartbeat to each other member, and then sends the clients' replies that need wait
+// no longer. The caller holds mu.
 func (n *notary) beat() {
 	n.self.certified = n.proven()
 	n.progress.hear(n.options.ID, n.self, n.config)
@@ -69,6 +70,7 @@ func (n *notary) tick() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.beat()
+	// Repeat only while an entry, the end of an epoch or a checkpoint lacks its certificate.
 	if n.self.executed > n.proven() || n.missesEnd() || n.states.mine != nil {
 		n.repeat()
 	}

@@ -59,7 +59,8 @@ func (h *heights) forget() error {
 	return nil
 }
 
-// last returns the height of a log without entries, which only the file knows.
+// last returns the noted height, for a log that begins after an installed state and has no entries
+// yet. No term then shows the height, so a missing file is an error.
 func (h *heights) last() (int64, error) {
 	if height := max(h.noted, h.read()); height > 0 {
 		return height, nil

@@ -23,8 +23,9 @@ import (
 // fetch the blocks: an idle ledger makes millions a year, and no block holds the entries before a
 // move.
 
-// historyPath is a folder that exists from the creation of a home until its first block.
-// The history is verified there.
+// historyPath returns the folder in which a fetched history is verified. It exists from the
+// creation of a home until the node executes its first block, so it also marks a node that has just
+// joined.
 func historyPath(home string) string { return filepath.Join(home, "history") }
 
 // historyAttempts is how often all members are asked before a node goes on without the history.
@@ -46,8 +47,8 @@ func (s *historySource) Newest(context.Context) (juno.Head, error) {
 }
 
 // installHistory installs a checkpoint by fetching and executing all entries up to it. It reports
-// false if the node wants only the state, if its log is shortened or goes beyond the checkpoint, or
-// if no member sends the entries.
+// false if the caller is to install only the state: the folder of historyPath is gone, the log is
+// shortened or goes beyond the checkpoint, or no member sends all the entries.
 func (n *Node) installHistory(b *bootstrap) (bool, error) {
 	at := b.checkpoint.Pos()
 	if _, err := os.Stat(historyPath(n.home)); err != nil || n.options.Log.First() > 1 ||
@@ -77,11 +78,14 @@ func (n *Node) installHistory(b *bootstrap) (bool, error) {
 	return true, n.install(b, func() error { return n.adopt(log, b) })
 }
 
-// fetchHistory returns the log of a verified copy; nil if only legacy members are there.
+// fetchHistory restores a verified copy of the ledger up to head from the other members, and opens
+// the copy's log. It returns nil, nil if no member's heartbeat says that it has executed head, as
+// when all are legacy members.
 func (n *Node) fetchHistory(head juno.Pos) (*wal.Log, error) {
 	source := &historySource{exports: &n.exports, members: *n.options.Known, head: head}
 	all := slices.Concat(source.members.Voters, source.members.Observers)
 	source.members.Observers = nil
+	// The restore is to ask every member that has the entries, so observers are listed as voters.
 	source.members.Voters = slices.DeleteFunc(all, func(m juno.Member) bool {
 		return m.ID == n.options.ID || n.notary.progress.of(m.ID).executed < head.Index
 	})
@@ -126,7 +130,8 @@ func (n *Node) adopt(log *wal.Log, b *bootstrap) error {
 	return n.notary.adopted(b, n.prefix.Config())
 }
 
-// adoptSome adopts at least one entry before end, with the certificates.
+// adoptSome appends and executes the next entries of the copy, at least one and none from end on.
+// It also copies their certificates.
 func (n *Node) adoptSome(log *wal.Log, end juno.Index) (err error) {
 	first, g := n.tip.Index+1, cluster.Group{Tip: n.tip}
 	if g.Entries, err = walport.Entries(log, first, end, executeBytes); err != nil {

@@ -45,7 +45,8 @@ const (
 	// send, and each round sends it again.
 	proposedLater = 3 * time.Second
 	// precommitWithin is how long a failed round waits for the last votes. A voter that is down
-	// never sends them, and CometBFT's own second would double the cost of each of its turns.
+	// never sends them, and CometBFT's default of one second would double the delay each time that
+	// it is that voter's turn to propose.
 	precommitWithin = 100 * time.Millisecond
 	// mempoolSize is how many transactions may wait.
 	mempoolSize = 20_000
@@ -81,6 +82,7 @@ func CreateHome(home, name, address string, peers []string) error {
 	if err != nil {
 		return fmt.Errorf("address of a validator: %w", err)
 	}
+	// CometBFT's strict address book accepts only publicly routable addresses.
 	if ip := net.ParseIP(host); ip != nil && !ip.IsGlobalUnicast() || ip.IsPrivate() {
 		c.P2P.AddrBookStrict = false
 	}
@@ -97,6 +99,7 @@ func CreateHome(home, name, address string, peers []string) error {
 		return err
 	}
 	config.WriteConfigFile(configPath(home), c)
+	// A new node gets an empty voting record, so that a missing one always means a loss.
 	none, err := cmtjson.MarshalIndent(privval.FilePVLastSignState{}, "", "  ")
 	if err != nil {
 		return err
@@ -111,7 +114,8 @@ func fitAtomic(c *config.Config) {
 	c.Consensus.TimeoutProposeDelta = max(c.Consensus.TimeoutProposeDelta, proposedLater)
 }
 
-// fitPrecommit shortens CometBFT's default, which the files of all releases have.
+// fitPrecommit replaces CometBFT's default precommit timeout by precommitWithin. It is done at each
+// start because CreateHome, in all releases, writes that default to config.toml.
 func fitPrecommit(c *config.Config) {
 	if c.Consensus.TimeoutPrecommit == config.DefaultConsensusConfig().TimeoutPrecommit {
 		c.Consensus.TimeoutPrecommit = precommitWithin
@@ -201,7 +205,8 @@ func CheckVotes(home string) error {
 	return err
 }
 
-// ResetHome removes the blocks of a node, which gets them from the others again.
+// ResetHome removes the blocks of a node, which gets them from the others again. It keeps the
+// voting record.
 func ResetHome(home string) error {
 	// These files describe the blocks and the state that are removed.
 	for _, path := range []string{noted(home), receivedPath(home)} {
@@ -265,7 +270,7 @@ func CatchUp(home string, byState bool) error {
 	return nil
 }
 
-// noted returns the file of heights.
+// noted returns the path of the file of heights.
 func noted(home string) string { return filepath.Join(home, "executed") }
 
 // Peers returns how to reach a node and the validators that it knows, from its files. The node

@@ -23,7 +23,8 @@ type introduction struct {
 }
 
 const (
-	// introductionTag begins what is signed: | ClusterID (32) | node (4) | ID of the peer.
+	// introductionTag begins the signed message. The ledger's id (32), the node (4) and the peer's
+	// ID follow.
 	introductionTag = "juno1/comet-peer"
 	// introductionKeys is how many keys a node shows: the one in force, the one that may be next,
 	// and the one before.

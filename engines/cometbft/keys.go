@@ -14,6 +14,7 @@ import (
 
 // nodeKeys are the secret keys of a node: the one in force, and others that were or will be.
 type nodeKeys struct {
+	// find, if not nil, looks for a key that was not known at the start.
 	find func(juno.PublicKey) (juno.PrivateKey, bool)
 
 	mu  sync.Mutex
@@ -90,10 +91,11 @@ type voter struct {
 	anonymous bool
 }
 
-// newVoter returns the signer for comet.NewNode, which asks for the key once to see if the others
-// can decide without this node. If they cannot, CometBFT skips block sync, and fetches one block
-// per round trip. It rounds a third of the power down, and so wrongly concludes that with four or
-// five voters. The first GetPubKey therefore hides the key if the cluster tolerates a fault.
+// newVoter returns the signer for comet.NewNode. That function asks for the public key once, to see
+// whether the other validators can decide blocks without this node. If they cannot, CometBFT skips
+// block sync, and catches up by only one block per round trip. It rounds a third of the voting
+// power down, so with four or five voters it wrongly concludes that they cannot. The first
+// GetPubKey therefore hides the key if the cluster tolerates a fault.
 func newVoter(n *Node, file *privval.FilePV) *voter {
 	members := n.prefix.Config()
 	if n.options.Known.Epoch > members.Epoch {

@@ -28,13 +28,16 @@ var failures = map[string]string{
 	"Failed to switch to block sync":          "CometBFT does not go on after the state",
 }
 
-// invalidSyncedBlock is what block sync says of a block. It checks the signatures before the state.
+// invalidSyncedBlock is the message with which block sync rejects a peer's block. Block sync checks
+// the block's signatures before its state hash. So a mismatch of that hash means that this node's
+// state is wrong, and not that the peer has sent a bad block.
 const invalidSyncedBlock = "Error in validation"
 
 // Info implements log.Logger.
 func (l logger) Info(message string, fields ...any) { l.Debug(message, fields...) }
 
-// Error implements log.Logger.
+// Error implements log.Logger. It stops the node for the messages in failures and for a wrong
+// state. It logs all other messages as warnings.
 func (l logger) Error(message string, fields ...any) {
 	reason := any("see the log")
 	for i := 1; i < len(fields); i += 2 {

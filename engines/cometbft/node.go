@@ -57,16 +57,19 @@ type Node struct {
 	finder   finder
 	incoming *incoming
 	library  library
+	// telling is true while sendBootstrap serves a request.
 	telling  atomic.Bool
 	exports  exports
 	fetching atomic.Uint64 // the last entry of the history that is being fetched, or 0
-	// installing is held while a state or a history is taken over. CometBFT does not wait for that.
+	// installing is held while a state or a history is installed. Stop takes it to wait for the
+	// installation, which CometBFT's own shutdown does not do.
 	installing sync.Mutex
-	// begun removes the folder of historyPath.
+	// begun removes the folder of historyPath at the first block of this run.
 	begun sync.Once
 	// ban cuts off a peer that has sent a wrong part of a state.
 	ban func(p2p.ID)
 
+	// watching guards news and alarms.
 	watching sync.Mutex
 	news     chan struct{} // closed when the status has changed
 	alarms   []cluster.AlarmStatus
@@ -97,6 +100,8 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if err == nil {
 		n.forwarder.add(t.key, tx)
 	}
+	// The proposal keeps its ticket if the mempool has the transaction now or has seen it before.
+	// It also does if leave finds an earlier copy there, or finds the proposal already answered.
 	if err == nil || errors.Is(err, mempool.ErrTxInCache) || !n.leave(t.key, tx, p) {
 		return p.Ticket(), nil // it is on its way
 	}
@@ -107,9 +112,9 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	return nil, err
 }
 
-// leave forgets a proposal that the mempool has refused, and reports whether the refusal is final.
-// A full mempool also refuses a transaction that it already holds. The proposal then keeps waiting,
-// together with the first one.
+// leave forgets a proposal that the mempool has refused, and reports whether the caller is to
+// return that refusal. A full mempool also refuses a transaction that it already holds. The
+// proposal then keeps waiting, together with the one that brought the transaction.
 func (n *Node) leave(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	n.mu.Lock()
 	again := len(n.waiting[k]) > 1
@@ -123,8 +128,8 @@ func (n *Node) leave(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	return n.waiting.remove(k, p)
 }
 
-// enter registers a proposal that may get into the log, and reports true. Any other proposal gets
-// its error, or the outcomes that the log already has.
+// enter registers a proposal as waiting if it may get into the log, and reports true. Any other
+// proposal gets its error, or the outcomes that the log already has.
 func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -142,6 +147,7 @@ func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 		err = n.try(all[0])
 	}
 	if err != nil {
+		// all[0] is nil if the signature or the key was refused. That is reported to Denied.
 		if e, ok := p.Envelope(); ok && all[0] == nil && n.options.Denied != nil {
 			signer, _ := n.prefix.Keyring().Lookup(e.Key)
 			n.options.Denied(signer.Subject, e.Body, err)
@@ -153,7 +159,8 @@ func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	return true
 }
 
-// publish makes what a block has changed visible to other goroutines.
+// publish is called after every block, with mu held. It makes the block's changes visible to other
+// goroutines, queues the answer to the clients, and has the notary sign.
 func (n *Node) publish(b *block) {
 	n.begun.Do(func() { n.failIf(os.RemoveAll(historyPath(n.home))) })
 	changesKeys := func(e juno.Entry) bool { return e.Type == juno.EntryKeyOp }
@@ -167,6 +174,8 @@ func (n *Node) publish(b *block) {
 	n.blockTime.Store(b.time.UnixMilli())
 	n.done.Store(b.height)
 	n.decided.Store(new(time.Now()))
+	// An empty block changes the status only while a change of the validators is under way; see
+	// setStatus.
 	if len(b.entries) > 0 || !n.status.Load().TermKnown {
 		n.setStatus(b.height)
 	}

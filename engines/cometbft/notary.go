@@ -27,8 +27,9 @@ type notary struct {
 	options *embedded.EngineOptions
 	keys    *nodeKeys
 	// writing is held while the log is written: entries and records come from two goroutines.
-	writing  *sync.Mutex
-	failed   func(error)
+	writing *sync.Mutex
+	failed  func(error)
+	// in queues the frames of other members for run.
 	in       chan heard
 	progress progress
 	exports  *exports
@@ -194,6 +195,7 @@ func (n *notary) sign(at juno.Pos) error {
 	}
 	config := n.options.MembershipAt(at.Index - 1)
 	key := n.keys.of(n.options.ID, config)
+	// CometBFT has decided the entry, so the vote names it as accepted, prepared and committed.
 	v := juno.SignedVote{Vote: juno.Vote{
 		Term: e.Term, Node: n.options.ID, Accepted: &at, Prepared: &at, Committed: at,
 	}}
@@ -210,6 +212,7 @@ func (n *notary) sign(at juno.Pos) error {
 	return nil
 }
 
+// sendVote sends a vote to the others, unless it is the unsigned vote of a node that is no voter.
 func (n *notary) sendVote(v *juno.SignedVote) {
 	if v.Key != (juno.KeyID{}) {
 		n.send(frameVote, juno.AppendSignedVote(nil, v))
@@ -321,7 +324,7 @@ func (n *notary) failIf(err error) {
 }
 
 // take handles one frame. It ignores an invalid frame, which is the sender's fault. An error
-// therefore means a failure of this node's own log.
+// therefore means a failure of this node, such as a failed write to its log.
 func (n *notary) take(from juno.NodeID, frame []byte) error {
 	d := juno.NewDecoder(frame)
 	d.Version(frameVersion, "frame")
@@ -391,8 +394,10 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 	return nil
 }
 
-// help sends a node what it lacks: the proof of an epoch's end, or else the newest certificate. One
-// that is far behind gets older ones first, so that it can make receipts for old entries, too.
+// help answers a frameMissing, in which a node has named its newest proven epoch and entry. It
+// sends the proof of that epoch's end if there is one, and otherwise a newer certificate. A node
+// that is far behind gets older certificates first, so that it can make receipts for old entries
+// too; see helpEvery.
 func (n *notary) help(node juno.NodeID, epoch uint32, proven juno.Index) {
 	kind, body := byte(frameEpoch), []byte(nil)
 	switch {
@@ -441,6 +446,8 @@ func (n *notary) count() error {
 	if len(c.Votes) < epoch.Quorum() {
 		return nil
 	}
+	// Drop the votes without a valid signature, including this node's own if it is no voter.
+	// acceptCertificate then checks that a quorum remains.
 	c.Votes = slices.DeleteFunc(c.Votes, func(v juno.SignedVote) bool {
 		o := ring.OpenAll([]juno.Envelope{v.Envelope()}, 0)
 		return o[0].By(v.Node) != nil
@@ -449,7 +456,8 @@ func (n *notary) count() error {
 }
 
 // acceptCertificate stores a certificate if it proves a position of this node's log that is not
-// proven yet. It ignores one that is invalid, or whose votes are too far apart to be detached.
+// proven yet. It is stored detached, which means with the entry headers that are needed to check it
+// without a log. A certificate that is invalid or cannot be detached is ignored.
 func (n *notary) acceptCertificate(c *juno.QuorumCertificate) error {
 	log := history{n.options.Log}
 	if c.Pos.Index <= n.proven() || c.Pos.Index > n.self.executed {
@@ -473,6 +481,7 @@ func (n *notary) acceptCertificate(c *juno.QuorumCertificate) error {
 	n.beat()
 	close(n.news)
 	n.news = make(chan struct{})
+	// The certificate of a change of the membership also proves the end of an epoch.
 	e, err := n.options.Log.Entry(c.Pos.Index)
 	if err != nil || e.Type != juno.EntryConfig {
 		return err
@@ -489,7 +498,8 @@ func (n *notary) holds(e *juno.EpochChange) bool {
 	return ok && hash == e.Entry.ChainHash(e.Prev)
 }
 
-// end notes the proven end of an epoch.
+// end records the end of the newest proven epoch, unless its proof is invalid. It then counts the
+// votes of the next epoch, which could not be verified before.
 func (n *notary) end(e *juno.EpochChange) error {
 	leaving := n.leaving()
 	if n.members.Extend(e) != nil {

@@ -41,8 +41,8 @@ func (n *notary) endsUntil(index juno.Index) []juno.EpochChange {
 	return slices.Clone(n.ends)
 }
 
-// endOf returns the last entry of an epoch, its term, and the membership of that epoch; 0 if its
-// end is not proven.
+// endOf returns the last entry of an epoch, its term, and the membership of that epoch. It returns
+// zero values if the epoch's end is not proven.
 func (n *notary) endOf(epoch uint32) (juno.Index, juno.Term, *juno.EpochConfig) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -53,7 +53,8 @@ func (n *notary) endOf(epoch uint32) (juno.Index, juno.Term, *juno.EpochConfig) 
 	return e.Index, e.Term, n.members.Of(epoch).Config()
 }
 
-// missing returns records for the ends of epochs that this node has no proof of yet.
+// missing takes the ends of all epochs from the first on, and returns log records for the ones that
+// this node has no proof of yet.
 func (n *notary) missing(ends []juno.EpochChange) []*juno.EpochRecord {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -64,7 +65,8 @@ func (n *notary) missing(ends []juno.EpochChange) []*juno.EpochRecord {
 	return all
 }
 
-// restart begins the log anew after a state that is proven.
+// restart empties the log, which then begins after the checkpoint of a verified bootstrap, and
+// updates the notary to match. config is the membership in force at that checkpoint.
 func (n *notary) restart(b *bootstrap, config *juno.EpochConfig) error {
 	at, records := b.checkpoint.Pos(), []juno.Record{b.checkpoint.Record()}
 	for _, e := range n.missing(b.ends) {
@@ -99,6 +101,8 @@ func (n *notary) adopted(b *bootstrap, config *juno.EpochConfig) (err error) {
 		}
 	}
 	n.transport.SetMembers(n.others())
+	// The entries came with their certificates, which did not pass through the notary. Read the
+	// newest one back from the log.
 	stored, err := n.options.Log.Stored()
 	if err != nil {
 		return err

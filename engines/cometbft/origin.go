@@ -44,7 +44,8 @@ func (o *Origin) ID() string {
 	return ChainID(juno.CommandID(append(juno.AppendU64(b, o.Halt), members[:]...)))
 }
 
-// roundStep is what Origin.Rounds returns multiples of.
+// roundStep is the least number of rounds that Origin.Rounds leaves free after the last entry. Its
+// result is a multiple of roundStep.
 const roundStep = 1 << 20
 
 // Rounds returns how many rounds of terms are reserved for Juno's own consensus. The round of an
@@ -80,10 +81,10 @@ var ErrNotEnded = errors.New("it has not ended")
 // ReadOrigin returns the origin from the directory of a stopped node, after verifying the directory
 // as juno verify does.
 //
-// The ledger must be halted, and its log must end at a certificate. A node may have helped to
-// acknowledge any entry that it holds, and afterwards votes only for blocks that follow all of
-// them. So an acknowledged entry is in the log of some correct validator in every quorum, and
-// cannot be lost in the move.
+// The ledger must be halted, and its log must end at a certificate. So the origin includes every
+// entry that this node may have helped to acknowledge, and the node votes only for blocks that
+// follow its own origin. Any quorum of validators includes a correct node that held a given
+// acknowledged entry, so the move cannot lose that entry.
 func ReadOrigin(
 	ctx context.Context, dir *datadir.Directory, progress func(done, total int64),
 ) (*Origin, error) {
@@ -131,6 +132,7 @@ func (o *Origin) readLog(dir *datadir.Directory) error {
 		return err
 	}
 	o.Term, o.Time, o.Halt = last.Term, last.Time, hard.ModeNonce
+	// The terms of blocks must be higher than every term in which the node has voted.
 	if int64(hard.Term.Round()) >= o.Rounds() {
 		return fmt.Errorf("its node has voted in term %s, long after that of the last entry, %s",
 			hard.Term, last.Term)

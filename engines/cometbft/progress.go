@@ -10,8 +10,9 @@ import (
 
 const (
 	heartbeatEvery = 500 * time.Millisecond
-	// heardWithin is how long a member may be silent and count as reachable, and how long a node
-	// may lack what the others have. Package cluster has the same limits.
+	// heardWithin is how long a member may be silent and still count as reachable. It is also how
+	// long a node may lack entries that the others have before it counts as behind. Package cluster
+	// has the same limits.
 	heardWithin = 3 * time.Second
 )
 
@@ -22,9 +23,10 @@ type progress struct {
 
 	mu      sync.Mutex
 	members map[juno.NodeID]member
-	// A correct voter had executed the entry target at the time since. The field current is the
-	// newest such time whose target this node has reached. A node of a busy ledger always lacks
-	// some entries, so its lag is measured in time.
+	// A node of a busy ledger always lacks some entries, so its lag is measured in time. At the
+	// time since, some correct voter had executed the entry target. When this node reaches that
+	// entry, since is copied to current, and a new target is set. The age of current is the node's
+	// lag.
 	target         juno.Index
 	since, current time.Time
 }
@@ -45,7 +47,7 @@ func (p *progress) of(id juno.NodeID) member {
 	return p.members[id]
 }
 
-// markLegacy lasts until the member's next heartbeat.
+// markLegacy records that a member sends no heartbeats. The mark is removed if one arrives.
 func (p *progress) markLegacy(id juno.NodeID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -63,6 +65,8 @@ func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
 	var claims []juno.Index
 	for _, v := range c.Voters {
 		m := p.members[v.ID]
+		// A heartbeat counts only if it echoes a recent one of this node, so that it cannot be
+		// stale. A legacy voter counts towards the quorum, with a claim of 0.
 		if v.ID == p.id || m.legacy || now.Sub(m.echo.Time()) <= heardWithin {
 			claims = append(claims, m.executed)
 		}

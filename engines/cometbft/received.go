@@ -25,6 +25,7 @@ const receivedBytesMax = 256 << 20
 
 func receivedPath(home string) string { return filepath.Join(home, "received") }
 
+// readReceived returns the stored bootstrap, or nil if the file is absent or cannot be read.
 func readReceived(home string) *received {
 	text, err := vfs.ReadFile(vfs.OS{}, receivedPath(home), receivedBytesMax)
 	if err != nil {
@@ -62,6 +63,8 @@ func (n *Node) resume(states sm.Store, blocks *store.BlockStore) error {
 		return err
 	}
 	height := at.LastBlockHeight
+	// The node may have stopped before CometBFT stored the commit of that block. The bootstrap has
+	// it too.
 	if blocks.LoadSeenCommit(height) == nil {
 		r := n.library.received
 		if r == nil || r.last.Height != height {

@@ -20,6 +20,7 @@ func (n *notary) noteMembers(config *juno.EpochConfig) (removed bool) {
 // leaving returns the removed voters of the epoch whose end is not proven yet. They stay connected,
 // because its certificate may need their votes, and no later certificate can be made without it.
 func (n *notary) leaving() (voters []juno.Member) {
+	// Nobody is kept if all ends are proven, or if a membership newer than the log's is known.
 	if !n.missesEnd() || newestOf(n.options, n.config) != n.config {
 		return nil
 	}
@@ -31,8 +32,9 @@ func (n *notary) leaving() (voters []juno.Member) {
 	return voters
 }
 
-// wasMember reports whether the last proven membership with the node's number names a key of it. A
-// node that joins also passes through memberships that lack it, or that have an earlier node.
+// wasMember reports whether this node has the key that the last proven membership with its number
+// names. That distinguishes a removed node from one that is joining: while it catches up, a joining
+// node passes through memberships that lack its number, or in which an earlier node had it.
 func (n *notary) wasMember() bool {
 	for epoch := int64(n.members.Newest().Config().Epoch); epoch >= 0; epoch-- {
 		if m, _, ok := n.members.Of(uint32(epoch)).Config().Member(n.options.ID); ok {

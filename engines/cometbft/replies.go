@@ -9,9 +9,10 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A recovery ends at the last certificate in its sources. So a client gets an outcome only when
-// this node and a quorum of voters have stored a certificate for it: then any directories that
-// overlap every quorum have it too.
+// A recovery from the directories of nodes restores the log only up to the last certificate in
+// them. So a client gets an outcome only when this node and a quorum of voters have stored a
+// certificate that covers it. Any set of directories that overlaps every quorum then has the
+// outcome too.
 
 // reply is an outcome that waits until its certificate is stored by a quorum.
 type reply struct {
@@ -24,12 +25,13 @@ type reply struct {
 // memory of a node that gets blocks and no certificates.
 const repliesEntriesMax = 1 << 18
 
-// whenStored sends a reply as soon as an entry may be acknowledged.
+// whenStored calls send once an entry may be acknowledged, or the wait for that is given up.
 func (n *notary) whenStored(index juno.Index, send func(error)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.replies = append(n.replies, reply{index, send})
-	// Otherwise the entry's block is not sealed yet, and the reply is released later.
+	// The entries of the block that is being executed are beyond self.executed, and have no
+	// certificate yet. A later heartbeat releases their replies.
 	if index <= n.self.executed || n.closed || n.removed {
 		n.release()
 	}

@@ -31,8 +31,8 @@ type incoming struct {
 // incomingName is the file, in the node's home, of a snapshot that is being received.
 const incomingName = "incoming"
 
-// OfferSnapshot implements abci.Application. CometBFT has asked provider for the state at that
-// height before.
+// OfferSnapshot implements abci.Application. CometBFT has called provider.AppHash for that height
+// before, so the finder already has the bootstrap if there is one.
 func (n *Node) OfferSnapshot(
 	_ context.Context, r *abci.RequestOfferSnapshot,
 ) (*abci.ResponseOfferSnapshot, error) {
@@ -72,7 +72,8 @@ func (n *Node) consider(s *abci.Snapshot) error {
 		m.FileBytes <= (chunks-1)*chunkBytes {
 		return fmt.Errorf("%d bytes in %d chunks", m.FileBytes, chunks)
 	}
-	// It is written here, as a snapshot, and into the tables; CometBFT has its chunks, too.
+	// The state is written to the file incoming, to a snapshot of this node and into the tables,
+	// and CometBFT keeps its chunks too.
 	free, err := vfs.OS{}.FreeBytes(n.home)
 	if err != nil {
 		return err
@@ -89,7 +90,8 @@ func (n *Node) consider(s *abci.Snapshot) error {
 	return nil
 }
 
-// copiesOfState is how often a state is on the disk while it is taken over.
+// copiesOfState is the free disk space that installing a state requires, as a multiple of the
+// snapshot's size.
 const copiesOfState = 5
 
 func (n *Node) dropIncoming() {
@@ -128,6 +130,8 @@ func (n *Node) ApplySnapshotChunk(
 			Result: abci.ResponseApplySnapshotChunk_ACCEPT,
 		}, nil
 	}
+	// That was the last chunk. A node that joins prefers the whole history, and uses the snapshot
+	// only if it gets none.
 	defer n.dropIncoming()
 	n.installing.Lock()
 	defer n.installing.Unlock()
@@ -192,6 +196,7 @@ func (n *Node) install(b *bootstrap, reach func() error) error {
 	at, height := b.checkpoint.Pos(), b.state.LastBlockHeight
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	// Resetting noted forces the write, even if the file has a later height.
 	n.committed.reached, n.committed.noted = height, 0
 	if err := errors.Join(n.keep(b), n.committed.write()); err != nil {
 		return err

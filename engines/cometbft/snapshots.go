@@ -64,7 +64,7 @@ func parseOffer(b []byte) (*offer, error) {
 	return o, err
 }
 
-// held is a snapshot on the disk of this node that it may offer.
+// held is a snapshot on this node's disk, with the chunk hashes and the bootstrap that peers need.
 type held struct {
 	offer
 	height    int64 // of the block that the state is of
@@ -77,6 +77,7 @@ type held struct {
 type library struct {
 	list func() ([]snapshot.Listed, error)
 
+	// mu guards the rest. It is also held while CometBFT's stores are read for a bootstrap.
 	mu       sync.Mutex
 	held     []*held // those that others have asked for
 	received *received
@@ -203,13 +204,17 @@ func (n *Node) holds(height int64) (*held, error) {
 	}
 	for _, s := range slices.Backward(all) {
 		at := n.chain.heightOf(s.Manifest.Term)
+		// The term in the manifest of an installed state does not give its height, but its
+		// bootstrap does.
 		if l.received.isOf(s.Manifest.Pos) { // its manifest does not say it, see embedded
 			at = l.received.last.Height
 		}
+		// A snapshot from before the move belongs to no block.
 		if at <= 0 || height != 0 && at != height {
 			continue
 		}
 		h, err := n.hold(s, at)
+		// A snapshot that is too new to have a bootstrap is skipped for an older one.
 		if !errors.Is(err, errNotYet) {
 			return h, err
 		}
@@ -217,8 +222,8 @@ func (n *Node) holds(height int64) (*held, error) {
 	return nil, nil
 }
 
-// hold returns a snapshot with everything that others have to know of it. The caller holds
-// library.mu.
+// hold returns a snapshot with its chunk hashes and its bootstrap, which it computes on first use.
+// The caller holds library.mu.
 func (n *Node) hold(s snapshot.Listed, height int64) (*held, error) {
 	l := &n.library
 	if i := slices.IndexFunc(l.held, func(h *held) bool { return h.is(s) }); i >= 0 {

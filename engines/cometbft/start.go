@@ -32,8 +32,8 @@ import (
 // Name is what the setting "engine" of a ledger on CometBFT says.
 const Name = "cometbft"
 
-// Engine returns the engine for the node of a ledger, whose files of CometBFT are in home. Events
-// of CometBFT go to log.
+// Engine returns the engine for a node of the ledger g. The node's CometBFT files are in home.
+// CometBFT's messages go to log, which may be nil.
 func Engine(home string, g *juno.Genesis, log *slog.Logger) embedded.Engine {
 	start := func(o embedded.EngineOptions) (embedded.Node, error) {
 		if len(g.Recoveries) > 0 {
@@ -69,17 +69,21 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	if n.chain, err = readBeginning(home, g); err != nil {
 		return nil, err
 	}
-	// CometBFT would serve the state until it meets a block that contradicts it, and then panic.
+	// Refuse to start with a state that was recorded as wrong. CometBFT would serve it until it
+	// meets a block that contradicts it, and then panic.
 	if _, rejected := rejection.Read(vfs.OS{}, filepath.Dir(home)); rejected {
 		return nil, n.withRemedy(rejection.Err(filepath.Dir(home)))
 	}
 	if err := execute(o, o.Executed); err != nil {
 		return nil, err
 	}
-	// A history that was interrupted may end before the move.
+	// A node that was stopped while it installed a history has a received bootstrap, and its log
+	// may still end before the origin. That is no error: chooseSync resumes the installation.
 	if err := n.chain.check(o); err != nil && n.library.received == nil {
 		return nil, err
 	}
+	// The order that halted the ledger for the move is not in the log, so it is applied at each
+	// start.
 	if o.Prefix.Last() >= n.chain.last.Index {
 		o.Prefix.HaltedBy(n.chain.halt)
 	}
@@ -90,7 +94,8 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 			return nil, fmt.Errorf("read the last entry, %d: %w", last, optional.ErrDamaged)
 		}
 		tip = juno.Pos{Index: last, Hash: hash}
-		// Otherwise the log begins after an installed state, and the next block supplies the time.
+		// If the log does not hold its last entry, it begins after an installed state, and the next
+		// block supplies the time.
 		if last >= o.Log.First() {
 			e, err := o.Log.Entry(last)
 			if err != nil {
@@ -157,6 +162,7 @@ func endOf(o *embedded.EngineOptions, epoch uint32, tip juno.Index) juno.Index {
 	}))
 }
 
+// These limit the entries that are read and executed at once.
 const (
 	executeEntries = 4096
 	executeBytes   = 4 << 20
@@ -283,8 +289,7 @@ const (
 )
 
 // chooseSync decides how a node without blocks catches up: from the first block, or by state sync.
-// State sync is required if the log lacks entries that no block holds, or if the node was stopped
-// while it installed a state.
+// It sets c.StateSync accordingly. A node that already has blocks never uses state sync.
 func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 	wanted := c.StateSync.Enable
 	c.StateSync.Enable = false
@@ -293,8 +298,12 @@ func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 		return err
 	}
 	switch tip := n.tip.Index; {
+	// The log ends before the origin, and no block holds the entries up to there. Or it begins
+	// after an installed state that CometBFT has not stored. Both need state sync.
 	case tip < n.chain.last.Index || tip > 0 && tip < n.options.Log.First():
+	// The node was stopped while it installed a history, which state sync resumes.
 	case tip > 0 && n.library.received != nil:
+	// An empty node is configured for state sync, which works only if the members have a state.
 	case wanted && n.tip.Index == 0:
 		ctx, cancel := context.WithTimeout(context.Background(), newestWithin)
 		defer cancel()
@@ -310,8 +319,8 @@ func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 	return nil
 }
 
-// connect opens the transport of the cluster for clients. Between validators it carries what their
-// notaries say.
+// connect opens Juno's own transport, which serves the clients and carries the frames between the
+// notaries.
 func (n *Node) connect() error {
 	o := n.options
 	if o.Connect == nil {

@@ -45,16 +45,17 @@ const (
 	// askEvery is how often the others are asked again.
 	askEvery = time.Second
 	// asksMin is how often the others are asked before the finder concludes that they have no
-	// state. A state can be offered only once two more blocks exist, which some members have
-	// sooner.
+	// state. A state can be offered only once two more blocks exist, so an early answer may be
+	// empty.
 	asksMin = 3
-	// newestWithin is how long a starting node waits for others that have a state. They may be
-	// starting too, after a power cut, but no operator would wait long for a ledger that never had
-	// a snapshot.
+	// newestWithin is how long a starting node waits for members that have a state. They may be
+	// starting too, as after a power cut. The wait is short all the same, because the ledger may
+	// never have had a snapshot.
 	newestWithin = 15 * time.Second
 	// discoveryTime is how long CometBFT waits for peers that offer snapshots. It allows no less.
 	discoveryTime = 5 * time.Second
-	// heightWithin is how long CometBFT waits, before it looks at the next snapshot.
+	// heightWithin limits the search for the bootstrap of an offered snapshot. CometBFT then goes
+	// on to another snapshot.
 	heightWithin = 5 * time.Second
 )
 
@@ -84,6 +85,7 @@ func (f *finder) find(ctx context.Context, height int64) (*bootstrap, error) {
 			case <-ctx.Done():
 				return nil, fmt.Errorf("%w: %w", errNoMembers, ctx.Err())
 			}
+			// The tick has come without a decision, so leave the inner loop and ask again.
 			break
 		}
 		if b != nil || err != nil {
@@ -149,6 +151,8 @@ func (f *finder) decide() (*bootstrap, error) {
 	members, faulty := f.node.notary.known(), f.node.options.Known.Faulty()
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	// said counts the voters that have sent each version of CometBFT's part. most is the highest
+	// count that is still too low, and silent counts the voters that may yet answer.
 	said, most, silent := make(map[string]int), 0, 0
 	for _, m := range f.node.options.Known.Voters {
 		a, heard := f.heard[m.ID]

@@ -16,15 +16,18 @@ import (
 	"juno/internal/health"
 )
 
-// blockWithin is how long a block may take, with the turns of proposers that are down.
+// blockWithin is how long a block may take, including rounds that fail because their proposer is
+// down.
 const blockWithin = 15 * time.Second
 
+// setStatus publishes the node's status after the block at a height.
 func (n *Node) setStatus(height int64) {
 	config, mode := n.prefix.Config(), n.prefix.Mode()
 	s := &cluster.Status{Applied: n.tip, Reachable: true}
 	s.ID, s.Config, s.Term = n.options.ID, config, n.termAt(height)
 	s.Last, s.Committed = n.tip, n.tip
-	// While the previous validators still decide, a node still needs its previous key.
+	// TermKnown is false until the new validators decide the blocks. So whoever waits for a change
+	// of the membership also waits until the node no longer needs its previous key.
 	s.TermKnown = height+1 >= n.turn.Load().from
 	s.Halted, s.ModeNonce = mode.Halted, mode.Nonce
 	s.Role = consensus.Observer
@@ -68,7 +71,8 @@ func (n *Node) Status() cluster.Status {
 }
 
 // syncing reports whether the node has yet to find the end of the chain. Legacy voters do not say
-// where that is, so beside them only a block from after the start shows it.
+// where that end is. If there are any, the node counts as syncing until it has executed a block
+// that was made after its start.
 func (n *Node) syncing(c *juno.EpochConfig) bool {
 	legacy := func(m juno.Member) bool { return n.notary.progress.of(m.ID).legacy }
 	return n.comet.ConsensusReactor().WaitSync() ||
@@ -94,8 +98,9 @@ func (n *Node) stalled() string {
 // heightsApartMax is how many blocks a node may lack and still count as deciding with the others.
 const heightsApartMax = 10
 
-// voterHeights returns the heights that this node and its peers vote at. A node in block sync
-// votes at none, and has 0. A running voter without a link counts as level: others relay its votes.
+// voterHeights returns the heights at which this node and its peers vote. A node in block sync
+// votes at none, and has 0. A voter that sends heartbeats but has no connection to this node is
+// given this node's next height, because the others relay its votes.
 func (n *Node) voterHeights() map[juno.NodeID]int64 {
 	all := map[juno.NodeID]int64{}
 	for _, m := range n.status.Load().Config.Voters {
@@ -132,6 +137,8 @@ func apart(c *juno.EpochConfig, id juno.NodeID, heights map[juno.NodeID]int64) s
 		}
 	}
 	switch {
+	// More voters than may be faulty must be ahead, so that a correct one is among them. If as many
+	// are behind, the rest are no quorum.
 	case heights[id] == 0 || ahead > c.Faulty():
 		return "the node is catching up with the others' blocks"
 	case behind > c.Faulty():
@@ -153,8 +160,9 @@ func (n *Node) keepBeating(ctx context.Context) {
 	}
 }
 
-// peers returns the other members, and whether those that are reached can decide. CometBFT relays,
-// so while blocks come, a voter needs only its heartbeats to count.
+// peers returns the status of the other members, and whether more than two thirds of the voters are
+// reachable, as CometBFT needs. CometBFT relays votes, so while blocks arrive, a voter that sends
+// heartbeats counts even without a direct connection.
 func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable bool) {
 	connected := make(map[juno.NodeID]bool)
 	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {

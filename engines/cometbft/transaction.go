@@ -15,8 +15,8 @@ const (
 	// transactionBytesMax lets several transactions fit in a block. It limits all transactions but
 	// atomic batches.
 	transactionBytesMax = 4 << 20
-	// atomicBytesMax is the limit for an atomic batch, with the type and length of each entry. A
-	// block holds 53 MiB.
+	// atomicBytesMax is the limit for an atomic batch. It allows 4 bytes for the type and length of
+	// each entry. A block holds 53 MiB.
 	atomicBytesMax = cost.AtomicBytesMax + 4*(1+juno.AtomicCommandsMax)
 )
 
@@ -62,6 +62,7 @@ func parseTransaction(b []byte) (*transaction, error) {
 		t := juno.EntryType(d.U8())
 		if i == 0 {
 			kind = t
+			// Only two sequences are valid: a batch head followed by commands, and no-ops alone.
 		} else if d.Err() == nil && (kind != juno.EntryBatchHead || t != juno.EntryCommand) &&
 			(kind != juno.EntryNoop || t != juno.EntryNoop) {
 			d.Fail("a %s after a %s", t, kind)

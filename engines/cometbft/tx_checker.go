@@ -20,7 +20,8 @@ type txChecker struct {
 	// prefix still checks whether the key is valid.
 	seen recent
 	// large caches the newest transaction of more than forwardBytesMax until the next block.
-	// CometBFT presents it five times, and parsing hashes all its commands.
+	// CometBFT passes a transaction to the application several times, and parsing hashes all its
+	// commands.
 	large *transaction
 	// tip is the end of the log, and time is the time of its last entry.
 	tip  juno.Pos
@@ -45,9 +46,9 @@ func newTxChecker(prefix *state.Prefix, tip juno.Pos, time juno.Millis, rounds i
 	}
 }
 
-// read parses transactions and verifies their signatures, against the keys that the log knows up to
-// now: a key works from the block after the one that brings it. It returns one transaction or one
-// error for each.
+// read parses transactions and verifies the signatures of clients, against the keys that the log
+// has so far. So a new key works from the block after the one that adds it. For each transaction,
+// read returns either the parsed form or an error.
 func (c *txChecker) read(txs [][]byte) ([]*transaction, []error) {
 	all, errs := make([]*transaction, len(txs)), make([]error, len(txs))
 	var signed []int
@@ -146,7 +147,8 @@ func (c *txChecker) attempt(run func()) {
 	run()
 }
 
-// try returns why a transaction cannot be the next one, or nil.
+// try returns why a transaction cannot be the next one, or nil. Like choose and accept it uses the
+// height 0, because the entries are removed again.
 func (c *txChecker) try(t *transaction) (err error) {
 	c.attempt(func() { _, err = c.take(t, 0, c.time) })
 	return err

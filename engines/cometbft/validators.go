@@ -11,9 +11,10 @@ import (
 	"juno/verify"
 )
 
-// All validators have the same voting power. CometBFT takes a block's time from the vote at half of
-// the power in a commit, rounded down. With firstPower that is the earliest of three votes, which a
-// Byzantine validator can choose. With evenPower, from juno.RulesAtomic on, it is the middle one.
+// All validators have the same voting power: firstPower in the genesis, and evenPower from
+// juno.RulesAtomic on. CometBFT takes a block's time from the vote at half of the power in a
+// commit, rounded down. In a commit of three votes, a power of 1 selects the earliest, whose time a
+// Byzantine validator can choose. A power of 2 selects the middle one.
 const firstPower, evenPower = 1, 2
 
 // updates returns how a block changes the validators, given the membership and the rules after it.
@@ -21,8 +22,8 @@ func (b *block) updates(after *juno.EpochConfig, rules uint8) []abci.ValidatorUp
 	power, raising := int64(firstPower), false
 	if rules >= juno.RulesAtomic {
 		power = evenPower
-		// A change of the mode may have raised the rules, and the genesis has given firstPower. In
-		// both cases every voter gets its power again.
+		// The validators may still have firstPower: from the genesis in the first block, or from
+		// earlier rules in a block that changes the mode. Every voter's power is then set again.
 		raising = b.height == 1 || slices.ContainsFunc(b.entries, func(e juno.Entry) bool {
 			return e.Type == juno.EntryMode
 		})
@@ -33,6 +34,7 @@ func (b *block) updates(after *juno.EpochConfig, rules uint8) []abci.ValidatorUp
 			all = append(all, abci.Ed25519ValidatorUpdate(m.Public[:], power))
 		}
 	}
+	// A power of 0 removes a validator.
 	for _, m := range b.before.Voters {
 		if !hasKey(after.Voters, m.Public) {
 			all = append(all, abci.Ed25519ValidatorUpdate(m.Public[:], 0))

@@ -44,7 +44,7 @@ func (a *application) undecided(all []forwarded) []forwarded {
 }
 
 // refuse gives an error to the proposals of a transaction that can no longer get into the log. If
-// another transaction has used the same request numbers, they are answered from the log instead.
+// any of its request numbers is used already, they are answered from the log instead.
 func (a *application) refuse(t *transaction, err error) {
 	if a.isInLog(t.proposal) {
 		for _, p := range a.waiting[t.key] {
@@ -53,7 +53,8 @@ func (a *application) refuse(t *transaction, err error) {
 		delete(a.waiting, t.key)
 		return
 	}
-	if errors.Is(err, juno.ErrHalted) { // a peer's mempool may keep its copy until after the resume
+	// A peer's mempool may keep its copy until the ledger is resumed, so the outcome is unknown.
+	if errors.Is(err, juno.ErrHalted) {
 		err = outcome.InDoubt(err)
 	}
 	a.waiting.end(t.key, err)
@@ -97,8 +98,9 @@ func (b *block) outcomes(t taken) []juno.Outcome {
 	return all
 }
 
-// isInLog reports whether a request of a client's proposal was used. Another program of the client,
-// such as juno key rotate, may have taken a number in the middle of a batch.
+// isInLog reports whether any request number of a proposal is used already. Checking the first
+// would not be enough: another program of the client, such as juno key rotate, may have taken a
+// number in the middle of a batch.
 func (a *application) isInLog(p *cluster.Proposal) bool {
 	return slices.Contains(a.usedRequests(p), true)
 }
@@ -140,6 +142,8 @@ func (a *application) acknowledge(p *cluster.Proposal, outcomes []juno.Outcome) 
 	})
 }
 
+// firstOutcomes reads the outcomes of a proposal's commands from the log. It fails unless the log
+// holds all of them, each under its request number.
 func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error) {
 	key, first := p.Request()
 	record, known := a.keyring.Load().Lookup(key)
@@ -181,7 +185,8 @@ func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error)
 	return outcomes, nil
 }
 
-// notFound returns why a request is not in the log although it was used.
+// notFound returns the error for a request number that counts as used, but whose command is not
+// found. place is the position of the command in its batch.
 func (a *application) notFound(client string, request juno.RequestID, place int) error {
 	switch {
 	case place > 0:

@@ -31,8 +31,8 @@ func isWrongState(reason any) bool {
 	return false
 }
 
-// withRemedy adds the remedy to the error of a wrong state. Deleting state/ is none, because
-// CometBFT has stored the wrong hash too.
+// withRemedy adds the remedy to the error of a wrong state, and returns other errors unchanged.
+// Deleting the folder state would not help, because CometBFT has stored the wrong hash too.
 func (n *Node) withRemedy(err error) error {
 	if !errors.Is(err, statecheck.ErrDiffers) {
 		return err

@@ -33,8 +33,8 @@ type node struct {
 
 func (n *node) home() string { return filepath.Join(n.dir.Path, cometbft.HomeName) }
 
-// convert configures stopped nodes for CometBFT. prepare checks one and sets its address. Nothing
-// is written until all have passed.
+// convert configures stopped nodes for CometBFT. The function prepare checks one node and sets its
+// address. The configuration is written only after all nodes have passed.
 func convert(paths []string, prepare func(*node) error) (all []*node, err error) {
 	for _, path := range paths {
 		n := &node{}
@@ -72,7 +72,8 @@ func (n *node) checkEngine() error {
 	if len(n.dir.Genesis.Recoveries) > 0 {
 		return errors.New("a recovered ledger runs only on Juno's own consensus: use juno server")
 	}
-	// A node that has started may have voted already, and must not forget for what.
+	// Refuse a node that is already converted. It may have voted, and converting it again would
+	// empty its voting record.
 	settings, err := n.dir.Settings(os.LookupEnv)
 	if err == nil && settings.Engine != datadir.OwnEngine {
 		err = fmt.Errorf("its engine is %s already", settings.Engine)
@@ -106,8 +107,8 @@ func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
 	return nil
 }
 
-// createHomes makes the files of CometBFT. The nodes also name each other there, as release 0.6.0
-// needs them to.
+// createHomes creates the CometBFT files of all nodes. Each node's config.toml lists the others as
+// peers, because a node of release 0.6.0 finds them in no other way.
 func createHomes(all []*node) (err error) {
 	for _, n := range all {
 		if n.peer, err = cometbft.CreatePeer(n.home(), n.address); err != nil {

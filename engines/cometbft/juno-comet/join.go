@@ -46,8 +46,11 @@ func setupJoin(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// listenAt sets the node's address to listen, or if that is empty, to its address in the newest
+// membership with the port increased by apart.
 func (n *node) listenAt(listen string, apart int) (err error) {
 	if listen != "" {
+		// An offset of 0 only validates the address.
 		n.address, err = cometbft.NextPort(listen, 0)
 		return err
 	}
@@ -61,7 +64,8 @@ func (n *node) listenAt(listen string, apart int) (err error) {
 	return nil
 }
 
-// joinAfter makes the node begin at a checkpoint, with the files of another node unless from is "".
+// joinAfter configures the node to catch up by state sync. If from is not empty, it is another
+// node's directory, which supplies the peers, and genesis.json for a ledger that has moved.
 func (n *node) joinAfter(from string) (err error) {
 	other := filepath.Join(from, cometbft.HomeName)
 	if from != "" {

@@ -49,6 +49,8 @@ func moveNodes(ctx context.Context, c cli.Console, paths []string, apart int) er
 		if err != nil {
 			return err
 		}
+		// Every node's origin is compared with the first node's, and later written to its
+		// genesis.json.
 		first, n.finish = cmp.Or(first, origin), origin.Write
 		if err := agree(paths[0], n.dir.Path, first, origin); err != nil {
 			return err

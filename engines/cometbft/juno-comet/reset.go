@@ -51,6 +51,7 @@ func setupReset(set *flag.FlagSet) cli.Action {
 		if err := cometbft.CheckVotes(home); err != nil {
 			return err
 		}
+		// known is the home whose genesis.json the node will have after the reset.
 		known := home
 		if *from != "" {
 			known = filepath.Join(*from, cometbft.HomeName)
@@ -64,6 +65,8 @@ func setupReset(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// resetNode removes the data of the node at path, and copies genesis.json and the record of members
+// from the home known. With byState the node will catch up by state sync.
 func resetNode(c cli.Console, path, known string, byState bool) error {
 	home := filepath.Join(path, cometbft.HomeName)
 	if err := cometbft.CatchUp(home, byState); err != nil {
@@ -86,7 +89,8 @@ var errOnlyVoter = errors.New("as far as its log can be read it is the only vote
 	"else has to have the ledger: put it back from a copy, or if others vote by now, give it a " +
 	"new directory and key with juno node recover")
 
-// othersHoldIt returns an error if the node is the ledger's only voter.
+// othersHoldIt returns an error if the node is the ledger's only voter, because then no other node
+// need have the data that a reset removes.
 func othersHoldIt(path string) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
