@@ -16,14 +16,16 @@ import (
 type cursor struct {
 	Ledger string     `json:"ledger"`
 	Next   juno.Index `json:"next"` // the first entry that the receiver has not confirmed
-	// Until ends the range [Next, Until) of a message that may have been sent, or is 0.
+	// Until is 0 unless a message may have been sent and is not confirmed. That message has the
+	// entries [Next, Until).
 	Until juno.Index `json:"until,omitempty"`
 	// Hash is the chain hash of the entry before Next; empty where that is not known.
 	Hash string `json:"hash,omitempty"`
-	// Journal is the parameter journal that the entries are read with. It is fixed by the first
-	// message, so that a message that is sent again has the same bytes.
+	// Journal is the value of the gateway's parameter journal with which the entries are read:
+	// "all", or empty to leave it out. It is fixed by the first message, so that a message that is
+	// sent again has the same bytes.
 	Journal string `json:"journal,omitempty"`
-	// Pending is the parameter pending, which the first message fixes too.
+	// Pending is the same for the parameter pending.
 	Pending string `json:"pending,omitempty"`
 }
 
@@ -36,13 +38,16 @@ const pendingAll = "all"
 // cursorBytesMax is more than a cursor file can have.
 const cursorBytesMax = 4096
 
-// readCursor returns the cursor in a file, or one that begins with an entry if there is no file.
+// readCursor returns the cursor in a file. If there is no such file, it returns a new cursor that
+// begins at the entry from.
 func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	text, err := vfs.ReadFile(fsys, path, cursorBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
 		return &cursor{Next: max(from, 1), Journal: journalAll, Pending: pendingAll}, nil
 	}
-	if err == nil { // the last write may have failed, or been interrupted, at this step
+	// The last write may have renamed the file without syncing its directory. The cursor must be
+	// durable before it is used.
+	if err == nil {
 		err = fsys.SyncDir(filepath.Dir(path))
 	}
 	if err != nil {

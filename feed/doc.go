@@ -18,8 +18,10 @@
 // again, also by another run, has the same id and the same bytes; a receiver that knows the id has
 // it already. A receiver that keeps the index of its newest entry needs no id.
 //
-// A new cursor reads with journal=all and pending=all, and records that. One without such a record
-// keeps the lines that it began with, which lack some postings or the amounts of pending entries.
+// A new cursor reads with the gateway's parameters journal=all and pending=all, and records that.
+// They add the postings of every movement of money, and the amounts of pending entries. A cursor
+// that an earlier release began may lack these parameters. It goes on without them, so that its
+// lines keep their form.
 //
 // # What it does not do
 //

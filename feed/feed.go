@@ -52,11 +52,13 @@ type Message struct {
 	First, Last juno.Index
 	Lines       []byte // one line of JSON for each entry
 
+	// writers says which copy of the ledger has written which entries; see ID.
 	writers lineage.Writers
 }
 
-// ID identifies the message, also when it is sent again. A copy that has taken over a ledger
-// may use indexes again, so the id of a message with its entries also names that writer.
+// ID identifies the message, also when it is sent again. A standby that takes over a ledger may
+// write other entries at indexes that were used before. So if such a copy wrote the message's last
+// entry, the id also names that copy.
 func (m *Message) ID() string {
 	id := fmt.Sprintf("%s-%d-%d", m.Ledger, m.First, m.Last)
 	if w, ok := m.writers.Of(m.Last); ok {
@@ -131,6 +133,7 @@ func (f *feed) step(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// Store the range before sending, so that after a crash the same message is sent again.
 	f.at.Ledger, f.at.Until = m.Ledger, m.Last+1
 	if err := f.at.write(f.fsys, f.Cursor); err != nil {
 		return err
@@ -194,11 +197,14 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 				return f.ended(m, hash, err)
 			}
 		}
+		// Check the index and the hash chain. The hash is unknown for a new cursor, and a token
+		// with a scope gets none.
 		if e.Index != m.Last+1 || hash != "" && !e.Limited && e.PrevHash != hash {
 			return nil, "", permanentError{fmt.Errorf("%w: entry %d follows %.16s, want entry %d "+
 				"behind %.16s; after a restore, begin a new cursor with --from and the entry "+
 				"after the restored one", ErrOther, e.Index, e.PrevHash, m.Last+1, hash)}
 		}
+		// The size limit does not apply to the first entry, or to a message that is sent again.
 		if len(m.Lines) > 0 && f.at.Until == 0 && len(m.Lines)+len(e.line) > messageBytesMax {
 			f.ahead = e
 			break
@@ -215,8 +221,8 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 
 // connect opens a stream from the gateway, unless one is open.
 func (f *feed) connect(ctx context.Context) (err error) {
-	// A feed that runs once must not end at a stale head. It asks for the next entry, which a node
-	// that has lost its cluster refuses.
+	// A feed with Options.Once must not end at a stale head. So it connects again and asks for the
+	// next entry, which a node that has lost its cluster refuses.
 	if f.headStale && f.deliveredAll() {
 		f.disconnect()
 		f.head, f.headStale = 0, false
@@ -227,6 +233,7 @@ func (f *feed) connect(ctx context.Context) (err error) {
 	if f.stream, err = f.Source.open(ctx, f.at); err != nil {
 		return err
 	}
+	// The head is taken from the first connection, and kept when the feed reconnects.
 	if f.head != 0 {
 		return nil
 	}
@@ -243,8 +250,9 @@ func (f *feed) connect(ctx context.Context) (err error) {
 // deliveredAll reports whether a feed that runs once has passed its head.
 func (f *feed) deliveredAll() bool { return f.Once && f.at.Until == 0 && f.at.Next > f.head }
 
-// carryOver moves the cursor to the source's ledger, if that continues the cursor's entry. A
-// recovered ledger has another identity, and the same chain up to the head of its recovery.
+// carryOver moves the cursor to the source's ledger, if that ledger's next entry follows the
+// cursor's hash. This happens after a recovery: a recovered ledger has another id, but the same
+// hash chain up to the entry at which it was recovered.
 func (f *feed) carryOver() (err error) {
 	ledger := juno.Clean(f.stream.ledger)
 	if f.at.Hash != "" && f.stream.head >= f.at.Next {
@@ -267,8 +275,9 @@ func (f *feed) carryOver() (err error) {
 	return nil
 }
 
-// checkJournal handles a gateway of an earlier release, which ignores a parameter. A new
-// cursor does without it. Any other waits for a gateway that gives the same lines as before.
+// checkJournal handles a gateway of an earlier release, which ignores the parameter journal or
+// pending. A new cursor, which has no ledger yet, then drops that parameter for good. For any other
+// cursor the read fails, and is retried until a gateway gives the same lines as before.
 func (f *feed) checkJournal() error {
 	if f.stream.journal == f.at.Journal && f.stream.pending == f.at.Pending {
 		return nil
@@ -295,8 +304,9 @@ func (f *feed) more(m *Message) bool {
 		int(m.Last-m.First)+1 < f.EntriesMax && (f.ahead != nil || f.stream.waiting())
 }
 
-// ended returns the result of gather when the stream has ended. After a regular end, the entries
-// that were read are delivered.
+// ended returns the result of gather when reading the stream has returned err. After a regular end,
+// the entries that were read are delivered, unless they are only a part of a message that must be
+// sent again.
 func (f *feed) ended(m *Message, hash string, err error) (*Message, string, error) {
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil, "", fmt.Errorf("the gateway has broken off its answer: %w", err)

@@ -53,6 +53,8 @@ func openNATS(to *url.URL, a Access, warn func(string)) (Sink, error) {
 			s.lost.Store(&err)
 		}
 	}
+	// The library reconnects without limit. It gets no buffer for that time, so that Send fails
+	// instead of leaving a message there that would be sent later.
 	s.options = []nats.Option{
 		nats.Name("juno feed"), nats.MaxReconnects(-1), nats.IgnoreAuthErrorAbort(),
 		nats.ReconnectWait(natsReconnect), nats.ReconnectBufSize(-1), // nothing waits there unseen

@@ -12,14 +12,17 @@ import (
 	"juno/internal/text/redact"
 )
 
-// mayOmitCapture reports whether an entry has no postings although it can capture a pending entry.
+// mayOmitCapture reports whether an entry has no postings although it can capture a pending entry,
+// which posts its money. A Capture command does that, and so can a no-op or the start of a term, in
+// which scheduled payments become due.
 func (e *entry) mayOmitCapture() bool {
 	return e.Journal == nil && (e.Command.Kind == "Capture" ||
 		e.Type == juno.EntryNoop.String() || e.Type == juno.EntryTermStart.String())
 }
 
 // checkCaptures fails if the line of an entry lacks a capture or a scheduled payment. A gateway of
-// release eb8a9c4 omits both, but its queries run on the nodes, which know them.
+// release 0.3.0 omits both. Its queries run on the nodes, however, which may be newer, so the table
+// journal shows whether the entry has moved money.
 func (s *Source) checkCaptures(ctx context.Context, e *entry) error {
 	if !e.mayOmitCapture() {
 		return nil

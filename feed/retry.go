@@ -27,7 +27,8 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 	if f.PauseMax > 0 {
 		most, askedMax = f.PauseMax, f.PauseMax
 	}
-	// Three quarters of a pause, give or take a third, is from half of it to all of it.
+	// A pause is to be between half and all of its nominal length. The library randomizes in both
+	// directions, so it gets three quarters of the length, plus or minus a third of that.
 	schedule := &backoff.ExponentialBackOff{
 		InitialInterval: min(least, most) / 4 * 3, MaxInterval: most / 4 * 3,
 		Multiplier: 2, RandomizationFactor: 1.0 / 3,

@@ -65,13 +65,14 @@ type entry struct {
 	Limited  bool       `json:"limited"` // the token has a scope, and gets no hashes
 	line     []byte     // with its line feed
 
+	// These fields are only for mayOmitCapture.
 	Type    string                `json:"type"`
 	Command struct{ Kind string } `json:"command"`
 	Journal []struct{}            `json:"journal"`
 }
 
-// open requests the entries from the cursor on. It always follows the log, because any other
-// request has a limit on the number of entries.
+// open requests the entries from the cursor on. It always follows the log, even for Options.Once,
+// because the gateway limits the number of entries in any other request.
 func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	r := &stream{source: s, ctx: ctx, cancel: cancel}
@@ -161,6 +162,8 @@ func (r *stream) next() (*entry, error) {
 	}
 }
 
+// line returns the next line with its line feed. It watches for a hanging gateway only if it may
+// have to wait.
 func (r *stream) line() ([]byte, error) {
 	if !r.waiting() {
 		defer r.watchSilence()()

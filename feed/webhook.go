@@ -18,9 +18,9 @@ import (
 // Webhook sends messages by POST. A status of 200 to 299 confirms one, and 410 ends the feed.
 type Webhook struct {
 	URL string
-	// Secret, if not empty, signs messages as https://www.standardwebhooks.com has it. Its
-	// bytes are the key. One of the form "whsec_" and base64 gives two signatures: by the decoded
-	// key, and by the bytes, which receivers written for release ddd072e check.
+	// Secret, if not empty, signs messages as https://www.standardwebhooks.com specifies. Its bytes
+	// are the key. A secret of the form "whsec_" and base64 gives two signatures: one by the
+	// decoded key, and one by the bytes, which receivers written for release 0.2.0 check.
 	Secret []byte
 	// JSON makes a message one JSON value instead of a line per entry.
 	JSON bool
@@ -66,6 +66,7 @@ func (w *Webhook) Send(ctx context.Context, m *Message) error {
 	if response.StatusCode < 200 || response.StatusCode > 299 {
 		return refusal("the receiver refuses", w.URL, response)
 	}
+	// A receiver that has answered before the whole body was sent cannot have the entries.
 	if body.Len() > 0 {
 		return errors.New("the receiver has confirmed what it had not read")
 	}

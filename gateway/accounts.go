@@ -12,7 +12,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// settingsJSON is what opening an account and changing one have in common.
+// settingsJSON has the fields that opening an account and changing one have in common. Floor and
+// Ceiling bound the balance; see readLimit.
 type settingsJSON struct {
 	Kind    optional          `json:"kind"`
 	Floor   json.RawMessage   `json:"floor"`
@@ -36,6 +37,8 @@ func (c *currenciesJSON) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
+// settings converts the fields. The callers pass owner and status, because only the body that opens
+// an account has the first, and only the body that changes one has the second.
 func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings, err error) {
 	s = juno.AccountSettings{
 		Kind: j.Kind.text, Owner: owner.text, Status: status.text, Tags: j.Tags,
@@ -49,7 +52,8 @@ func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings,
 	return s, notEmpty(map[string]optional{"kind": j.Kind, "owner": owner, "status": status})
 }
 
-// readLimit reads "none", "0" or amounts by currency.
+// readLimit reads a floor or a ceiling: "none", "0" or amounts by currency, as in {"USD":"-50"}. An
+// absent or null field gives the zero AccountLimit.
 func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err error) {
 	var word string
 	var amounts map[string]string
@@ -112,6 +116,7 @@ func (g *Gateway) setAccount(w http.ResponseWriter, r *http.Request) error {
 	return g.signTyped(w, r, &body)
 }
 
+// balanceJSON is the balance of an account in one currency; see juno.Balance and juno.Funds.
 type balanceJSON struct {
 	Account     string  `json:"account"`
 	Kind        *string `json:"kind"`

@@ -28,8 +28,8 @@ var (
 // It must be called before the first request, and is for Juno's own programs.
 func (g *Gateway) InternalUseRegistry(_ inside.Key, r *activity.Registry) { g.registry = r }
 
-// register lists an authenticated request in the registry of sessions, where an administrator can
-// see and cancel it, until done is called.
+// register lists a request in the registry of sessions, where an administrator can see and cancel
+// it, until done is called. Routes that need no token, and scrapes of the metrics, are not listed.
 func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, done func()) {
 	if r.role == RoleNone || r.pattern == "GET /metrics" {
 		return request, func() {}
@@ -39,6 +39,7 @@ func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, do
 	if r.role == RoleSubmit {
 		cause = errWriteCanceled
 	}
+	// A request that has begun its write is not canceled, so that its caller learns the outcome.
 	end := func() {
 		if writing := who.End(cause); !writing {
 			cancel(cause)

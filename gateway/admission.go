@@ -8,17 +8,18 @@ import (
 	"time"
 )
 
-// A write that has been sent to the ledger cannot be withdrawn, and uses the cluster even after its
-// caller has given up. So excess writes wait here, where they can still be refused. As many run at
-// once as were answered in the last serviceTime; by Little's law each then takes about that long.
+// This file limits concurrent writes. A write that has been sent to the ledger cannot be withdrawn,
+// and loads the cluster even after its caller has given up. So excess writes wait here, where they
+// can still be refused. As many writes may run at once as the ledger has answered in the last
+// serviceTime. By Little's law each then takes about serviceTime.
 
 const (
 	// serviceTime is the latency at which the number of running writes stops growing.
 	serviceTime = 500 * time.Millisecond
 	// admitWithin is how long a write waits for admission before it is refused.
 	admitWithin = 500 * time.Millisecond
-	// patientWrites is how many concurrent writes wait without the timeout admitWithin,
-	// whatever their size. An import with a few workers only waits for itself.
+	// patientWrites is how many concurrent writes of a token are exempt from admitWithin, whatever
+	// their size. So an import with a few workers, which only waits for itself, is not refused.
 	patientWrites = 16
 
 	// The weight of a write is the size of its body, within these bounds. The upper one lets other
@@ -83,6 +84,7 @@ func (a *admission) enter(ctx context.Context, weight int) error {
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	// The write may have been admitted between the timeout and taking the lock.
 	select {
 	case <-w.admitted:
 		return nil
@@ -90,12 +92,13 @@ func (a *admission) enter(ctx context.Context, weight int) error {
 	}
 	a.writes--
 	a.queue.Remove(element)
+	// The writes behind this one may be small enough to fit.
 	a.startQueued()
 	return context.Cause(ctx)
 }
 
-// leave ends a write. Only an answer of the ledger shows its speed: an invalid or abandoned request
-// does not.
+// leave ends a write. answered says that the ledger has answered it. Only such a write shows the
+// ledger's speed; an invalid or abandoned request does not.
 func (a *admission) leave(weight int, answered bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

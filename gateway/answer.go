@@ -128,8 +128,9 @@ func describeRead(w http.ResponseWriter, rows juno.Rows) {
 // warningHeader has one warning in each of its values.
 const warningHeader = "Juno-Warning"
 
-// setNotes puts the notes of a result, which are its missing history and its warnings, into
-// headers. With the prefix http.TrailerPrefix it puts them into trailers.
+// setNotes puts the notes of a result into headers. The notes are its warnings and, if it lacks
+// history, the last log entry that is missing. With the prefix http.TrailerPrefix it puts them into
+// trailers.
 func setNotes(h http.Header, prefix string, rows query.Rows) {
 	if lacks := rows.Lacks(); lacks > 0 {
 		h.Set(prefix+"Juno-Lacks", strconv.FormatUint(uint64(lacks), 10))
@@ -139,8 +140,9 @@ func setNotes(h http.Header, prefix string, rows query.Rows) {
 	}
 }
 
-// answerFile sends rows in a format that has no place for notes, so they are trailers. Few clients
-// show trailers, so they are headers too if they are known in time.
+// answerFile sends rows as CSV or Parquet. These formats have no place for notes (see setNotes),
+// which are complete only after the last row, so the notes are sent as trailers. Few clients show
+// trailers, so the notes that are known at the first write are headers too.
 func answerFile(p *timedWriter, rows juno.Rows, write func(io.Writer) error) error {
 	addNotes := func(prefix string) { setNotes(p.w.Header(), prefix, query.Wrap(rows)) }
 	begun := false
@@ -308,6 +310,7 @@ func (s *lineSink) end(count int, rows query.Rows) error {
 	return s.flush(0)
 }
 
+// flush writes the buffer if it has at least from bytes.
 func (s *lineSink) flush(from int) error {
 	if len(s.b) < from {
 		return nil

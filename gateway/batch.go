@@ -15,9 +15,10 @@ import (
 	"juno/internal/command/submit"
 )
 
-// An Idempotency-Key is signed with the first command of an atomic batch, together with a digest of
-// all commands. The ledger refuses a batch that mixes a replay with new payments, and a key keeps
-// its first result in a refused batch too, so that one command decides for all of them.
+// The Idempotency-Key of an atomic batch is signed with its first command, together with a digest
+// of all commands. That one key protects the whole batch, for two reasons. The ledger refuses a
+// batch that mixes a replayed command with new payments, so a retry cannot pay again. And the
+// ledger stores the first result of a key even if the batch is refused.
 
 const (
 	// largeBatchesMax is how many batches with more than largeBatchBytes of text are in memory at
@@ -34,8 +35,8 @@ type batch struct {
 	rows []int
 }
 
-// place holds a request's memory for its batch and, once the batch is large, one of the
-// largeBatchesMax slots.
+// place holds what one request has reserved for its batch: memory and, once the batch is large, one
+// of the largeBatchesMax slots. release frees that slot, and is nil until it is taken.
 type place struct {
 	places  *queryPlaces
 	token   string
@@ -104,7 +105,8 @@ func (g *Gateway) relayBatch(w http.ResponseWriter, r *http.Request, payload []b
 	return g.answerAll(w, r, client, &submission{batch: &batch{}}, []juno.Outcome{o})
 }
 
-// submitAtomic returns at least one outcome, which has the first request number if there is one.
+// submitAtomic signs and submits an atomic batch. It returns at least one outcome, even with an
+// error. The first outcome has the batch's first request number, or 0 if that is not known.
 func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Outcome, error) {
 	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
 		return make([]juno.Outcome, 1), tooLarge(err)
@@ -117,8 +119,8 @@ func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Ou
 }
 
 // submitKeyedBatch submits a batch whose first command is replaced by first, which carries the key.
-// If the key is known to be used, an empty command fetches its outcome instead, so that a retry
-// does not fill the log.
+// If a dry run shows that the key is already used, it submits only an empty command with the same
+// key and digest. That returns the stored outcome, so a retry does not log the whole batch again.
 func (g *Gateway) submitKeyedBatch(
 	r *http.Request, key scopedKey, s *submission, first string,
 ) ([]juno.Outcome, error) {
@@ -143,11 +145,13 @@ func (g *Gateway) answerAll(
 		at = max(submit.Culprit(outcomes), 0)
 	}
 	o := outcomes[at]
+	// CodeAtomic only says that another command of the batch was refused.
 	if o.Result.Code == juno.CodeAtomic {
 		at = g.findCulprit(r, &o)
 	}
 	g.completeReplay(r, &o)
 	a := outcomeOf(client, &o)
+	// These two codes concern the batch as a whole, so no entry is named for them.
 	ofAll := a.Code == juno.CodeAtomic || a.Code == journal.CodeKeyReused
 	if s.batch != nil && a.Status == statusRefused && !ofAll {
 		s.batch.name(a, at)
@@ -177,7 +181,8 @@ func (g *Gateway) findCulprit(r *http.Request, o *juno.Outcome) int {
 	return int(o.Index - first)
 }
 
-// name adds to a refusal which entry or row it is about.
+// name adds to a refusal which entry or row it is about. at is the position of the refused command
+// in the batch.
 func (b *batch) name(a *outcome, at int) {
 	if b.rows == nil {
 		a.Entry, a.Message = &at, fmt.Sprintf(entryFormat, at, a.Message)

@@ -20,7 +20,9 @@ const (
 	eachEntriesMax = 10_000
 )
 
-// applyEach is POST /v1/batches/each.
+// applyEach is POST /v1/batches/each. Unlike an atomic batch, its commands are applied or refused
+// independently, and each has an outcome. The body has either a signed batch, or entries for the
+// gateway to sign.
 func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	s := submission{place: g.newPlace(r)}
 	defer s.place.leave()
@@ -40,6 +42,7 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	}
 }
 
+// signEach signs and submits the entries of a body as independent commands.
 func (g *Gateway) signEach(
 	w http.ResponseWriter, r *http.Request, s *submission, body entryReader,
 ) error {
@@ -69,8 +72,8 @@ func (g *Gateway) signEach(
 }
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
-// each gets its own key: the Idempotency-Key and the command's position, separated by a newline,
-// which no header can contain.
+// with an Idempotency-Key each gets a key of its own. That key is the Idempotency-Key and the
+// command's position, separated by a newline, which no header can contain.
 func (s *submission) readEach(
 	r *http.Request, body entryReader,
 ) (all *typed.Batch, key scopedKey, err error) {
@@ -98,8 +101,9 @@ func (s *submission) readEach(
 	return all, key, err
 }
 
-// claimKey uses the Idempotency-Key itself, if there is one, for a command without effect. So the
-// same entries cannot be paid under that key by another route as well.
+// claimKey uses up the Idempotency-Key itself, if there is one, with the command "(now)", which has
+// no effect. The entries have only derived keys, so without this a retry through another route
+// could pay them again under the same Idempotency-Key.
 func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 	if key.given == "" {
 		return nil

@@ -79,6 +79,7 @@ func (g *Gateway) loggedOutcomes(
 		if !found {
 			return nil, cmp.Or(rows.Err(), errBatchUnread)
 		}
+		// The log must hold this batch's commands, which their payload hashes show.
 		if row[6].Text != juno.CommandID(payload).String() {
 			return nil, juno.ErrReused // another batch begins with the same request
 		}
@@ -94,7 +95,8 @@ func (g *Gateway) loggedOutcomes(
 
 var errBatchUnread = errors.New("the log does not show all commands of the batch")
 
-// loggedOutcome reads a row of loggedOutcomes.
+// loggedOutcome converts a row of the query in loggedOutcomes. The column result holds the value of
+// an applied command, and the message of a refused one.
 func loggedOutcome(row []juno.Value) (juno.Outcome, error) {
 	at, err := time.Parse(time.RFC3339, timeOf(&row[1]))
 	o := juno.Outcome{

@@ -24,7 +24,7 @@ const (
 	entryFormat = "entries[%d]: %s"
 )
 
-// postAll is POST /v1/batches.
+// postAll is POST /v1/batches, which applies all entries of a batch atomically.
 func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	key, err := keyHeader(r)
 	if err != nil {
@@ -48,7 +48,8 @@ func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	return g.sign(w, r, &s)
 }
 
-// readBatch reads a body of either form. A signed batch has no writes.
+// readBatch reads a body of either form into s. For {"entries": […]} it also returns the commands.
+// For a signed batch it sets s.signed, and returns nil.
 func (s *submission) readBatch(r *http.Request) (*typed.Batch, error) {
 	switch body, field, err := openBatch(r); {
 	case err != nil:
@@ -79,10 +80,13 @@ func openBatch(r *http.Request) (entryReader, json.Token, error) {
 
 var errBatchForm = bad(`The body is to be {"entries": […]} or {"batch": "…"}`, describedHint)
 
-// readSigned reads a batch that its client has signed.
+// readSigned reads a batch that its client has signed. isKind checks that it is the kind of batch
+// that the route takes, and kind names that kind in the error.
 func (s *submission) readSigned(body entryReader, isKind func([]byte) bool, kind string) error {
 	in := &placedReader{Reader: body.limit.R, place: &s.place}
-	body.limit.R, body.limit.N = in, math.MaxInt64 // the limit of the route remains
+	// The signed batch is one JSON string, so the limit for one entry is lifted. The route's limit
+	// for the body remains.
+	body.limit.R, body.limit.N = in, math.MaxInt64
 	err := body.Decode(&s.signed)
 	if err != nil {
 		err = unreadable(err)
@@ -176,7 +180,8 @@ func atEntry(i int, err error) error {
 	return &p
 }
 
-// entryReader reads the body of a batch. An entry may be as long as the body of POST /v1/journal.
+// entryReader reads the body of a batch. An entry may be as long as the body of POST /v1/journal,
+// so limit is renewed after each entry.
 type entryReader struct {
 	*json.Decoder
 	limit    *io.LimitedReader
@@ -193,6 +198,8 @@ func (e *entryReader) want(tokens ...json.Token) error {
 	for _, wanted := range tokens {
 		got, err := e.Token()
 		switch {
+		// This is the expected end of the body. With an exhausted limit, io.EOF would only mean
+		// that too much was read.
 		case wanted == nil && err == io.EOF && e.limit.N > 0:
 		case err != nil:
 			return e.unreadable(err)

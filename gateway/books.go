@@ -22,6 +22,8 @@ func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gatew
 	}
 	g := &Gateway{book: name, options: o}
 	routes := slices.Concat(g.routes(), g.pages())
+	// Every route that needs a token, and the readiness probe, answers errUnavailable. The probe is
+	// admitted as a read here.
 	for i := range routes {
 		if r := &routes[i]; r.role != RoleNone || r.pattern == "GET /readyz" {
 			r.role = max(r.role, RoleRead)
@@ -32,6 +34,8 @@ func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gatew
 	return g
 }
 
+// serveWithoutLedger sets the gateway's handler to serve routes with only the checks of receive.
+// The other steps of Gateway.route need a ledger.
 func (g *Gateway) serveWithoutLedger(routes []route) {
 	mux := http.NewServeMux()
 	for _, r := range routes {

@@ -14,8 +14,8 @@ import (
 )
 
 // InternalNewOverview returns the routes of a process that serves several books: its probes, and
-// for the operators' tokens the metrics of all books. Own counts the connections that belong to no
-// book. It is for Juno's own programs.
+// for the operators' tokens the metrics of all books. The budget own counts the connections that
+// belong to no book. The function is for Juno's own programs.
 func InternalNewOverview(
 	_ inside.Key, operators *Tokens, own *budget.Book, books func() []*Gateway,
 ) http.Handler {
@@ -53,7 +53,8 @@ func InternalNewOverview(
 	return g
 }
 
-// gatherBooks reads the metrics of all open books at once, since each may take reportWithin.
+// gatherBooks starts to read the metrics of all open books in parallel, since each may take
+// reportWithin. Each returned gatherer waits for its book's result.
 func gatherBooks(books []*Gateway) (all prometheus.Gatherers) {
 	for _, b := range books {
 		if b.ledger != nil {

@@ -10,7 +10,7 @@ import (
 	"juno"
 )
 
-// safeInteger is the largest integer that a reader with floating-point numbers does not change.
+// safeInteger is the limit up to which a float64 holds every integer exactly.
 const safeInteger = 1 << 53
 
 // appendCell appends a value as JSON: amounts, times, infinities and integers beyond 2^53 as

@@ -6,8 +6,9 @@ import (
 	"juno/internal/access/caller"
 )
 
-// claimConnection counts the connection of an identified request for its token. A route that needs
-// no token claims nothing, so that probes are answered however many connections there are.
+// claimConnection counts the connection of an identified request against its token's share of the
+// budget. A route that needs no token claims nothing, so that probes are answered however many
+// connections there are.
 func (g *Gateway) claimConnection(w http.ResponseWriter, r *http.Request, route *route) (
 	done func(), _ error,
 ) {
@@ -22,6 +23,8 @@ func (g *Gateway) claimConnection(w http.ResponseWriter, r *http.Request, route 
 	if route.role != RoleSubmit {
 		return func() {}, nil
 	}
+	// Until done, the connection of a write is the last of its token to be closed for another one,
+	// because its caller would not learn the outcome.
 	slot.Protect(true)
 	return func() { slot.Protect(false) }, nil
 }

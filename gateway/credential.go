@@ -85,7 +85,8 @@ func (c credential) reject(r *http.Request, found token) *problem {
 			Title:  "The token expired at " + found.until.Format(time.RFC3339),
 		}
 	}
-	// The wrong secret is left out, or masking it in the reason would show a short one.
+	// The caller for the log is built without the wrong secret. The log masks a caller's secret
+	// wherever it occurs, and masking a short one in "unknown token" would reveal it.
 	who := credential{}.caller(r, c.user)
 	if c.user != "" {
 		who.LogFailedLogin("unknown user")

@@ -14,17 +14,29 @@
 //     number, under which it is executed at most once.
 //   - A caller is the sender of an HTTP request. Its token gives it a role, and may have a scope,
 //     which limits it to some accounts.
+//   - A log entry has an index, and the head is the newest one. A journal entry is a payment, with
+//     postings that debit and credit accounts. A pending entry reserves money until it is captured,
+//     voided or expires. The bare word "entry" also names one element of a batch.
+//   - A reference is a client's name for a journal entry. An idempotency key is a caller's name for
+//     a request, in the header Idempotency-Key. Either one makes a retry safe.
 //   - An outcome says whether the ledger applied or refused a command. A replayed outcome is the
 //     stored outcome of an earlier attempt.
 //   - A problem is an error response in the format of RFC 9457.
 //   - A typed route takes or returns JSON objects, such as journal entries, instead of command
 //     text or SQL.
 //   - A group is one command that wraps other commands, and can carry an idempotency key. A batch
-//     is several commands that are signed together.
+//     is several commands that are signed together. An atomic batch is applied whole or not at all.
 //   - The feed is the log as a stream of JSON lines. A follower is a caller that keeps it open.
 //   - A place is one slot of a limit on concurrent requests; see queryPlaces.
 //   - A book is one of several ledgers that one process serves.
 //   - A server is unfit if clients should try another one; see health.Verdict.
+//   - The rules are the version of the ledger's command language. A ledger with earlier rules
+//     refuses newer commands until it is upgraded.
+//   - A result lacks history if the ledger no longer retains log entries that the query needs.
+//   - The budget limits the memory and the connections that all books and tokens of a process
+//     share. The registry lists the running requests, so that an administrator can cancel one.
+//   - The explorer is the web UI (package explorer). The prefix is the path under which a proxy or
+//     a process with several books serves the gateway, such as /books.
 //
 // # Who may do what
 //

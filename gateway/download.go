@@ -38,6 +38,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 			return 0, err
 		}
 		defer rows.Close()
+		// This makes the second run read at the same log entry as the first.
 		q.At = rows.Head().Index
 		sink := &csvSink{out: to, escaper: &spreadsheet.Escaper{}}
 		err = copyRows(sink, rows)

@@ -18,9 +18,11 @@ const (
 	feedJournalColumns = "SELECT log_index, entry, original_tags, date, reference, memo, " +
 		"reverses_reference, captures_reference, captures_actor"
 	feedJournal = feedJournalColumns + feedJournalRange
-	// wholeJournal is for pending=all. Released libraries refuse members that they do not know.
+	// wholeJournal is for pending=all. Its two further columns are left out of the other forms,
+	// because released client libraries refuse members that they do not know.
 	wholeJournal = feedJournalColumns + ", nullif(reverses_actor, actor), forced" + feedJournalRange
-	// releasedJournal is for the nodes of releases without pending entries and the verb Tag.
+	// releasedJournal is for nodes of earlier releases, which have no pending entries and no
+	// command Tag, and so lack some columns of feedJournal.
 	releasedJournal = "SELECT log_index, entry, tags, date, reference, memo, " +
 		"reverses_reference, NULL, NULL" + feedJournalRange
 	feedJournalRange = " FROM journal WHERE log_index >= ? AND log_index < ? " +
@@ -30,8 +32,9 @@ const (
 		"ORDER BY log_index, op"
 )
 
-// journalReader adds journal entries to the lines of a feed, in order of the log up to entry to. It
-// runs no query before the first line that may have them.
+// journalReader adds journal entries, pending entries and balances to the lines of a feed. It is
+// called for the log entries in order, up to but excluding the entry to. Each cursor runs its query
+// only at the first line that may need it, and then advances with the lines.
 type journalReader struct {
 	ledger Ledger
 	to     juno.Index
@@ -50,22 +53,28 @@ type subject struct {
 	kind, text string
 	// step is true for a no-op or the start of a term. Such an entry has no command, but pending
 	// entries may have reached their deadline in it.
-	step    bool
-	limited bool // the reader may not see its command
+	step bool
+	// limited is true if the reader's token has a scope. The command may then be hidden, so kind
+	// and text do not show what the entry did.
+	limited bool
 }
 
-// isJournal reports whether the entry is an applied journal command that can move money. Under
-// earlier rules a memo may begin with a word that later rules have made a verb. So a text with such
-// a word counts only if the ledger has executed it as a Capture.
+// isJournal reports whether the entry is an applied command of the journal language that can move
+// money. A text that begins with a verb of rules version 4, such as Capture or Void, was a command
+// of another language under earlier rules. Of these verbs only Capture moves money. So such a text
+// counts only if the ledger has executed it as a Capture.
 func (s *subject) isJournal() bool {
 	return s.kind != "" && juno.CommandLanguage(s.text) == juno.LanguageJournal &&
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
 }
 
 // appendMembers appends the members "journal", "pending", "pending_changes" and "balances", as far
-// as an entry has them. Every form includes the journal entries of captures, although the client
-// libraries of release eb8a9c4 stop at them with an error. If they were left out, those libraries
-// would silently miss a payment.
+// as the form selects them and the entry has them. The conditions save the queries for entries that
+// cannot have a member.
+//
+// Every form includes the journal entries of captures, although the client libraries of release
+// 0.3.0 stop at them with an error. If they were left out, those libraries would silently miss a
+// payment.
 func (j *journalReader) appendMembers(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
@@ -100,6 +109,7 @@ func (c *cursor) at(index int64) bool {
 	return c.row != nil && c.row[0].Integer == index
 }
 
+// open runs the query of a cursor for the log entries in [from, j.to), unless it is already open.
 func (j *journalReader) open(ctx context.Context, c *cursor, text string, from int64) error {
 	if c.rows != nil {
 		return nil
@@ -132,6 +142,7 @@ func (j *journalReader) appendJournal(
 		err = j.open(ctx, &j.entries, feedJournal, index)
 		j.released = query.IsUndefined(err)
 	}
+	// Such nodes have no scheduled payments, so an entry without a command posts nothing.
 	if j.released && s.step {
 		return b, nil
 	}
@@ -144,7 +155,10 @@ func (j *journalReader) appendJournal(
 	if err := j.open(ctx, &j.postings, feedPostings, index); err != nil {
 		return b, err
 	}
+	// before is the text that opens the next journal entry, and after closes the list if there is
+	// one.
 	before, after := `,"journal":[{`, ""
+	// The form without journal=all lists the postings of a refund as written; see appendWritten.
 	var written []journal.Statement
 	if !j.allJournal && !s.limited {
 		written = s.reversals()
@@ -168,11 +182,15 @@ var headerFields = []string{
 
 // appendHeader appends the members of a journal entry other than its postings.
 func (j *journalReader) appendHeader(b []byte, e []juno.Value, s *subject) []byte {
-	if s.step && !j.allPending { // the libraries of release 64830f6 refuse any other date
+	// A scheduled payment has a date of its own, but the client libraries of release 0.4.0 refuse
+	// any date but the day of the commit. Only pending=all gives the true one.
+	if s.step && !j.allPending {
 		e = slices.Clone(e)
 		e[3] = juno.TextValue(s.day)
 	}
 	b = appendFields(b, e[3:], headerFields[:min(len(headerFields), len(e[3:]))]...)
+	// With allPending the query is wholeJournal, whose last column says whether the entry was
+	// forced.
 	if j.allPending && e[len(e)-1].Integer != 0 {
 		b = append(b, `,"force":true`...)
 	}
@@ -190,6 +208,8 @@ func (c *cursor) err() error {
 	return c.rows.Err()
 }
 
+// appendPostings appends the postings of one journal entry, whose position in its log entry is
+// entry. It skips the rows of earlier ones that appendWritten has replaced.
 func (j *journalReader) appendPostings(b []byte, index, entry int64) []byte {
 	before := "{"
 	for p := &j.postings; p.at(index) && p.row[1].Integer <= entry; p.next() {
@@ -203,7 +223,8 @@ func (j *journalReader) appendPostings(b []byte, index, entry int64) []byte {
 
 var postingFields = []string{"account", "side", "amount", "currency"}
 
-// reversals returns the statements of the command if one of them may list the postings of a refund.
+// reversals returns the statements of the command if one of them may list the postings of a refund,
+// and otherwise nil. The search for two words saves parsing most commands.
 func (s *subject) reversals() []journal.Statement {
 	if !strings.Contains(s.text, journal.Reverse.String()) || !strings.Contains(s.text, "debit") {
 		return nil
@@ -220,8 +241,8 @@ func listsRefund(st *journal.Statement) bool {
 }
 
 // appendWritten appends postings as the command's text lists them. Rules version 4 sums and
-// reorders the postings of a refund, but the libraries of release eb8a9c4 compare them with the
-// text.
+// reorders the postings of a refund, but the client libraries of release 0.3.0 compare them with
+// the text.
 func appendWritten(b []byte, postings []journal.Posting) []byte {
 	before := "{"
 	for _, p := range postings {

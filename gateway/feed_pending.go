@@ -11,15 +11,17 @@ import (
 )
 
 // feedPending reads the events of pending entries, except captures, which are journal entries. The
-// column value is the quoted name of the entry's client, if that differs from the actor. The filter
-// on kind is an expression, so that the log is read once and not once for each kind.
+// column value is the quoted name of the pending entry's client, if that differs from the actor.
+// The filter on kind is an expression so that the planner reads the log once, and not once for each
+// kind.
 const feedPending = "SELECT log_index, CASE kind WHEN 'pending' THEN 'placed' " +
 	"WHEN 'adjust' THEN 'adjusted' WHEN 'void' THEN 'voided' ELSE 'expired' END, " +
 	"name, actor, value FROM operations WHERE log_index >= ? AND log_index < ? " +
 	"AND kind || '' IN ('pending', 'adjust', 'void', 'expire') ORDER BY log_index, op"
 
-// mayChangePending is false for most entries of a ledger without pending entries, whose feed then
-// reads no operations.
+// mayChangePending reports whether the entry may place, adjust, void or expire a pending entry. It
+// is a cheap test of the command's text, which errs towards true, and spares most feeds the query
+// feedPending. AdjustAccount contains the word Adjust, but is an unrelated command.
 func (s *subject) mayChangePending() bool {
 	return s.step || s.limited || strings.Contains(s.text, "pending") ||
 		strings.Contains(s.text, "Void") ||
@@ -86,6 +88,8 @@ func (j *journalReader) appendChanges(ctx context.Context, b []byte, index int64
 			b = appendFields(append(b, ','), c.row[9:], "code")
 		}
 		before = `,"postings":[{`
+		// The consecutive rows with the same value of the column entry are the postings of one
+		// event.
 		for place := c.row[1].Integer; c.at(index) && c.row[1].Integer == place; c.next() {
 			b = appendFields(append(b, before...), c.row[10:], "account", "side", "currency",
 				"amount", "delta", "captured", "released")

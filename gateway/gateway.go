@@ -81,6 +81,7 @@ type Gateway struct {
 	queries      *queryPlaces
 	writeQueries *queryPlaces // for the lookups of writes
 	followers    *queryPlaces
+	// reports limits the concurrent calls of inTime to reportsMax.
 	reports      chan struct{}
 	largeBatches *queryPlaces
 	tail         *tail         // of the log, for followers
@@ -90,8 +91,10 @@ type Gateway struct {
 	spooled      *atomic.Int64 // bytes in all spools
 	registry     *activity.Registry
 	budget       *budget.Book // nil: no limits
-	repeats      repeats
-	rules        typed.Rules
+	// repeats has the idempotency keys of a ledger that cannot store them.
+	repeats repeats
+	// rules caches the ledger's rules version.
+	rules typed.Rules
 }
 
 // New returns a gateway over a ledger.
@@ -265,6 +268,8 @@ func (g *Gateway) route(r route) http.Handler {
 		if out.written {
 			panic(http.ErrAbortHandler)
 		}
+		// If the request was ended from outside, report that cause. Clearing out.request lets
+		// response.Write send the error instead of aborting.
 		if cause := endedBy(out.request); cause != nil {
 			err, out.request = cause, nil
 		}
@@ -272,8 +277,8 @@ func (g *Gateway) route(r route) http.Handler {
 	})
 }
 
-// receive sets the headers that all responses have, and limits the body. It returns an error if the
-// request is not admitted.
+// receive sets the headers that the responses of all routes have, and limits the body. It returns
+// an error if the request comes from another site or lacks the route's role.
 func (g *Gateway) receive(w http.ResponseWriter, request *http.Request, r *route) error {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
@@ -297,8 +302,8 @@ func logRead(r *http.Request, q juno.Query) {
 }
 
 // headFor returns the head for the header Juno-Head. Right after a write, a cluster has to be asked
-// for its head. Writes and probes do not wait for that, nor do queries, whose rows name their own
-// head.
+// for its head. Writes and probes do not wait for that, and take the last known head. So do
+// queries, whose rows name their own head.
 func (g *Gateway) headFor(r *route) juno.Head {
 	cluster, ok := g.ledger.(methods.HeadCache)
 	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
@@ -328,7 +333,8 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 		}
 		view := cluster.Reading(how)
 		return r.WithContext(context.WithValue(r.Context(), readingKey{}, view)), nil
-	case how == ReadQuorum && g.replica() != nil: // see readReplica
+	// A single node of a cluster serves read=quorum by first catching up; see readReplica.
+	case how == ReadQuorum && g.replica() != nil:
 	case how != ReadLocal:
 		return r, bad("This gateway has the answers of one node only",
 			"juno gateway --connect asks several.")

@@ -38,12 +38,14 @@ func unfitReason(v health.Verdict) string {
 	return v.Unfit.Error()
 }
 
-// readiness is what a probe asks for: check=writes,vote&lag=5 sets all fields but signer.
+// readiness has the conditions that a readiness probe asks for. For example,
+// check=writes,vote&lag=5 sets all fields but signer.
 type readiness struct {
 	writes bool // writes complete here, and queries see what is new
 	signer bool // the key is available, if the gateway signs
 	vote   bool // the node signs votes, if it is a voter
-	lag    func(*juno.NodeReport) uint64
+	// lag returns how many committed entries may still wait for their execution.
+	lag func(*juno.NodeReport) uint64
 }
 
 func parseReadiness(query url.Values) (readiness, error) {

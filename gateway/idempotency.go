@@ -22,7 +22,8 @@ import (
 // idempotencyKeyBytesMax limits a key's length. It is enough for the usual random identifiers.
 const idempotencyKeyBytesMax = 255
 
-// scopedKey is an Idempotency-Key together with the name of its caller's token.
+// scopedKey is an Idempotency-Key of one token. given is the key as the caller sent it. digest is a
+// hash of the key and the token's name, so that the keys of different tokens never collide.
 type scopedKey struct {
 	given  string
 	digest [16]byte
@@ -31,8 +32,9 @@ type scopedKey struct {
 // String returns the key as the ledger stores it. It must never change: ledgers keep it for ever.
 func (k scopedKey) String() string { return base64.RawURLEncoding.EncodeToString(k.digest[:]) }
 
-// keyHeader returns the Idempotency-Key header of a request, "" if there is none. A header that
-// names no single key is an error: its caller counts on a retry being safe.
+// keyHeader returns the first Idempotency-Key header of a request, or "" if there is none. Headers
+// that name an empty key or different keys are an error. They cannot be ignored, because the caller
+// counts on a retry being safe.
 func keyHeader(r *http.Request) (string, error) {
 	var all []string
 	for _, header := range r.Header.Values("Idempotency-Key") {
@@ -65,9 +67,11 @@ func newScopedKey(token, key string) scopedKey {
 	return scopedKey{key, [16]byte(sum[:16])}
 }
 
-// keysOf returns the keys that a header names, at least one. The IETF draft makes it an item of RFC
-// 8941: a string, whose parameters are no part of the key. Proxies join several headers to a list.
-// A header that does not begin with such an item is the key as it stands, unless it repeats one.
+// keysOf returns the keys that a header names, at least one. The IETF draft of Idempotency-Key
+// makes the header an item of RFC 8941: a quoted string, which may be followed by parameters that
+// are no part of the key. A proxy may join several headers with commas. So `"a";x=1, "b"` names the
+// keys a and b. Text that does not begin with such an item is one key as it stands, except as
+// unjoined describes.
 func keysOf(header string) (keys []string) {
 	for rest := header; ; {
 		key, after, ok := cutItem(rest)
@@ -147,6 +151,8 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 	}
 	if same != nil {
 		defer same.release()
+		// A key that was used before the ledger could store keys stays in memory, because only its
+		// request number identifies the first attempt.
 		if same.number != 0 || !g.repeats.closed.Load() {
 			return g.signRemembered(w, r, same, s)
 		}
@@ -159,7 +165,7 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 }
 
 // These texts are invalid commands, which move no money. Submitting one under a key reveals whether
-// the key was used, and uses it up if it was not.
+// the key was used for another text, and uses it up if it was free.
 const (
 	textOfUnusedKey = "transfer(the parameters of an Idempotency-Key are no part of it)"
 	textOfWholeKey  = "transfer(this Idempotency-Key is stored together with its parameters)"
@@ -179,6 +185,8 @@ func keyed(text string, key scopedKey) string {
 // is returned. If it was taken, the bare key is used up in the same way, so that no other spelling
 // of the header pays again, and the whole key is returned.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
+	// A header without parameters or a list has only one reading, and a header that is too long was
+	// never stored whole.
 	if _, rest, quoted := cutString(header); key.given == header || quoted && rest == "" ||
 		len(header) > idempotencyKeyBytesMax {
 		return key, nil
@@ -192,13 +200,16 @@ func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scop
 	return whole, err
 }
 
-// refuseUsedKey returns the problem for a key that the ledger has stored with another text. It
-// distinguishes a key that storedKey has used up, because its command may have been executed: a
-// caller who was advised to take a new key would pay twice.
+// refuseUsedKey returns the problem for a key that the ledger has stored with another text. That
+// text may be textOfWholeKey, with which storedKey has used up the key. The caller's command may
+// then have been executed under the whole header, so the caller must not be advised to take a new
+// key, which would pay twice. Trying textOfWholeKey under the key tells the two cases apart: it
+// gets CodeKeyReused only if the stored text is a different one.
 func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 	text := keyed(textOfWholeKey, key)
 	code, err := g.try(r.Context(), text)
-	if err != nil || code != journal.CodeKeyReused { // rare, and only the log is sure of it
+	// The dry run has failed, or suggests the rare second case. Only a logged command is certain.
+	if err != nil || code != journal.CodeKeyReused {
 		var o juno.Outcome
 		o, err = g.submitKeyed(r, text)
 		code = o.Result.Code
@@ -214,7 +225,8 @@ func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 	}
 }
 
-// try returns the code that the ledger would refuse a text with now. It logs nothing.
+// try returns the code with which the ledger would refuse a text now, or "" if it would apply it.
+// It is a dry run through the table trial, and logs nothing.
 func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error) {
 	defer func() { err = submit.ExplainByKey(ctx, err, g.checkSigner) }()
 	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), juno.Query{
@@ -268,6 +280,8 @@ func (g *Gateway) signKeyed(
 	if o.Result.Code == journal.CodeKeyReused {
 		return g.refuseUsedKey(r, key)
 	}
+	// An INSERT … SELECT without valid rows submits the empty command, which gets CodeSyntax. That
+	// may have happened in this attempt, or in the first one that is now replayed.
 	computed := s.digest != "" && s.SQL != ""
 	if computed && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		return withoutRows(s, o.Index)

@@ -39,15 +39,20 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return q.Locate(err)
 	}
+	// write.Rows is the query of an INSERT … SELECT, so the statement is also logged as a read.
 	if write.Rows != nil {
 		caller.From(ctx).LogRead("", s.SQL, args)
 	}
 	if write.Rows == nil || s.key == "" {
 		return q.Locate(g.setCommands(ctx, s, write))
 	}
+	// The query of a retry may give other rows, so the key identifies the statement instead of the
+	// commands.
 	s.digest = digestOf(q.Text, args)
 	err = q.Locate(g.setCommands(ctx, s, write))
-	if err != nil && causedByRows(err) { // an earlier attempt may have had other rows
+	// An earlier attempt may have had valid rows, and paid. So the error is not returned yet: the
+	// empty command is submitted under the key, to learn the first outcome.
+	if err != nil && causedByRows(err) {
 		s.parsed, s.rowsErr, err = command.Parsed{}, err, nil
 	}
 	return err
@@ -56,8 +61,9 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 const nothingWritten = "Nothing was written."
 
 // withoutRows answers a keyed INSERT whose query gave no command when the key was first used. The
-// key was then submitted with the empty command, which alone gets juno.CodeSyntax. That uses the
-// key, so an attempt that is still on its way cannot pay after this answer.
+// key was then submitted with the empty command, which the ledger refuses with juno.CodeSyntax;
+// first is the log index of that refusal. The refusal uses up the key, so an attempt that is still
+// on its way cannot pay after this answer.
 func withoutRows(s *submission, first juno.Index) error {
 	p := problem{
 		Status: http.StatusUnprocessableEntity,
@@ -91,8 +97,9 @@ func digestOf(sql string, args []juno.Arg) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:16])
 }
 
-// setCommands gives a submission the commands for the rows of a write, which it computes if
-// necessary. Several are one group if that fits a command, and otherwise an atomic batch.
+// setCommands gives a submission the commands for the rows of a write. It first runs the write's
+// query, if there is one. Several commands become one group if that is within the size limit of a
+// command, and otherwise an atomic batch.
 func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Write) error {
 	if write.Rows != nil {
 		if err := g.addRows(ctx, s, write); err != nil {
@@ -101,6 +108,7 @@ func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Wr
 	}
 	all, err := transaction.Split(write)
 	switch invalid, _ := errors.AsType[*transaction.Error](err); {
+	// SQLSTATE 54000 is program_limit_exceeded.
 	case invalid != nil && invalid.State == "54000":
 		return tooLarge(err)
 	case err != nil:

@@ -12,7 +12,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// headerJSON is what entries and reversals have in common.
+// headerJSON has the fields that journal entries and reversals have in common. ID is the payment
+// id.
 type headerJSON struct {
 	ID        optional          `json:"id"`
 	Reference nullable          `json:"reference"`
@@ -85,7 +86,9 @@ func (e *journalEntryJSON) write() (typed.Write, error) {
 	return typed.Post(entry), err
 }
 
-// reversalJSON is the body of POST /v1/journal/reversals.
+// reversalJSON is the body of POST /v1/journal/reversals. Reverses is the reference of the entry to
+// reverse, and Of names its client if that is another one. PaymentID and Index are as ByID and
+// Index in juno.Amendment.
 type reversalJSON struct {
 	headerJSON
 	Reverses  string     `json:"reverses"`
@@ -98,6 +101,7 @@ type reversalJSON struct {
 func (j *reversalJSON) write() (typed.Write, error) {
 	e, err := j.entry()
 	e.Force = j.Force
+	// typed.Reverse takes only a reference. The other ways to name the entry need RefundAll.
 	if err != nil || !j.Of.given && !j.PaymentID.given && j.Index == 0 {
 		return typed.Reverse(j.Reverses, e), err
 	}
@@ -129,7 +133,7 @@ func reversedName(reference string, of, paymentID optional) (string, error) {
 	return cmp.Or(paymentID.text, reference), err
 }
 
-// signTyped submits a command as POST /v1/commands submits a text.
+// signTyped signs and submits the command of a typed write, as POST /v1/commands does for a text.
 func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJSON) error {
 	key, err := keyHeader(r)
 	if err != nil {
@@ -142,11 +146,14 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {
 		return err
 	}
-	if key != "" { // a retry must have the same text
+	// A retry with the key must have the same text, so the command gets no random nonce, as Unique
+	// below adds.
+	if key != "" {
 		return g.sign(w, r, &submission{parsed: write.Command(), key: key})
 	}
 	err = g.sign(w, r, &submission{parsed: write.Unique(), notes: retryWarnings(body)})
-	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
+	// Replace the hint to retry by request number, which the typed routes do not take.
+	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" {
 		p.Hint = "GET " + p.Request + " says what became of it. " + againByReference
 	}
 	return err

@@ -122,6 +122,8 @@ func (g *Gateway) accounts(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return g.answerRows(w, r, juno.Query{
+		// The subquery finds the name in the page's last row, so that all currencies of that
+		// account are included.
 		Text: accountColumns + " FROM accounts " +
 			"WHERE name > ?1 AND name <= (SELECT max(name) FROM (SELECT name " +
 			"FROM accounts WHERE name > ?1 ORDER BY name LIMIT ?2)) ORDER BY name, currency",
@@ -183,8 +185,9 @@ func (g *Gateway) accountHistory(w http.ResponseWriter, r *http.Request) error {
 
 const historyFrom = " FROM accounts_history WHERE name = ? AND log_index >= ?"
 
-// endOfHistoryPage returns the last entry of a page, whether more may follow, and the entry at
-// which that was read. A page ends with a whole entry, which can change several currencies.
+// endOfHistoryPage returns the last log entry of a page of an account's history, whether more may
+// follow, and the log entry at which that was read. A page ends with a whole log entry, which can
+// change several currencies.
 func (g *Gateway) endOfHistoryPage(r *http.Request, name, first juno.Value, at juno.Index) (
 	last juno.Index, more bool, read juno.Index, _ error,
 ) {

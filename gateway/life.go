@@ -2,7 +2,8 @@ package gateway
 
 import "juno"
 
-// eventJSON is a step in the life of a payment.
+// eventJSON is an event in the life of a payment, such as its capture or reversal; see
+// juno.PaymentEvent.
 type eventJSON struct {
 	Event       string        `json:"event"`
 	Index       juno.Index    `json:"index"`

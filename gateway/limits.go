@@ -12,8 +12,8 @@ import (
 )
 
 // forLimited are the routes that a token with a scope may use; it is refused all others. They reach
-// the ledger only with the context of the request, and use no cache that other callers fill. The
-// explorer has a list of its own.
+// the ledger only with the context of the request, which carries the scope, and use no cache that
+// other callers fill. The explorer decides for itself which of its pages such a token may see.
 var forLimited = func() map[string]bool {
 	all := make(map[string]bool)
 	for method, paths := range map[string]string{
@@ -49,8 +49,8 @@ func (g *Gateway) admitLimited(ctx context.Context, r *route) error {
 	return nil
 }
 
-// shownHead returns a head as the caller may see it. Two chain hashes in a row would confirm a
-// guess of the entry between them.
+// shownHead returns a head as the caller may see it. A token with a scope gets no hash, because two
+// consecutive chain hashes would confirm a guess of the hidden entry between them.
 func shownHead(ctx context.Context, h juno.Head) juno.Head {
 	if scope.From(ctx).Limited() {
 		h.Hash = juno.Hash{}

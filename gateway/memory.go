@@ -40,8 +40,9 @@ type requestMemory struct {
 	body     budget.Holding
 	commands budget.Holding // of a batch
 	factor   int            // the memory of a byte of the body
-	read     int
-	refusal  error // ends the body
+	// read counts the bytes of the body, up to bodyBytesMax.
+	read    int
+	refusal error // ends the body
 }
 
 type memoryKey struct{}
@@ -54,7 +55,7 @@ func memoryOf(r *http.Request) *requestMemory {
 	return new(requestMemory)
 }
 
-// openMemory enters an identified request into the budget, until done.
+// openMemory gives an identified request with a body its requestMemory, until done is called.
 func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *route) (
 	_ *http.Request, done func(),
 ) {
@@ -63,6 +64,8 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	who := caller.From(ctx)
+	// The budget calls this function to end the request in favour of another one. The deadline in
+	// the past interrupts a read of the body.
 	h := g.budget.Open(who.Token, who.Address, func(why *budget.Refusal) {
 		if writing := who.End(why); !writing {
 			cancel(why)
@@ -72,7 +75,9 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 	})
 	m := &requestMemory{ReadCloser: r.Body, ctx: ctx, factor: parsedFactor}
 	m.body.Holder, m.commands.Holder = h, h
-	if route.role == RoleSubmit { // see serveWrite
+	// A write is only buffered at first. serveWrite reserves the memory for parsing it after
+	// admission.
+	if route.role == RoleSubmit {
 		m.factor = bodyCopies
 	}
 	r = r.WithContext(context.WithValue(ctx, memoryKey{}, m))
@@ -83,8 +88,8 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 	}
 }
 
-// Read implements io.Reader. It does not count beyond bodyBytesMax: a longer body is a batch, which
-// keeps its commands instead.
+// Read implements io.Reader. It does not count beyond bodyBytesMax. A longer body is a batch, which
+// is parsed as it arrives, and reserves memory for its commands instead.
 func (m *requestMemory) Read(b []byte) (n int, err error) {
 	if m.refusal == nil {
 		n, err = m.ReadCloser.Read(b)

@@ -90,7 +90,8 @@ func (m *metrics) command(outcome, code string) {
 // nodeCollector converts the node's report to metrics at each scrape.
 type nodeCollector struct{ gateway *Gateway }
 
-// gauge is one figure of a report.
+// gauge is one metric that is computed from a report. It is exported as a counter if counter is
+// set.
 type gauge struct {
 	name, help string
 	value      func(r *juno.NodeReport) float64
@@ -140,7 +141,7 @@ var gauges = []gauge{
 	},
 }
 
-// nodeGauges exist for a single node, and not for a cluster as a whole.
+// nodeGauges exist if the report is about one node, and not about a cluster as a whole.
 var nodeGauges = []gauge{
 	{
 		"juno_snapshot_last_index", "Newest snapshot that a quorum has signed.",
@@ -273,6 +274,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 		return
 	}
 	figures := slices.Clone(gauges)
+	// The node is 0 in a report about a whole cluster.
 	if r.Node != 0 {
 		figures = slices.Concat(figures, nodeGauges, voterGauges, storageGauges)
 	}

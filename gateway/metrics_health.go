@@ -7,7 +7,8 @@ import (
 	"juno/internal/health"
 )
 
-// writable is also reported, as 0, for a node that gives no report.
+// writable is not in a list of gauges, because it is also reported, as 0, for a node that gives no
+// report.
 var writable = prometheus.NewDesc("juno_writable",
 	"1 if a write that is sent here can commit and be executed.", nil, nil)
 

@@ -16,7 +16,9 @@ var document []byte
 func openAPI(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Type", typeJSON)
 	text := document
-	if prefix := proxy.OriginOf(r).Prefix; prefix != "" { // the default server is the root
+	// Clients take the root as the default server, so behind a prefix the document gets a member
+	// "servers", which is inserted after its opening brace.
+	if prefix := proxy.OriginOf(r).Prefix; prefix != "" {
 		text = fmt.Appendf(nil, `{"servers":[{"url":%q}],%s`, prefix, document[1:])
 	}
 	_, _ = w.Write(text)

@@ -41,6 +41,8 @@ func (g *Gateway) pages() []route {
 		if strings.HasPrefix(path, explorer.StaticPath) {
 			role = RoleNone // how a page looks is no secret
 		}
+		// A link from another site may lead to any page but /sql, which would run a statement of
+		// that site's choice; see checkSite.
 		all = append(all, route{"GET " + path, role, site.Serve, refusePage, path != "/sql"})
 	}
 	return all
@@ -57,6 +59,7 @@ func (g *Gateway) pageRefusal(
 			return
 		}
 		shown := explorer.Problem{
+			// A bare page shows nothing about the ledger.
 			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: g.ledger == nil || !g.mayRead(r),
 		}
 		switch {
@@ -67,6 +70,7 @@ func (g *Gateway) pageRefusal(
 		case p == errUnavailable:
 			shown.Hint = "Try again in a minute. If it lasts, tell the ledger's administrator."
 		}
+		// On a stale node the missing thing may exist elsewhere, so the page includes the warning.
 		if stale := w.Header().Get(warningHeader); stale != "" && p.Status == http.StatusNotFound {
 			shown.Title += "; " + stale
 		}
@@ -76,6 +80,7 @@ func (g *Gateway) pageRefusal(
 		if late {
 			shown.Title = "The page took too long to load"
 		}
+		// If the cluster is slow or unavailable, offer a link that reads the page from one node.
 		if several && !values.Has("read") && (late || p.Status == http.StatusServiceUnavailable) {
 			values.Set("read", string(ReadLocal))
 			shown.OneNode = r.URL.Path + "?" + values.Encode()

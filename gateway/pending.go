@@ -15,6 +15,7 @@ import (
 // Pending entries and refunds have routes of their own. If they were options of the routes for
 // entries and reversals, a lost field would post the entry at once, or reverse the whole amount.
 
+// deadlineJSON is the deadline of a pending entry: a time in Until, or a duration in For.
 type deadlineJSON struct {
 	Until optional `json:"until"`
 	For   optional `json:"for"`
@@ -42,7 +43,8 @@ func (j *newPendingJSON) write() (typed.Write, error) {
 	}), err
 }
 
-// amendmentJSON is a request about an earlier entry.
+// amendmentJSON is a request about an earlier entry; see juno.Amendment for its fields. Entry is
+// the reference of that entry.
 type amendmentJSON struct {
 	journalEntryJSON
 	deadlineJSON
@@ -50,7 +52,8 @@ type amendmentJSON struct {
 	Of    optional   `json:"of"`
 	Index entryIndex `json:"index"`
 	Keep  bool       `json:"keep"`
-	// A capture without these fields takes the whole amount, so null must not mean absent.
+	// A capture without these fields takes the whole amount, so null must not mean absent. Part
+	// hides the embedded Postings, which has the same JSON name.
 	Amount   notNull[optional]      `json:"amount"`
 	Currency notNull[optional]      `json:"currency"`
 	Part     notNull[[]postingJSON] `json:"postings"`

@@ -170,13 +170,16 @@ func problemOfLimit(r *budget.Refusal) *problem {
 	p := &problem{
 		Status: http.StatusTooManyRequests, Title: r.Message, Hint: r.Hint, after: time.Second,
 	}
-	if r.Limit == budget.Size { // Client libraries do not wait this long, and report it at once.
+	// The book has reached its size limit. Client libraries do not wait for an hour, so they report
+	// the error at once.
+	if r.Limit == budget.Size {
 		p.Code, p.after = budget.CodeFull, time.Hour
 	}
 	return p
 }
 
-// orGone makes the error of a request for entries 410 if no retry can bring them.
+// orGone turns the error of a request for log entries into status 410 if they are no longer
+// retained, so that no retry can bring them. It returns other errors unchanged.
 func orGone(err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok || !query.IsMissing(q, query.MissingEntries, query.MissingStateAtIndex) {

@@ -133,7 +133,7 @@ func (g *Gateway) queryText(w http.ResponseWriter, r *http.Request) error {
 	return g.answerRows(w, r, q)
 }
 
-// indexOf parses a log index, which is at least 1. For an empty text it returns none.
+// indexOf parses a log index, which is at least 1. For an empty text it returns the argument none.
 func indexOf(text string, none juno.Index) (juno.Index, error) {
 	if text == "" {
 		return none, nil

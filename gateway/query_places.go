@@ -3,8 +3,9 @@ package gateway
 import "sync"
 
 // queryPlaces limits concurrent queries, or other requests, to a number of slots. One token may
-// take all slots. A running query cannot give its slot back, so other tokens then get an equal
-// share beyond the limit: the second token half of the limit, and the third a third.
+// take all slots. A running query cannot be made to give its slot back, so other tokens then get
+// their equal share in addition to the limit: with two active tokens each may have half of the
+// limit, and with three a third.
 type queryPlaces struct {
 	limit int
 	what  string // names the requests in a refusal

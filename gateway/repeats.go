@@ -34,13 +34,15 @@ type repeats struct {
 
 // repeat is the state that all attempts with one idempotency key share.
 type repeat struct {
+	// text is the hash of submission.identity, which all attempts must have in common.
 	text [sha256.Size]byte
 	// turn is a lock, of capacity 1, that guards the fields below.
 	turn chan struct{}
 	// number is the request number. It is 0 until an attempt may have reached the log.
 	number juno.RequestID
-	// A text that is computed from a query may differ next time. So it is kept in sent while its
-	// outcome is unknown, and then the outcome in first.
+	// The command of an INSERT … SELECT may differ in a retry, and the ledger would refuse another
+	// text under the same number. So the text is kept in sent while its outcome is unknown. Once
+	// the outcome is known, it is kept in first instead.
 	sent  string
 	first *juno.Outcome
 }
@@ -54,6 +56,7 @@ func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno
 	}
 	text := cmp.Or(r.sent, s.parsed.Text)
 	o, err := submitText(ctx, signer, r.number, text)
+	// After a definite failure, or without a request number, there is nothing to remember.
 	if err != nil && !errors.Is(err, juno.ErrUnknown) || o.Request == 0 {
 		return o, err
 	}
@@ -72,6 +75,7 @@ func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno
 func (g *Gateway) signRemembered(
 	w http.ResponseWriter, r *http.Request, same *repeat, s *submission,
 ) error {
+	// This attempt has no rows, and there is no earlier attempt whose outcome it could return.
 	if s.rowsErr != nil && same.number == 0 {
 		return s.rowsErr
 	}

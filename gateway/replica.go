@@ -8,7 +8,7 @@ import (
 )
 
 // unfitHeader marks the local reads of an unfit node, so that a client with several addresses asks
-// another one. The warning cannot serve for that, because read replicas have it too.
+// another one. The header Juno-Warning cannot serve for that, because read replicas send it too.
 const unfitHeader = "Juno-Unfit"
 
 // replica returns the ledger if it is one node that can ask the others, or nil.
@@ -20,9 +20,9 @@ func (g *Gateway) replica() methods.Replica {
 	return replica
 }
 
-// readReplica prepares a request to one node. With read=quorum it waits until the node is up to
-// date, once for all queries of the request. Otherwise it warns if the node is stale, in a header,
-// which a 404 has too.
+// readReplica prepares a request to a gateway that serves a single node. With read=quorum it waits
+// until the node is up to date, once for all queries of the request. Otherwise it warns a reader if
+// the node is stale. The warning is a header, so that an error response such as a 404 has it too.
 func (g *Gateway) readReplica(
 	w http.ResponseWriter, r *http.Request, to *route,
 ) (*http.Request, error) {

@@ -18,8 +18,9 @@ var errSignsNothing = &problem{
 	Hint: "Send a signed command, or start it with --sign-as CLIENT.",
 }
 
-// nameSigner says to which client and token name the caller's references and idempotency keys
-// belong. A retry through another gateway is safe only if that has the same ones.
+// nameSigner sets the header Juno-Signer, if the gateway signs for this caller. It names the client
+// to which the caller's references belong, and the token to which its idempotency keys belong. A
+// retry through another gateway is safe only if that gateway has the same two names.
 func (g *Gateway) nameSigner(w http.ResponseWriter, r *http.Request) {
 	if g.options.Sign == nil || caller.CheckClient(r.Context(), g.options.Sign.Name()) != nil {
 		return
@@ -70,9 +71,11 @@ func checkText(s *submission) error {
 		}
 	}
 	var err error
+	// With rowsErr the command is empty on purpose; see withoutRows.
 	if s.rowsErr == nil {
 		_, err = submit.Commands([]string{s.parsed.Text})
 	}
+	// A key in the caller's own text could use up or read the keys of another caller.
 	if err == nil && s.parsed.HasKey() {
 		err = command.ErrKeyed
 	}

@@ -52,8 +52,9 @@ func (g *Gateway) cookie(r *http.Request, secret string) *http.Cookie {
 	}
 }
 
-// cookieName differs from ledger to ledger: a browser keeps one jar for all ports of a machine.
-// A book is known by its name also while its ledger is not open.
+// cookieName returns the name of the sign-in cookie. It differs from ledger to ledger, because a
+// browser shares its cookies among all ports of a host. A book's cookie is named after the book,
+// since the ledger's id is not known while the ledger is not open.
 func (g *Gateway) cookieName() string {
 	if g.book != "" || g.ledger == nil {
 		return "juno-book-" + g.book

@@ -42,7 +42,8 @@ func fromOtherSite(r *http.Request) bool {
 // which older browsers send.
 var unsafeRequests = http.NewCrossOriginProtection()
 
-// followsLink reports whether the answer is to be shown in a tab of its own, now.
+// followsLink reports whether the request is a navigation of a whole tab, and not a frame, an
+// embedded resource or a prefetch.
 func followsLink(r *http.Request) bool {
 	return r.Header.Get("Sec-Fetch-Mode") == "navigate" &&
 		r.Header.Get("Sec-Fetch-Dest") == "document" &&

@@ -26,11 +26,12 @@ var (
 	errSpoolLate = errors.New("the proxy would stop waiting")
 )
 
-// spool holds a response back until it is complete, and sends it with its length. HTTP/1.0, which
-// nginx speaks to its upstream servers by default, ends a response of unknown length by closing the
-// connection. So a CSV file whose query fails at row 9,001 would look like one of 9,000 rows.
+// spool holds a response to an HTTP/1.0 request back until it is complete, and sends it with its
+// length. HTTP/1.0, which nginx speaks to its upstream servers by default, ends a response of
+// unknown length by closing the connection. So a CSV file whose query fails at row 9,001 would look
+// like a complete file of 9,000 rows.
 //
-// A response that cannot be held is streamed, and package serve aborts its connection if it fails.
+// A response that cannot be held is streamed, and package serve resets its connection if it fails.
 // A length is better, because a TCP relay in between may turn a reset into an orderly close.
 type spool struct {
 	http.ResponseWriter
@@ -97,6 +98,8 @@ func (s *spool) FlushError() error {
 // Unwrap is for http.ResponseController.
 func (s *spool) Unwrap() http.ResponseWriter { return s.ResponseWriter }
 
+// hold appends bytes to the spool. It fails if the response has taken too long, if all spools
+// together are full, or if the file cannot be written.
 func (s *spool) hold(b []byte) (err error) {
 	n := int64(len(b))
 	switch {

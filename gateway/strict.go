@@ -16,7 +16,8 @@ import (
 	"juno"
 )
 
-// The typed routes refuse input that could be read in two ways, or that would lose something.
+// This file decodes the input of the typed routes. They refuse input that could be read in two
+// ways, or of which a part would be silently ignored.
 
 // optional is a string that may be absent or null.
 type optional struct {
@@ -42,8 +43,8 @@ func (n *nullable) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, &n.optional)
 }
 
-// notEmpty refuses the empty string for fields in which it would mean nothing. An empty reference
-// is most likely an unset variable, and its retry would pay twice.
+// notEmpty refuses the empty string in the given fields, where it would count as absent. For
+// example, an empty reference is most likely an unset variable, and its retry would pay twice.
 func notEmpty(fields map[string]optional) error {
 	var empty []string
 	for name, f := range fields {
@@ -104,8 +105,8 @@ func writtenReplacements(text []byte) int {
 		bytes.Count(bytes.ToLower(bytes.ToValidUTF8(text, nil)), []byte(`\ufffd`))
 }
 
-// strictWalk reads the tokens of valid JSON. json.Decoder.Token would take longer than the ledger
-// takes to execute the command.
+// strictWalk checks the tokens of a text that is known to be valid JSON. It does not use
+// json.Decoder.Token, which would take longer than the ledger takes to execute the command.
 type strictWalk struct {
 	rest     string
 	replaced int // how often U+FFFD is in the decoded strings
@@ -140,7 +141,9 @@ func (w *strictWalk) text() string {
 	return text
 }
 
-// value checks the value of a field, which may be null unless it is required.
+// value checks the next value, which belongs to the named field. required is true for the members
+// of tags, floor and ceiling, which must not be null. Numbers are refused, except in the fields
+// index and version.
 func (w *strictWalk) value(field string, required bool) error {
 	switch c := w.peek(); {
 	case c == '"':
@@ -163,6 +166,8 @@ func (w *strictWalk) value(field string, required bool) error {
 
 // members checks the rest of an object, or else of an array.
 func (w *strictWalk) members(field string, object bool) error {
+	// The keys of these objects are the user's tag names and currencies. All other keys are field
+	// names. Those must be in lower case, because package json would match them in any case.
 	userKeys := field == "tags" || field == "floor" || field == "ceiling"
 	foreign := func(r rune) bool { return (r < 'a' || r > 'z') && r != '_' }
 	seen := make(map[string]bool)
@@ -200,6 +205,7 @@ func readParameters(r *http.Request, names ...string) (url.Values, juno.Index, e
 			return nil, 0, bad("There is no parameter "+clip(name), strings.Join(names, ", "))
 		case len(values) > 1:
 			return nil, 0, bad("The parameter "+name+" is given twice", "")
+		// An empty after is allowed, and asks for the first page.
 		case values[0] == "" && name != "after":
 			return nil, 0, bad("The parameter "+name+" is empty", "Give a value, or leave it out.")
 		}

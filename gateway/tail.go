@@ -25,7 +25,8 @@ type tail struct {
 	// The elements of lines are never modified, so followers use them without the lock.
 	lines [][]byte
 	bytes int
-	// generation is the ledger's health.Verdict.Generation from before the lines were read.
+	// generation is the ledger's health.Verdict.Generation from before the lines were read. If it
+	// changes, the lines may be wrong, and are read again.
 	generation uint64
 }
 
@@ -86,7 +87,8 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	})
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	// The old lines go if nobody has followed for a while, or if they may be wrong.
+	// The old lines are dropped if the new ones do not continue them, as when nobody has followed
+	// for a while, or if they may be wrong.
 	if next != t.first+juno.Index(len(t.lines)) || generation != t.generation {
 		t.first, t.lines, t.bytes, t.generation = next, nil, 0, generation
 	}

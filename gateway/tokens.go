@@ -37,12 +37,15 @@ var roleNames = []string{"none", "read", "submit"}
 
 // Tokens holds the lines of a token file, which say who may do what. It is safe for concurrent use.
 type Tokens struct {
-	mu      sync.Mutex
-	all     []token // never changed in place
+	mu  sync.Mutex
+	all []token // never changed in place
+	// running has the requests that Replace may have to end.
 	running map[*running]struct{}
 	invalid bool // their file could not be read, so they may be outdated
 }
 
+// token is a line of the token file; see ReadTokens. A monitor may see and end the sessions of all
+// tokens.
 type token struct {
 	name     string
 	hash     [sha256.Size]byte
@@ -99,8 +102,9 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 	}
 }
 
-// parseToken reads the words of a line. The limit precedes the role, so that neither a release
-// without limits nor a line that is cut off makes an unlimited token of a limited one.
+// parseToken reads the words of a line. The limit, which is the words accounts=… and client=…,
+// precedes the role. So a line that is cut off, or that a release without limits reads, is invalid,
+// and does not become an unlimited token.
 func parseToken(fields []string) (t token, err error) {
 	isRole := func(word string) bool { return slices.Index(roleNames, word) >= int(RoleRead) }
 	at := min(2, len(fields))
@@ -216,7 +220,8 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 	}
 }
 
-// mayRead is admit for a request that is already refused, and so logs nothing.
+// mayRead reports whether admit would allow a request to read. It is for a request that is already
+// refused, and so logs no failed login.
 func (g *Gateway) mayRead(r *http.Request) bool {
 	if g.options.Tokens == nil {
 		return g.checkHost(r) == nil

@@ -8,7 +8,8 @@ import (
 	"juno/internal/access/scope"
 )
 
-// running is a request that a token has admitted, and that has not ended.
+// running is a request that a token has admitted, and that has not ended. It needs a role, and sees
+// the accounts that the token had when the request began.
 type running struct {
 	given  credential
 	needs  Role

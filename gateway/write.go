@@ -19,9 +19,12 @@ func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *rout
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin))
 	}
 	defer memory.discardBody(rest)
+	// The buffer is sized from Content-Length only up to a few KiB, because that header is the
+	// caller's claim.
 	var body bytes.Buffer
 	body.Grow(int(min(r.ContentLength, weightMax/4)) + bytes.MinRead)
-	// http.MaxBytesReader repeats an error, so the route reports it.
+	// A read error is ignored here. The reader repeats it when the route reads on, and the route
+	// reports it.
 	_, _ = body.ReadFrom(io.LimitReader(rest, bodyBytesMax))
 	r.Body = io.NopCloser(io.MultiReader(&body, rest))
 

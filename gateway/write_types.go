@@ -18,7 +18,8 @@ type writeJSON interface {
 	write() (typed.Write, error)
 }
 
-// writeTypes has an empty body for each type of a batch's entries.
+// writeTypes maps each value of the field type in a batch's entries to a constructor of its empty
+// body. The routes for single writes use the same names.
 var writeTypes = map[string]func() writeJSON{
 	"post":         func() writeJSON { return &journalEntryJSON{} },
 	"reverse":      func() writeJSON { return &reversalJSON{} },
@@ -80,7 +81,8 @@ func decodeEntry(text json.RawMessage) (writeJSON, error) {
 	return body, decodeStrict(text, body, "An entry")
 }
 
-// cutType returns the type of an entry, and the other fields.
+// cutType returns the field type of an entry, which is "post" by default, and the JSON of the other
+// fields.
 func cutType(text json.RawMessage) (typeName string, rest json.RawMessage, err error) {
 	var fields map[string]json.RawMessage
 	if bytes.Contains(text, []byte(`"type"`)) { // most journal entries are decoded only once
