@@ -22,6 +22,8 @@ func (f *File) alignRows() error {
 	if f.decoded == nil || f.header == nil || f.strayQuotes {
 		return nil
 	}
+	// sections has an element for the index of each header row; it is nil if the rows below fit the
+	// table as they are. further holds the rows with cells that continue their last text.
 	sections, width := map[int]*section{}, len(f.columns)
 	further, shifted := map[int]bool{}, false
 	var r row
@@ -42,6 +44,7 @@ func (f *File) alignRows() error {
 	if !shifted && len(further) == 0 {
 		return nil
 	}
+	// A last row that is merely shorter than an overlong row before it was not cut off.
 	f.lastRowCut = f.lastRowCut && int(f.widths[len(f.widths)-1]) < width
 	var current *section
 	return f.rewriteRows(func(r *row) ([]string, error) {
@@ -56,6 +59,7 @@ func (f *File) alignRows() error {
 			texts := slices.DeleteFunc(r.cells[width-1:], func(s string) bool { return s == "" })
 			r.cells = append(r.cells[:width-1], strings.Join(texts, " "))
 		}
+		// Empty cells at the end of the other rows must not look like an excess to checkWidths.
 		if len(further) > 0 && len(r.cells) <= width {
 			f.widths[r.index] = min(f.widths[r.index], uint16(width))
 		}
@@ -114,6 +118,7 @@ func (f *File) isOtherHeader(r *row) bool {
 // A column that matches none is added to the table as an ignored column. The result is nil if every
 // column keeps its place, or if the table would exceed columnsMax.
 func (f *File) sectionOf(header *row) *section {
+	// A section above the table's header is always rewritten, so that its rows become data.
 	s, moved := new(section), header.index < f.first
 	for _, name := range header.cells {
 		at := f.columnNamed(name)
@@ -128,6 +133,7 @@ func (f *File) sectionOf(header *row) *section {
 		case s.columns[i] != noColumn:
 		case c.role != roleNone && free(f.at[c.role]):
 			s.columns[i] = f.at[c.role]
+		// A section of the same width may just use another name for the column in this position.
 		case len(header.cells) == len(f.header) && free(i) && !isMoney(c.role):
 			s.columns[i] = i
 		case len(f.columns) == columnsMax:
@@ -160,6 +166,7 @@ func (f *File) align(r *row, s *section) ([]string, error) {
 	for i, cell := range r.cells {
 		cells[s.columns[i]] = cell
 	}
+	// If the section's header names no date column, the row's first date is used.
 	if at := slices.IndexFunc(r.cells, isWrittenDate); at >= 0 && !s.dated {
 		cells[f.at[roleDate]] = r.cells[at]
 	}
@@ -190,6 +197,8 @@ func (f *File) hasFurtherTexts(r *row) bool {
 	if c := &f.columns[last]; c.given {
 		return c.role >= rolePayee
 	}
+	// A separator inside an earlier text would have shifted the cells, and would explain the excess
+	// as well. The roles from roleType on hold free text.
 	mayShift := func(c column) bool { return c.role == roleNone || c.role >= roleType }
 	isValue := func(cell string) bool {
 		_, isNumber := lexMoney(cell)

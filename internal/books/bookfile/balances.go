@@ -20,6 +20,7 @@ type chain struct {
 	// less the number of negative ones.
 	balances, positive int
 
+	// derived, late and sameDay qualify opening; see the fields of the same names in Opening.
 	derived, late, sameDay bool // see Opening
 	through                Date // see Opening.Through
 }
@@ -36,7 +37,7 @@ type reading struct {
 
 // orderRows puts the oldest row first, except in a journal, and checks the balances that a
 // statement gives. It tries one reading after another, and adopts the first under which all
-// balances are right.
+// balances are right. If none fits, it returns the error of the first, most usual reading.
 func (f *File) orderRows() error {
 	if len(f.order) == 0 {
 		return nil
@@ -82,6 +83,8 @@ func (f *File) orderRows() error {
 					first = wrong.error
 				}
 			}
+			// It is an open question whether the amounts include the fee only if the file has a fee
+			// column and no net column.
 			if !f.has(roleFee) || f.has(roleNet) {
 				break
 			}
@@ -100,6 +103,7 @@ func (f *File) orderRows() error {
 // single balance, whichever is tried first fits.
 func (f *File) balanceSigns() []bool {
 	switch o := &f.options; {
+	// A source keeps the usual order. The reader of OFX has already applied --positive-balance.
 	case f.source != nil:
 	case o.positiveBalance == balanceOwed,
 		o.positiveBalance == "" && o.negate && f.has(roleBalance) && f.isDebtAccount():
@@ -113,6 +117,8 @@ func (f *File) balanceSigns() []bool {
 // not fit or cannot be confirmed, tryDayEnds rewrites wrong to say so.
 func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool, err error) {
 	early, firstDay := map[int32]bool{}, days[f.order[0]]
+	// uniform says that the rows of each day all show the same balance. confirmable says that such
+	// balances can check the rows, which takes at least two days.
 	uniform, confirmable := f.has(roleBalance), firstDay != days[f.order[len(f.order)-1]]
 	var last row
 	err = f.eachRow(func(r *row) error {
@@ -162,6 +168,8 @@ func (f *File) suggestSubaccounts(wrong error, orders [][]int32) error {
 	}
 	defer func() { f.at[roleSubaccount] = noColumn }()
 	for i, c := range f.columns {
+		// A column of accounts has a value in every row, and has several values, some of which
+		// repeat.
 		if n := len(c.profile.values); c.role != roleNone || n < 2 || n == len(f.order) ||
 			c.profile.filled < len(f.order) {
 			continue

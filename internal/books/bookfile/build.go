@@ -51,6 +51,8 @@ func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) 
 
 func (b *builder) run(indexes []int32, edit func(*row)) error {
 	f := b.File
+	// A journal's entry is visited when the next one begins. In the other shapes, each row is an
+	// entry.
 	add := map[Shape]func(*row) error{
 		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
 	}[f.Shape]
@@ -95,6 +97,8 @@ func (b *builder) begin(r *row) (err error) {
 	if b.found, err = b.findText(r); err != nil {
 		return err
 	}
+	// A journal's entry that has a description gets the found texts as comments instead; see
+	// addPosting.
 	if e.Memo = joined(description, notes); b.Shape != Journal || description == "" {
 		e.Memo = joined(joined(description, b.found), notes)
 	}
@@ -164,6 +168,7 @@ func (b *builder) addMovement(r *row) (err error) {
 		return err
 	}
 	m := &b.moved
+	// The row's fee also has a row of its own, which posts it; see findFeeRows.
 	if b.feesElsewhere[r.index] && !b.released {
 		m.gross.Amount, m.fee, b.revised = m.net(), juno.Amount{}, true
 	}
@@ -286,6 +291,8 @@ func (b *builder) noteJoin(r *row, m *movement) {
 		return
 	}
 	c := &b.columns[b.key]
+	// hledger's column txnidx and the labels of an export, such as 12.0, are known to number
+	// entries.
 	ofProgram := c.name == "txnidx" || b.Exported && strings.Contains(b.label, ".")
 	if !c.given && !ofProgram && r.text(b.key) != "" && len(b.sums.open()) == 0 {
 		b.entry.Joined = new(r.cell(b.key))
@@ -344,6 +351,7 @@ func (b *builder) finishJournalEntry() error {
 			return err
 		}
 	}
+	// A label such as "JE-17" is worth keeping. A mere number may change with each download.
 	if b.has(roleEntry) && !allDigits(strings.TrimSuffix(b.label, ".0")) {
 		b.tag("entry", b.label)
 	}

@@ -59,7 +59,7 @@ func (b *builder) postOtherSide(r *row, found string) error {
 }
 
 // chooseRule returns the first rule whose conditions r meets, or nil, and records it in the entry.
-// b.cells must hold the row's texts.
+// b.cells must hold the row's texts. A rule is a line "match" or "when" of the rules file.
 func (b *builder) chooseRule(r *row) *rule {
 	for i := range b.options.rules {
 		candidate := &b.options.rules[i]

@@ -55,10 +55,12 @@ func parseColumns(list string) (options []columnOption, err error) {
 func (o *Options) positional() bool { return len(o.columns) > 0 && o.columns[0].name == "" }
 
 // nameColumn returns a column with the meaning that a cell of the header gives it, or that
-// --columns gives to that name.
+// --columns gives to that name. A role from --columns has the rank -1, so it wins over every known
+// name.
 func (f *File) nameColumn(name string) column {
 	name = strings.TrimPrefix(name, typedMark)
 	c := column{name: strings.Clone(name)}
+	// A cell this long is a text, not the name of a column.
 	if len(name) > 100 {
 		return c
 	}
@@ -101,6 +103,8 @@ func (c *column) readName(name string) {
 			kept = append(kept, part)
 		}
 	}
+	// Try the name without its currency and time zone, and then without its parentheses. The first
+	// known form wins.
 	short := strings.Join(kept, " ")
 	bare, _, _ := strings.Cut(name, "(")
 	for _, other := range []string{short, strings.TrimSuffix(short, " in"), bare} {
@@ -162,6 +166,9 @@ func (f *File) assignRoles(header *row) error {
 		c := &f.columns[i]
 		best := f.at[c.role]
 		switch {
+		// The column keeps its role if it is the best for it, or if it is a text. A tie is refused
+		// for a given role, the date, the amount, the debit and the credit; otherwise the first
+		// column wins.
 		case c.role == roleNone || best == i:
 		case c.role >= rolePayee:
 		case best != noColumn && c.rank == f.columns[best].rank &&
@@ -217,13 +224,18 @@ func (f *File) drop(all ...role) {
 // dropNeedlessRoles decides which money columns to use when the file has several kinds, such as
 // amount, debit and credit, gross and net, and drops the roles of the others.
 func (f *File) dropNeedlessRoles() {
+	// A role is loose if the column's name only contains a keyword, as "Billing amount" does. whole
+	// says that the file has a convincing single column for the amount.
 	loose := func(r role) bool { return f.has(r) && f.columns[f.at[r]].rank == looseRank }
 	whole := f.has(roleAmount) && !loose(roleAmount) || f.has(roleGross) || f.has(roleNet)
+	// A debit column without a credit column, or the reverse, yields to any amount column. A
+	// loosely named debit column yields to a convincing one.
 	if f.has(roleDebit) != f.has(roleCredit) && (whole || f.has(roleAmount)) ||
 		whole && loose(roleDebit) {
 		f.drop(roleDebit, roleCredit)
 	}
 	switch {
+	// An exactly named amount column stays beside debit and credit, and is compared with them.
 	case f.has(roleDebit) && f.has(roleCredit):
 		if f.drop(roleGross, roleNet); loose(roleAmount) {
 			f.drop(roleAmount)
@@ -241,6 +253,9 @@ func (f *File) dropNeedlessRoles() {
 	if !f.has(roleSource) && !f.has(roleDebitAccount) && !f.hasTargets() {
 		f.drop(roleTargetAmount, roleTargetCurrency)
 	}
+	// The amount is net of the fee if the fee column is called "Total fees", or in a pair such as
+	// "Amount (total)" and "Amount (fee)". orderRows corrects this guess if the balances contradict
+	// it.
 	if f.has(roleAmount) && !f.has(roleGross) && f.has(roleFee) {
 		f.feeIncluded = fold(f.columns[f.at[roleFee]].name) == fold("total fees") ||
 			f.columns[f.at[roleFee]].named.role == roleAmount && !f.columns[f.at[roleFee]].given &&

@@ -25,7 +25,8 @@ func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
 	}
-	// the format marks each amount as a debit or a credit
+	// A chained format, such as camt or MT940, marks each amount as a debit or a credit, so its
+	// signs need no comparison.
 	marked := f.source != nil && f.source.format.Chained
 	if f.options.negate && (marked || f.hasSideColumn() && f.isDebtAccount()) {
 		f.note("--negate posts the bank's debits as money that comes in")
@@ -76,6 +77,7 @@ func (f *File) marksOf(i int) map[string]side {
 	marks, seen := map[string]side{}, [creditSide + 1]bool{}
 	for _, v := range c.profile.values {
 		s, word := f.direction(v.text), fold(v.text)
+		// In a column that is not free text, further words count as marks, such as "Purchase".
 		switch {
 		case s != noSide || c.role >= rolePayee:
 		case moreOutWords[word] || purchaseWords[word]:
@@ -136,6 +138,7 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	})
 	// Running balances confirm the signs relative to each other, but not which way they point.
 	confirmed := f.source == nil && f.isBalanced() && !f.chains[0].derived
+	// Debit marks alone are enough evidence if no balance confirms the signs.
 	mostly := excess[debitSide]+excess[creditSide] > 0 || excess[debitSide] > 0 && !confirmed
 	switch {
 	case err != nil || contrary == 0:
@@ -175,6 +178,7 @@ func (f *File) isDebtAccount() bool {
 func (f *File) compareDebts() error {
 	o := &f.options
 	for _, c := range f.chains {
+		// stated says that the user has already said which way this balance points.
 		stated := o.positiveBalance == balanceCredit || o.balance != nil && c.derived ||
 			o.positiveBalance == balanceOwed && (f.owed || c.derived || f.source != nil)
 		if !c.known || stated || !f.isInCredit(&c) {
@@ -203,6 +207,7 @@ func (f *File) compareDebts() error {
 
 // isInCredit reports whether most balances of a chain, as they are posted, are positive.
 func (f *File) isInCredit(c *chain) bool {
+	// The closing balance counts too, and so does the opening balance if the file states it.
 	excess := c.positive + plus(c.opening, c.moved).Sign()
 	if !c.derived {
 		excess += c.opening.Sign()
@@ -232,6 +237,8 @@ func (f *File) compareRepayments() error {
 		return nil
 	}
 	var repayment, refund *Cell // the first text of each kind on a row that goes out
+	// agrees says that a repayment comes in, as it should. spends says that some row goes out and
+	// is neither a repayment nor a refund, so it is an ordinary purchase.
 	agrees, spends := false, false
 	err := f.eachRow(func(r *row) error {
 		text := f.cellWith(r, repaymentText)
@@ -250,6 +257,8 @@ func (f *File) compareRepayments() error {
 		}
 		return nil
 	})
+	// reversed says that the other rows look reversed too: some come in, and no purchase goes out.
+	// On a card, a refund that goes out is then as suspect as a repayment.
 	reversed := in > 0 && !spends
 	if reversed && f.isDebtAccount() && cardStems.in(f.options.account) {
 		repayment = cmp.Or(repayment, refund)
@@ -280,7 +289,8 @@ func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
 
 // findListedBalances looks for balances that are listed like transactions, in any language. It sets
 // f.Ambiguity if three or more rows have the same text, and the amount of each differs from the one
-// before by exactly the sum of the rows between them.
+// before by exactly the sum of the rows between them. The amount must change at least twice, and
+// only the first sampleCells rows are examined.
 func (f *File) findListedBalances() error {
 	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
 		return nil

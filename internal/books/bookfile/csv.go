@@ -57,8 +57,8 @@ func newCSV(r io.Reader, separator rune, lazy bool) *csv.Reader {
 	return in
 }
 
-// readRecords adds the records of text to the spool. lazy accepts quotation marks inside a cell
-// that are not doubled.
+// readRecords adds the records of text to the spool, and records their widths. lazy accepts
+// quotation marks inside a cell that are not doubled.
 func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	source := &rowLimit{r: text.open()}
 	if f.trimmed {

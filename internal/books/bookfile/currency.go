@@ -64,6 +64,7 @@ type resolved struct {
 
 // resolveUnit returns the currency that a unit, which is a code or a symbol, stands for. If
 // --currency names a currency without a known symbol, the first ambiguous symbol is taken for it.
+// That symbol is recorded in f.namedSymbol, so that a second, different one is refused.
 func (f *File) resolveUnit(unit string) resolved {
 	key, given := unitKey(unit), f.options.currency
 	if code := f.options.symbols[key]; code != "" {

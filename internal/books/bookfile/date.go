@@ -29,7 +29,8 @@ func (d Date) Time() time.Time {
 
 func dateOf(t time.Time) Date { return newDate(t.Year(), int(t.Month()), t.Day()) }
 
-// newDate returns 0 if there is no such day. A year outside 1900 to 2199 is a typing error.
+// newDate returns 0 if there is no such day, or if the year is outside 1900 to 2199, which is
+// probably a typing error.
 func newDate(year, month, day int) Date {
 	if year < 1900 || year > 2199 || month < 1 || month > 12 || day < 1 || day > 31 {
 		return 0
@@ -77,6 +78,8 @@ func lexDate(cell string) (d dateText, ok bool) {
 	}
 	var numbers [3]string
 	n, month, monthAt, dots := 0, 0, 0, 0
+	// Collect three numbers, or two numbers and the name of a month. monthAt is how many numbers
+	// precede that name.
 	for s != "" && n+min(month, 1) < 3 {
 		token := s[:tokenEnd(s)]
 		s = s[len(token):]
@@ -135,6 +138,7 @@ func isTime(s string) bool {
 func lexDigits(s string) (dateText, bool) {
 	n, _ := strconv.ParseInt(s, 10, 64)
 	switch len(s) {
+	// A spreadsheet's count of days. The accepted range is about the years 1954 to 2118.
 	case 5:
 		d := fixedDate(dateOf(time.Date(1899, 12, 30+int(n), 0, 0, 0, 0, time.UTC)))
 		d.serial = true
@@ -145,6 +149,7 @@ func lexDigits(s string) (dateText, bool) {
 		d := numericDate(s[:2], s[2:4], s[4:8], false)
 		d.readings[ymd], d.usual = dayOf(s[:4], s[4:6], s[6:8]), ymd
 		return d, true
+	// Unix time in seconds, in the years 2001 to 2033.
 	case 10:
 		return fixedDate(dateOf(time.Unix(n, 0).UTC())), s[0] == '1'
 	case 13, 16, 19: // with milliseconds, microseconds or nanoseconds
@@ -153,6 +158,8 @@ func lexDigits(s string) (dateText, bool) {
 	return dateText{}, false
 }
 
+// numericDate reads a date of three numbers. A first number of four digits is the year. dotted says
+// that points separate the numbers, as in 01.02.2026, which implies that the day comes first.
 func numericDate(a, b, c string, dotted bool) dateText {
 	if len(a) == 4 {
 		return fixedDate(dayOf(a, b, c))
@@ -165,6 +172,8 @@ func numericDate(a, b, c string, dotted bool) dateText {
 	return d
 }
 
+// namedDate reads a date of two numbers and the name of a month, which follows monthAt of the
+// numbers. A form such as 12-Jan-24 can also have the year first, although the day is usual.
 func namedDate(a, b string, month, monthAt int) dateText {
 	m := strconv.Itoa(month)
 	if len(a) == 4 {

@@ -8,8 +8,8 @@ import (
 	"juno"
 )
 
-// totalName says how surely a text names a total. The word alone is not proof, since Total is also
-// a company that sells fuel.
+// totalName says how surely a text names a total; a greater value is surer. The word alone is not
+// proof, since Total is also a company that sells fuel.
 type totalName uint8
 
 const (
@@ -28,7 +28,8 @@ func totalNameOf(cell string) (name totalName) {
 	if cell == "" || len(cell) > 60 {
 		return noTotal
 	}
-	// Folding is slow, so most texts are ruled out by their first word.
+	// Setting the bit of ' ' makes an ASCII letter lower case. Folding is slow, so most texts are
+	// ruled out by their first word.
 	end := strings.IndexFunc(cell, func(r rune) bool { return r|' ' < 'a' || r|' ' > 'z' })
 	if end < 0 {
 		end = len(cell)
@@ -53,13 +54,16 @@ func totalNameOf(cell string) (name totalName) {
 			return noTotal
 		}
 	}
+	// "Total debits" and "Grand total" are no names of shops. A month or a word as short as "de"
+	// does not count as such a qualifier.
 	if name == maybeTotal && qualified {
 		return surelyTotal
 	}
 	return name
 }
 
-// datedTotals is the state of the search for rows that have a date but are totals.
+// datedTotals is the state of the search for rows that have a date but are totals, such as
+// "2026-01-31, Total debits, -840.00". Posting such a row would count its money twice.
 type datedTotals struct {
 	*File
 	names          map[int]totalName // by row, for the rows that are named like a total
@@ -70,7 +74,7 @@ type datedTotals struct {
 }
 
 // settleDatedTotals finds the rows of a statement that have a date but are totals, and excludes
-// them from the rows to post.
+// them from the rows to post. It leaves the rows that are named like a balance to settleLabels.
 func (f *File) settleDatedTotals() error {
 	if f.Shape != Statement || len(f.order) < 2 || f.source != nil {
 		return nil
@@ -100,6 +104,8 @@ func (f *File) settleDatedTotals() error {
 	return err
 }
 
+// settle passes the rows to settleRow in the order of the file, except that a total above all
+// transactions comes last, when their sum is known.
 func (t *datedTotals) settle() error {
 	var r row
 	var above []int // the totals that precede all rows
@@ -108,7 +114,8 @@ func (t *datedTotals) settle() error {
 		if err := t.rows.read(i, &r); err != nil {
 			return err
 		}
-		// A running balance that moves shows a transaction, and is checked.
+		// A row that changes the running balance is probably a transaction, whatever its name.
+		// orderRows checks its amount against that balance later.
 		moves := !isBlank(r.raw(t.at[roleBalance])) && r.raw(t.at[roleBalance]) != balance
 		balance = r.raw(t.at[roleBalance])
 		_, labelled := t.labels[i]
@@ -124,6 +131,8 @@ func (t *datedTotals) settle() error {
 			}
 		}
 	}
+	// Each total at the top is compared with the sum of all transactions. settleRow adds a row that
+	// turns out to be no total to t.whole, so each call gets a fresh copy.
 	whole, all := t.whole, t.all
 	for _, i := range above {
 		t.whole, t.all = maps.Clone(whole), all
@@ -137,24 +146,34 @@ func (t *datedTotals) settle() error {
 	return nil
 }
 
-// settleRow excludes r if it is named like a total and equals the sum of the rows before it. It
-// fails if r surely names a total and is not that sum. Otherwise it adds r to the sums. moves says
-// that the running balance changes in r.
+// settleRow decides whether r is a total. If r is named like one and equals the sum of its section
+// or of all rows so far, it is excluded. If it surely names a total and has another amount,
+// settleRow fails, unless --balance-rows decides or the running balance changes in r, which moves
+// says. A row that is not excluded is added to the sums.
 func (t *datedTotals) settleRow(r *row, moves bool) error {
 	name := t.names[r.index]
+	// last says that no ordinary transaction in the row's currency follows.
 	last := r.index > t.lastPlain[r.text(t.at[roleCurrency])]
 	sure := name == surelyTotal || name == turnover && last && len(t.lastPlain) > 0
+	// Two equal payments in a row are common, so a sum of a single row needs more evidence: a sure
+	// name, or a place at the end of a longer file. The last argument of compareTotal also accepts
+	// the sum of only the debits or only the credits. That is allowed for a name such as "Total
+	// debits" or "Turnover", and at the end of a file with several rows that are named like totals.
 	fits := func(of tallies, rows int) bool {
 		return (rows > 1 || rows == 1 && (sure || last && t.all > 1)) &&
 			t.compareTotal(r, of, name >= turnover || last && len(t.names) > 1) == nil
 	}
 	switch {
+	// The two empty cases take the row for a transaction. In the first, its name is ordinary, or
+	// the user asks to post such rows and this one is not at the end.
 	case name == noTotal, !last && t.options.balanceRows == "post":
 	case (last || !moves) && (fits(t.section, t.inSection) || fits(t.whole, t.all)):
 		t.kinds[r.index], t.closed = textRow, true
 		t.note("line %d is not posted: it is the total of the rows", r.line)
 		t.noteChecked("totals")
 		return nil
+	// The amount does not confirm a total. The row is a transaction if its name may be a shop's, if
+	// it moves the balance, or if the user says so.
 	case !sure || moves || t.options.balanceRows == "post":
 	case t.options.balanceRows == "skip":
 		t.kinds[r.index] = textRow
@@ -193,7 +212,8 @@ type sideSum struct {
 }
 
 // vetLastRows looks for totals whose names are unknown, by checking whether the last rows are sums
-// of the rows above.
+// of the rows above. If the match is unlikely to be chance, it fails, or skips the rows under
+// --balance-rows skip. Otherwise the rows are posted with a note.
 func (f *File) vetLastRows() error {
 	if f.Shape != Statement || f.isBalanced() || f.options.balanceRows == "post" {
 		return nil
@@ -223,6 +243,7 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 	order := slices.Sorted(slices.Values(f.order))
 	var in, out, all sideSum
 	var total juno.Amount // the amount of the last row in totals
+	// amounts holds the amounts of the first ordinary rows.
 	amounts := make([]juno.Amount, 0, min(len(order), sampleCells))
 	for n, i := range order {
 		var r row
@@ -237,23 +258,33 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 		if a.Sign() < 0 {
 			side = &out
 		}
+		// rows is the number of rows above whose sum equals this amount, or 0 if no sum does.
 		rows := 0
 		if a.Equal(side.Amount) {
 			rows = side.rows
 		} else if a.Equal(all.Amount) {
 			rows = all.rows
 		}
-		// Two totals with one name are of different sums, and two equal rows are two payments.
+		// paired says that this row has the text of the one total found so far, but another amount.
+		// That is how a total of the debits and a total of the credits look. With the same amount,
+		// the two rows would more likely be a repeated payment.
 		paired := len(totals) == 1 && f.textOf(&r) != "" && f.textOf(&r) == f.textOf(totals[0]) &&
 			!a.Equal(total)
+		// Without such a pair, the sum must have several terms, and no ordinary row may have the
+		// same amount: in 10, -10, 10, 10 the sums match by chance.
 		if n >= len(order)-lastRowsMax && a.Sign() != 0 && rows > 0 &&
 			(paired || rows > 1 && !slices.ContainsFunc(amounts, a.Equal)) {
+			// twoSided says that the row has both a debit and a credit, which a transaction rarely
+			// has.
 			twoSided := !isBlank(r.raw(f.at[roleDebit])) && !isBlank(r.raw(f.at[roleCredit])) &&
 				in.rows > 0 && out.rows > 0 && f.hasBothSides(&r)
 			totals, total = append(totals, &r), a.Amount
+			// Round amounts such as 20 + 30 = 50 often add up by chance. Three or more rows that
+			// add up to the cent rarely do.
 			sure = sure || paired || twoSided || rows > 2 && !a.HasScale(0)
 			continue
 		}
+		// Totals end the table, so an ordinary row after an unsure match disproves it.
 		if !sure {
 			totals = nil
 		}
@@ -263,6 +294,7 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 			amounts = append(amounts, a.Amount)
 		}
 	}
+	// Among so few rows, an unsure match is not worth a note.
 	if !sure && all.rows < lastRowsMax {
 		totals = nil
 	}

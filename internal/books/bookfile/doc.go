@@ -3,33 +3,61 @@
 // knows no ledger: whether accounts exist, and who may post, is for the caller. Read file.go first:
 // File.settle lists the steps.
 //
+// # Reading a file
+//
 // A file has one of three shapes: a journal (one row per posting), a payment list (source and
 // target) or a statement of one account. [Open] decodes the file once into the spool, a private
 // store of rows. It finds the header, and gives each column a role, such as date, amount or memo.
-// It surveys every column, that is, reads all its cells to decide the form of its dates or numbers,
-// and it checks totals and running balances. [File.Each] then builds the entries, as often as the
-// caller likes and always the same, even if the file changes meanwhile. Memory grows by a few words
-// per row; the text of the rows stays on disk.
-//
-// The roles are ordered (names.go), and the code tests ranges of them: role >= rolePayee, for
-// example, means a text column. A role that no column has is at noColumn, whose cells read as "".
+// It surveys the date and money columns, that is, reads all their cells to decide the form of the
+// dates or numbers, and it checks totals and running balances. [File.Each] then builds the entries,
+// as often as the caller likes, even if the file changes meanwhile. Memory grows by a few words per
+// row; the text of a large file stays on disk.
 //
 // A form is decided for a whole column. Where two readings fit, Open fails and names the option
 // that decides. Lesser findings become notes, which the user sees as warnings. A finding that may
 // make the amounts wrong, but that only the caller can weigh against the ledger, is stored in a
 // field such as [File.Ambiguity].
 //
+// [OpenAll] reads several files or zip archives as one file, of which they are the parts.
+// [ReadTable] reads a file with any columns by the same rules, for read_csv in SQL. A source is a
+// file that is not a table, such as OFX or a Ledger journal; it is converted to rows first.
+//
+// # Rows and columns
+//
+// A row is identified by its index in the spool, which has no blank rows; its line number is for
+// messages. File.kinds says what each row is, such as data, a total or a title, and File.order
+// lists the rows to post. A labelled row is a row of data whose text names a balance, such as
+// "Opening balance". File.labels holds these rows, so len(f.order)-len(f.labels) estimates the
+// number of ordinary transactions. A typed cell is one that a workbook stores as a number.
+//
+// File.at maps each role to its column. A role that no column has is at noColumn, which is -1 and
+// whose cells read as "". So max(f.at[roleDebit], f.at[roleCredit]) is a column that exists, if
+// either does. The roles are ordered (names.go), and the code tests ranges of them: role >=
+// rolePayee, for example, means a text column. A column is "given" if the user chose its role with
+// --columns; the checks that question a guess mostly leave such a column alone. A column without a
+// role is ignored. Its profile, a summary of its cells, shows whether it may matter nevertheless.
+//
+// Names and keywords are compared in folded form, without case, accents and punctuation. A list of
+// stems recognizes a kind of name: feeStems.in("Bank fee") is true, for example.
+//
+// # Amounts
+//
+// In a statement, money that comes in is positive. The sides are named as the bank names them, so a
+// debit goes out. A mark is what shows the direction of an amount: a sign, a suffix such as CR, or
+// a word in another column. A statement is unsigned if none of its used columns has a mark. A unit
+// is the code or the symbol of a currency as the file writes it; only [Unit] and --unit mean a
+// scale, such as cents.
+//
+// A chain follows the balance of one account in one currency through the rows. A statement is
+// balanced (File.isBalanced) if it has a running balance, or an opening and a closing balance, and
+// the rows agree with them. That confirms the amounts, so many checks skip such a statement.
+//
+// # References
+//
 // A reference identifies an entry in the ledger, so that a second import does not post it again. It
 // is made from the file's id for the entry, or else derived from a hash of the entry's content.
-// Release eb8a9c4 (0.3.0) read some files differently, so the package can also compute what that
-// release posted.
-//
-// In a statement, money that comes in is positive. A mark is what shows the direction of an amount:
-// a sign, a suffix such as CR, or a word in another column. A source is a file that is not a table,
-// such as OFX or a Ledger journal; it is converted to rows first.
-//
-// [OpenAll] reads several files or zip archives as one file, of which they are the parts.
-// [ReadTable] reads a CSV file with any columns by the same rules, for read_csv in SQL.
+// Release 0.3.0, which the comments also call by its commit eb8a9c4, read some files differently,
+// so the package can also compute what that release posted.
 package bookfile
 
 // Limits of the input. A file past one of them is refused before the excess is held in memory.

@@ -52,7 +52,8 @@ func namedEncoding(name string) (encoding.Encoding, error) {
 }
 
 // detectText finds the encoding of data. A byte order mark of UTF-16 or UTF-32 decides first, then
-// option, which is the value of --encoding, and then the bytes themselves.
+// option, which is the value of --encoding, and then the bytes themselves. If the bytes fit no
+// encoding, it returns the textFile together with the error.
 func (o *Options) detectText(data *io.SectionReader, option string) (*textFile, error) {
 	head := make([]byte, 1024)
 	n, err := data.ReadAt(head, 0)
@@ -104,6 +105,8 @@ func (t *textFile) chooseByBytes(option string) error {
 	switch {
 	case s.invalid == 0:
 		t.name = "UTF-8"
+	// Windows-1252 text rarely forms valid UTF-8 by chance, so many valid sequences, or a byte
+	// order mark, show a mixture.
 	case t.name == "UTF-8" || s.valid*4 > s.invalid:
 		return &Error{Line: s.firstInvalid, Cause: "the file mixes UTF-8 with another encoding: " +
 			"save it as UTF-8, or give " + option}
@@ -116,7 +119,7 @@ func (t *textFile) chooseByBytes(option string) error {
 	return nil
 }
 
-// byteSurvey counts the characters outside ASCII.
+// byteSurvey counts the bytes outside ASCII, to tell UTF-8 from Windows-1252.
 type byteSurvey struct {
 	valid, invalid int // as UTF-8
 	firstInvalid   int // the line of the first byte that is invalid in UTF-8
@@ -128,6 +131,8 @@ func (s *byteSurvey) add(chunk []byte, line int) {
 		s.valid += len(chunk) - utf8.RuneCount(chunk)
 		return
 	}
+	// run counts the accented letters of Windows-1252 since the last ASCII byte. Four in a row are
+	// rare in Western languages, and suggest another script, such as Cyrillic.
 	run := 0
 	for i := 0; i < len(chunk); {
 		c := chunk[i]
@@ -166,7 +171,8 @@ func (t *textFile) open() io.Reader {
 	return &lineEnds{r: r}
 }
 
-// lineEnds is a reader that turns CR and CRLF into LF, and drops NUL.
+// lineEnds is a reader that turns CR and CRLF into LF, and drops NUL. In a chunk that has CR or
+// NUL, it also drops Ctrl-Z (0x1a), with which DOS programs end a file.
 type lineEnds struct {
 	r       io.Reader
 	afterCR bool

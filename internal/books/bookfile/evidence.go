@@ -67,6 +67,7 @@ func (f *File) Openings() (all []Opening, err error) {
 			})
 		}
 	}
+	// A statement without rows has no chain, so its first balance gives the opening balance.
 	for _, b := range f.Balances {
 		if f.Rows()+len(all) == 0 && f.options.account != "" && !f.options.negate {
 			all = append(all, Opening{

@@ -53,6 +53,8 @@ func (f *File) KindOf(account string) string {
 func lexExportedDate(cell string) (dateText, bool) {
 	text, typed := strings.CutPrefix(cell, typedMark)
 	t, err := time.Parse(time.DateOnly, text)
+	// Spreadsheets take 1900 for a leap year, so only the serial numbers from 61 on count from
+	// 1899-12-30.
 	if n, bad := strconv.Atoi(text); typed && bad == nil && n > 60 && n <= lastSerialDay {
 		t, err = time.Date(1899, 12, 30+n, 0, 0, 0, 0, time.UTC), nil
 	}

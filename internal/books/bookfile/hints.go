@@ -1,7 +1,9 @@
 package bookfile
 
-// The words in this file decide whether to warn of a reading or refuse it, and which further texts
-// a memo keeps. Unlike the words in names.go they affect no reference, so the lists may grow.
+// The words in this file mostly decide whether to warn of a reading or refuse it, and which further
+// texts a memo keeps. Unlike the words in names.go, those uses affect no reference, so the lists
+// may grow. Some lists also help to choose a role, a direction or a row of totals, as in
+// readQualifiers and adoptDirection. A new word there can change the entries of a file.
 
 // These stems classify the names of ignored columns.
 var (

@@ -25,6 +25,7 @@ func (s Series) Reference(n int) string {
 	return referenceOf(s.stem)
 }
 
+// series returns the series of the references that are derived from the content of b's entry.
 func (h *hasher) series(b *builder) Series {
 	return Series{strings.TrimSuffix(h.derivedReference(h.content(b), 1), "1"), true}
 }

@@ -170,6 +170,8 @@ func (f *File) vetStatuses() error {
 		return nil
 	}
 	for i, c := range f.columns {
+		// The column is taken for a status column if at least half of its distinct values are
+		// statuses.
 		statuses := 0
 		for _, v := range c.profile.values {
 			if f.statusIn(i, v.text) != unknownStatus {
@@ -181,6 +183,8 @@ func (f *File) vetStatuses() error {
 		}
 		for _, v := range c.profile.values {
 			switch status := f.statusIn(i, v.text); {
+			// "Memo" is the status of a row that moves no money, but outside a status column the
+			// word is too common to be a reason for refusal.
 			case status == failedStatus && fold(v.text) != "memo":
 				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
 					"the row moved no money", f.roleFlag(i, roleStatus))

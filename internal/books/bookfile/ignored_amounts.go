@@ -36,6 +36,8 @@ func (f *File) mainColumn() *column {
 	return &f.columns[max(f.at[f.mainAmount()], f.at[roleDebit], f.at[roleCredit])]
 }
 
+// bearingOf classifies an ignored column of numbers by its name, or else by the form of its cells.
+// The order of the cases matters: "Fee rate", for example, is a rate and not a fee.
 func (f *File) bearingOf(c *column) bearing {
 	switch {
 	case namesIdentifier(c.name):
@@ -110,6 +112,8 @@ func (f *File) vetAmounts() error {
 			})
 		}
 	}
+	// The rows are read only if some column may change an amount, or if the amounts have no signs,
+	// because any column of numbers may then be a balance that reveals their directions.
 	if !v.unsigned && !slices.ContainsFunc(v.all, func(n *numbers) bool {
 		return n.bearing >= taxed
 	}) || len(v.all) == 0 {
@@ -150,12 +154,15 @@ func (f *File) ignoredAmount(r *row, column int) amount {
 	return a
 }
 
+// compare reads the ignored numbers of r, and records r as the suspect row of each column that may
+// change its amount and has no such row yet.
 func (v *amountVetting) compare(r *row) error {
 	m, err := v.movement(r)
 	if err != nil && v.Shape != Journal { // a posting can have the currency of its entry
 		return err
 	}
 	size := m.gross.Abs()
+	// parts adds up the smaller numbers that may be items of the amount, such as subtotal and tax.
 	var parts juno.Amount
 	for _, n := range v.all {
 		n.cell = v.ignoredAmount(r, n.column)
@@ -196,7 +203,8 @@ func (n *numbers) follow(size, lastSize juno.Amount) {
 const idDigitsMin = 9
 
 // mayChange reports whether n's cell suggests that the amount of its row is not what the account
-// moved. itemized says that the smaller numbers of the row add up to that amount.
+// moved. itemized says that the smaller numbers of the row add up to that amount. If the user chose
+// the amount column (v.chosen), most other columns no longer call it into question.
 func (v *amountVetting) mayChange(r *row, m *movement, n *numbers, itemized bool) bool {
 	size, gross := n.cell.Abs(), m.gross.Abs()
 	repeats := size.Equal(gross) || size.Equal(m.net().Abs())
@@ -205,24 +213,32 @@ func (v *amountVetting) mayChange(r *row, m *movement, n *numbers, itemized bool
 		return false
 	case !v.columns[n.column].profile.cents && wholeDigits(r.text(n.column)) >= idDigitsMin:
 		return false
+	// A refund is harmless only in a row that is itself that refund: it goes out, and has the same
+	// size.
 	case n.refund:
 		return m.gross.Sign() > 0 || !repeats
+	// A copy of the amount matters only if it shows a direction that the amount lacks.
 	case repeats && n.bearing != charged:
 		out := n.cell.Sign() < 0 || v.columns[n.column].named.role == roleDebit
 		return v.unsigned && out && m.gross.Sign() > 0
+	// The cell repeats the fee, which is posted.
 	case size.Equal(m.fee.Abs()):
 		return false
 	case v.Shape == Journal:
 		return !v.chosen
 	}
 	switch n.bearing {
+	// A tax is normally part of the amount, unless that is named net or is the smaller number.
 	case taxed:
 		return !v.chosen && (v.beforeTax || size.Cmp(gross) > 0)
+	// A fee is already accounted for in a net amount, a total or the amount of a trade.
 	case charged:
 		return !v.afterFees && !v.trades && !repeats
 	case adjusting:
 		return !v.chosen
 	}
+	// Any other number is suspect unless it is an item of the amount, a second amount beside a
+	// chosen column or a trade, or in another currency.
 	return !(itemized && size.Cmp(gross) < 0 || (v.chosen || v.trades) && n.bearing == rival ||
 		v.isForeign(r, m, n))
 }
@@ -252,6 +268,8 @@ func (v *amountVetting) verdict() error {
 		return rank[b.bearing] - rank[a.bearing]
 	})
 	for _, n := range v.all {
+		// A column that mostly moves by the rows' amounts is a running balance, and changes no
+		// amount. But if it moves both ways while no amount has a sign, the directions are missing.
 		balance := n.rises+n.falls > n.other && (n.bearing == unrelated || n.bearing == unexplained)
 		switch {
 		case balance && v.unsigned && n.rises > 0 && n.falls > 0 && n.other == 0 &&
@@ -312,6 +330,8 @@ func (f *File) findFeeRows() error {
 		!f.feeIncluded && f.isBalanced() {
 		return nil
 	}
+	// near is one of the last rows. Its text is set only if the row can be a fee: it goes out, and
+	// has no fee itself.
 	type near struct {
 		index    int
 		id, text string
@@ -336,11 +356,15 @@ func (f *File) findFeeRows() error {
 				f.feeRows[fee.index] || f.feesElsewhere[paid.index] {
 				continue
 			}
+			// Equal amounts are not enough. The fee's row must name the payment's id, or be of the
+			// same day and be called a fee.
 			linked := paid.id != "" && (paid.id == fee.id ||
 				!allDigits(paid.id) && strings.Contains(fee.text, paid.id))
 			if !linked && (paid.date != fee.date || !feeStems.in(fee.text)) {
 				continue
 			}
+			// If the amounts do not include the fee, the file does not show whether it was paid
+			// once or twice, so the user must say.
 			if !f.feeIncluded && !f.columns[f.at[roleFee]].given {
 				return f.Errorf(Cell{paid.index, f.at[roleFee]}, "a row nearby is this fee too: "+
 					"give %s if it was paid once, or %s if twice",

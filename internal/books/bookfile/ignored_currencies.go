@@ -27,6 +27,7 @@ func (f *File) adoptCurrency() error {
 	if err := f.rows.read(int(f.order[0]), &r); err != nil {
 		return err
 	}
+	// The first row shows whether anything else names a currency: if not, currency fails.
 	if a, err := f.signedAmount(&r); err == nil {
 		if _, err := f.currency(&r, a, roleCurrency); err != nil {
 			f.columns[found[0]].role, f.at[roleCurrency] = roleCurrency, found[0]
@@ -54,8 +55,12 @@ func (f *File) vetCurrencies() error {
 	return nil
 }
 
+// vetCurrency refuses the first row in which the ignored column names a currency other than the
+// row's, unless the file explains the difference.
 func (f *File) vetCurrency(column int) error {
 	name := f.columns[column].name
+	// ofFee says that the column is named like the currency of a fee. settles says that it is named
+	// like the currency in which the row was settled or billed, which is probably the account's.
 	ofFee, settles := feeStems.in(name), adjustmentStems.in(name)
 	var amounts []int // the ignored columns of amounts that the currency may belong to
 	for i := range f.columns {
@@ -71,8 +76,11 @@ func (f *File) vetCurrency(column int) error {
 		if err != nil || isBlank(unit) || means(unit, m.currency) {
 			return nil
 		}
+		// stated says that the file itself gives the currency of the row's amount.
 		stated := r.raw(f.at[roleCurrency]) != "" || m.gross.unit != "" ||
 			f.columns[m.gross.column].unit != ""
+		// paired says that the row has an ignored amount to which the other currency can belong,
+		// such as the original price of a purchase abroad.
 		paired := slices.ContainsFunc(amounts, func(i int) bool {
 			a := f.ignoredAmount(r, i)
 			return a.Sign() != 0 && (f.Shape == Journal || means(unit, f.options.currency) ||
@@ -82,6 +90,9 @@ func (f *File) vetCurrency(column int) error {
 		case ofFee && m.fee.Sign() != 0:
 			return f.refuseIgnored(r.cell(column), "the fee would be posted in "+m.currency,
 				f.roleFlag(f.at[roleFee], roleNone)+" and post the fees apart")
+		// The other currency is harmless if it is of a fee that is zero, or of another amount, or
+		// if the row states its own. A settlement currency overrides even a stated one, unless the
+		// balances confirm the amounts.
 		case ofFee, paired && !settles, stated && (!settles || f.isBalanced()):
 			return nil
 		}

@@ -84,6 +84,8 @@ func (f *File) adoptDirection() error {
 			sides[f.direction(v.text)]++
 			named = named || f.options.directions[directionKey(v.text)] != noSide
 		}
+		// Without --directions, every row must name a side, and some a debit. If all are debits,
+		// the column's name must confirm that it holds directions.
 		evident := f.options.directions == nil && c.role == roleNone && sides[noSide] == 0 &&
 			c.profile.filled == len(f.order)-len(f.labels) && sides[debitSide] > 0 &&
 			(sides[creditSide] > 0 || isDirectionName(c.name) && f.unsignedSide() == creditSide)
@@ -106,7 +108,8 @@ func isDirectionName(name string) bool {
 	return letterPair.MatchString(name) || directionStems.in(name) && !identifierStems.in(name)
 }
 
-// vetDirection refuses unsigned amounts beside a column that may say which way they go.
+// vetDirection refuses unsigned amounts beside a column that may say which way they go. A column
+// that merely has two short values, or whose first value names spending, gets a note.
 func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
 		return f.vetSigns()
@@ -174,6 +177,7 @@ func (f *File) vetSigns() error {
 	for i, c := range f.columns {
 		values := c.profile.values
 		if !f.isUndecided(i) || !f.mayHoldMarks(i) || len(values) != 2 ||
+			// The sum tests for one debit and one credit, in either order.
 			f.direction(values[0].text)+f.direction(values[1].text) != debitSide+creditSide {
 			continue
 		}
@@ -199,6 +203,8 @@ func (f *File) vetSigns() error {
 // all rows of an unsigned statement get, or -1.
 func (f *File) contraryValue(c *column) int {
 	values := c.profile.values
+	// letters says that the column may use single letters as marks: it has at most two values and
+	// is not free text.
 	contrary, letters := moreOutWords, len(values) <= 2 && c.role < rolePayee
 	if f.unsignedSide() == debitSide {
 		contrary = moreInWords
@@ -214,6 +220,7 @@ func (f *File) contraryValue(c *column) int {
 	if at >= 0 || c.role >= rolePayee || f.isBalanced() {
 		return at
 	}
+	// Two opposite kinds of row, such as "Sale" and "Refund", cannot both go the same way.
 	for _, pair := range opposedWords {
 		for i, v := range values {
 			other := func(o value) bool { return o.text != v.text && hasKeyword(o.text, pair[1]) }
@@ -256,10 +263,13 @@ func (f *File) unknownMark(c *column) int {
 	confirmed := f.isBalanced() && !slices.ContainsFunc(values, func(v value) bool {
 		return v.count == 1 && v.row == int(f.order[0])
 	})
+	// The column is harmless if the user or the balances have settled the directions, if it holds
+	// statuses or named texts, or if its cells do not divide the rows into two groups.
 	if f.options.unmarked != "" || confirmed || c.role == roleStatus ||
 		c.role >= rolePayee && !f.guessed || len(values) > 2 || len(values) == 1 && !blanks {
 		return -1
 	}
+	// It is also harmless if all its values name the side that the rows get anyway.
 	if !slices.ContainsFunc(values, func(v value) bool {
 		return f.direction(v.text) != f.unsignedSide()
 	}) {
@@ -268,6 +278,7 @@ func (f *File) unknownMark(c *column) int {
 	if isDirectionName(c.name) {
 		return 0
 	}
+	// Short pairs such as two countries, or Y and N, are no directions.
 	if len(values) < 2 || placeStems.in(c.name) || answerWords[fold(values[0].text)] &&
 		answerWords[fold(values[1].text)] {
 		return -1
@@ -276,11 +287,14 @@ func (f *File) unknownMark(c *column) int {
 	return slices.IndexFunc(values, func(v value) bool { return marks || v.text == "-1" })
 }
 
-// vetCard keeps the charges of a card from being posted as repayments.
+// vetCard keeps the charges of a card from being posted as repayments. Issuers often write charges
+// as positive numbers, which would come in. It refuses such a statement if no amount has a sign and
+// the texts name different shops, and adds a note in less certain cases.
 func (f *File) vetCard() error {
 	account, kind := f.options.account, KindOf(f.options.account)
 	card := cardStems.in(account) && (kind == "" || kind == "liability")
 	inDebt := func(c chain) bool { return c.opening.Sign() < 0 }
+	// Nothing needs checking if a column, an option or a balance already gives the directions.
 	if f.Shape != Statement || !card && kind != "liability" || f.hasSideColumn() ||
 		f.options.negate || f.options.unmarked != "" ||
 		f.owed || f.options.positiveBalance == balanceCredit ||

@@ -16,7 +16,8 @@ var ledgerColumns = []role{
 }
 
 // isLedgerCSV reports whether head, the first rows of a file, looks like the output of `ledger
-// csv`.
+// csv`. The first two rows must be postings of one transaction: the same date and payee, but
+// different accounts. The column numbers are indexes into ledgerColumns.
 func (f *File) isLedgerCSV(head []row) bool {
 	if f.separator != ',' || len(head) < 2 || head[0].raw(3) == head[1].raw(3) ||
 		head[0].raw(0) != head[1].raw(0) || head[0].raw(2) != head[1].raw(2) {
@@ -67,6 +68,7 @@ func (b *builder) tagComments() {
 		for _, match := range commentTag.FindAllStringSubmatch(comment, -1) {
 			name, value := match[1], strings.TrimSpace(match[2])
 			taken := slices.ContainsFunc(b.entry.Tags, func(t Tag) bool { return t.Name == name })
+			// A value that begins with // is the rest of a URL, such as https://example.com.
 			if !taken && value != "" && len(value) <= valueBytesMax &&
 				!strings.HasPrefix(value, "//") && len(b.entry.Tags) < first+commentTagsMax &&
 				!slices.Contains(ownTags, name) && juno.CheckNewName(name) == nil {

@@ -104,6 +104,8 @@ func (f *File) settleLabels() error {
 			balances[m.currency], first = new(first), running{}
 		}
 		b, isBalance := balances[m.currency], false
+		// A balance is expected at the end of the file or of a day, and just before an opening
+		// balance.
 		if l, ok := f.labels[r.index]; ok {
 			last := n == len(order)-1
 			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
@@ -136,6 +138,8 @@ func (f *File) openingWithoutAmount() (running, error) {
 	return running{base: stated.Amount, known: stated.present}, err
 }
 
+// movementAndBalance reads the money and the running balance of a row. A labelled row may lack a
+// direction, because a balance neither comes in nor goes out.
 func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error) {
 	if _, ok := f.labels[r.index]; ok && f.has(roleDirection) && r.raw(f.at[roleDirection]) == "" {
 		if m.gross, err = f.amount(r, f.mainAmount()); err == nil {
@@ -151,12 +155,15 @@ func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error
 }
 
 // settleLabel reports whether a row that is named like a balance is one, and fails if that cannot
-// be decided. atBreak says that the row stands where a balance is expected, such as at the end of a
-// day, and last that it is the last row.
+// be decided. It sets the row's kind, and restarts b at the stated balance unless --balance-rows
+// skips the row. atBreak says that the row stands where a balance is expected, such as at the end
+// of a day, and last that it is the last row.
 func (f *File) settleLabel(
 	r *row, m *movement, balance amount, b *running, atBreak, last bool,
 ) (bool, error) {
 	l, stated, net := f.labels[r.index], m.gross, m.net()
+	// want is the balance that the rows give. owed is the same for a debt that is written as a
+	// positive number, which falls when money comes in.
 	want, owed := plus(b.base, b.moved), minus(b.base, b.moved)
 	if balance.present {
 		follows := b.known && plus(want, net).Equal(balance.Amount)
@@ -170,7 +177,8 @@ func (f *File) settleLabel(
 		fits = stated.Abs().Equal(want.Abs()) || stated.Abs().Equal(owed.Abs())
 	}
 	opens := l.kind == openingRow && !b.started && (!b.known || fits)
-	// Without an opening balance, two equal purchases would confirm the second.
+	// Without a known earlier balance, want is just the sum of the rows. A purchase at the shop New
+	// Balance would then fit whenever it equals the rows before it, so that name is not enough.
 	sure := b.known || b.started && fold(r.text(l.column)) != fold("new balance")
 	switch f.kinds[r.index] = textRow; {
 	case opens && net.Sign() == 0:

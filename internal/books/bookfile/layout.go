@@ -15,6 +15,8 @@ func (f *File) findLayout() error {
 	if f.source != nil {
 		return f.placeSource()
 	}
+	// head holds the first rows: those that may be the header, and as many rows of data again. It
+	// ends early if the rows are very long.
 	head := make([]row, min(f.rows.count(), 2*headRowsMax))
 	for i := 0; i < len(head); i++ {
 		if err := f.rows.read(i, &head[i]); err != nil {
@@ -83,7 +85,8 @@ func (f *File) readCamelCaseHeader(head []row, refusal error) (*row, error) {
 	return header, f.readHeader(head, header)
 }
 
-// isWrittenDate reports whether a cell is a date, and could not as well be a number.
+// isWrittenDate reports whether a cell is a date in a form that is unlikely to be a number. The
+// only bare number that counts is YYYYMMDD.
 func isWrittenDate(cell string) bool {
 	d, ok := lexDate(cell)
 	if !ok || d.readings == [orders]Date{} {
@@ -156,6 +159,8 @@ func (f *File) placeColumns(head []row, header *row) {
 	if header != nil {
 		f.first, f.header = header.index+1, slices.Clone(header.cells)
 	}
+	// Without a header, the table begins at the first row that has a date, or that has an amount
+	// and a date cell that is empty, begins with a digit or says "pending".
 	for ; header == nil && f.first < len(head); f.first++ {
 		r := &head[f.first]
 		_, isDate := lexDate(r.raw(date))
@@ -207,6 +212,8 @@ func (f *File) guessColumns(head []row) error {
 		count[c.role]++
 		f.columns = append(f.columns, c)
 	}
+	// The guess must be unambiguous. guessRole uses roleCode for a column such as cheque numbers,
+	// of which one is tolerated and ignored, and roleDebit for numbers that may be further money.
 	if count[roleDate] != 1 || count[roleAmount] != 1 || count[roleCode] > 1 ||
 		count[roleDebit] > 0 || count[roleCurrency] > 1 {
 		return refuse(&head[0])

@@ -5,7 +5,9 @@ import (
 	"strings"
 )
 
-// surveyLostDigits records the first numbers whose value may lack digits of the real amount.
+// surveyLostDigits records the first numbers whose value may lack digits of the real amount. One
+// kind is 1.23457E+11, whose exponent pads it with zeros. The other is 25.000, which loses three
+// digits if its point is wrongly taken for the decimal mark.
 func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
 	if n.typed || n.exponent <= 0 && !strings.HasSuffix(n.digits, "000") || n.isZero() {
 		return

@@ -85,6 +85,7 @@ func openArchive(data *io.SectionReader) *zip.Reader {
 	if _, err := data.ReadAt(mark[:], 0); err != nil || string(mark[:]) != "PK" {
 		return nil
 	}
+	// The budget limits only the reading of the list of files, and is lifted afterwards.
 	budget := &readBudget{data, directoryMax}
 	archive, err := zip.NewReader(budget, data.Size())
 	if err != nil || slices.ContainsFunc(archive.File, func(part *zip.File) bool {
@@ -211,6 +212,8 @@ func (s *members) readEach(ctx context.Context, options Options) (files []*File,
 	return files, nil
 }
 
+// groups puts the members of each chained bank format, whose statements continue each other, into
+// one group. Every other member is a group by itself.
 func (s *members) groups(o *Options) (groups [][]member, err error) {
 	places := map[string]int{}
 	for _, m := range s.all {

@@ -7,7 +7,9 @@ import (
 	"juno"
 )
 
-// Misread returns the references under which release eb8a9c4 may have imported an entry wrongly.
+// Misread returns the references under which release eb8a9c4 may have imported an entry wrongly. A
+// derived reference depends on the amount, so a row that was once misread and is now read correctly
+// would otherwise look new, and be posted a second time.
 func (f *File) Misread(e *Entry) ([]string, error) {
 	f, e = f.local(e)
 	if f.Exported || !e.Derived {
@@ -46,10 +48,12 @@ func (f *File) Exchanged(e *Entry) (string, error) {
 // a column that a flag chose or that its cells revealed: the direction, the amount, the fee, the
 // currency or the subaccount.
 func (f *File) misreadColumns(e *Entry) (references []string, err error) {
+	// chosen reports whether a role is held by a column whose name does not suggest it.
 	chosen := func(of role) bool {
 		return f.has(of) && f.columns[f.at[of]].named.role != of && !f.guessed &&
 			!f.options.positional()
 	}
+	// rival says that the user chose the amount column, so another one may have been read before.
 	rival := f.has(roleAmount) && f.columns[f.at[roleAmount]].given && !f.options.positional()
 	directed := chosen(roleDirection) || f.isUnsigned() && f.options.unmarked == "out"
 	if f.Shape != Statement || !rival && !directed && !slices.ContainsFunc(
@@ -61,6 +65,7 @@ func (f *File) misreadColumns(e *Entry) (references []string, err error) {
 		return nil, err
 	}
 	var h hasher
+	// add records the reference that the entry has with another first posting.
 	own := e.Postings[0]
 	add := func(account string, a juno.Amount, currency string) {
 		if account != own.Account || !a.Equal(own.Amount) || currency != own.Currency {

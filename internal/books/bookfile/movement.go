@@ -105,7 +105,9 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 		if !a.present {
 			continue
 		}
-		// Some files repeat the side as a sign. Otherwise a negative amount is a correction.
+		// Some files repeat the side as a sign. Otherwise a negative amount is a correction. lowers
+		// says that this column's amounts must come out negative: the debits of a statement, or the
+		// credits of any other file.
 		c := &f.columns[a.column].numbers
 		switch lowers := f.lowers(side(s)); {
 		case c.sides[s] > 0: // the column has suffixes such as DR, which f.amount has applied
@@ -117,7 +119,9 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 			if lowers {
 				a.Amount = a.Neg()
 			}
-		// The amounts that lower the balance are written with a minus already.
+		// This column is mostly written with a minus already, so its cells keep their signs.
+		// Outside a statement, that is assumed only if it has no positive cell and the debits have
+		// no negative one.
 		case lowers && c.negative > c.positive && (f.Shape == Statement || c.positive == 0 &&
 			f.has(roleDebit) && f.columns[f.at[roleDebit]].numbers.negative == 0):
 		case lowers:

@@ -11,6 +11,7 @@ func (f *File) ImpliedOpenings() (all []Entry, err error) {
 		return nil, nil
 	}
 	for _, c := range f.chains {
+		// A balance that may include rows of later days gives no reliable opening balance.
 		if !c.known || c.late && !c.sameDay || c.opening.Sign() == 0 {
 			continue
 		}

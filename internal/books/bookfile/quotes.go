@@ -13,6 +13,8 @@ func (f *File) checkStrayQuotes() error {
 	}
 	var r row
 	var suspects []int
+	// A suspect row is compared with the narrowest and the widest of the ordinary dated rows, or
+	// else with the header. Joined cells make it too narrow, and a split cell too wide.
 	narrowest, widest := uint16(columnsMax), uint16(0)
 	for i := f.first; i < f.rows.count(); i++ {
 		if err := f.rows.read(i, &r); err != nil {

@@ -39,14 +39,20 @@ func (f *File) idColumn() int {
 	return f.at[roleReference]
 }
 
-// surveyIDs decides whether the id column identifies the entries.
+// surveyIDs decides whether the id column identifies the entries. It does if its values are unique.
+// A column with the role id does even if some repeat; Each then numbers the repeats. Ids that
+// merely count the rows do not, because the next download would use them for other entries.
 func (f *File) surveyIDs() error {
 	if f.idColumn() == noColumn {
 		return nil
 	}
+	// seen holds the first entry with each id. Shortened hashes of the id and the content save
+	// memory.
 	type first struct{ content, line uint32 }
 	seen := map[uint64]first{}
 	var h hasher
+	// numbers says that all ids are integers, from low to high. low begins at 2 because it only
+	// matters whether it reaches 0 or 1.
 	unique, numbers, low, high := true, true, 2, 0
 	further := map[[2]uint64]uint32{} // by id and content, the last line, for the repeats of an id
 	noted, reported := false, false
@@ -75,6 +81,7 @@ func (f *File) surveyIDs() error {
 		}
 		unique = false
 		both := [...]uint64{key, binary.BigEndian.Uint64(content[:])}
+		// equal is the line of an earlier entry with the same id and the same content, or 0.
 		equal := further[both]
 		if earlier.content == this.content {
 			equal = earlier.line
@@ -98,8 +105,10 @@ func (f *File) surveyIDs() error {
 		return nil
 	})
 	identifies := unique || f.has(roleID)
+	// The ids count the rows if they run from 0 or 1 without a gap.
 	f.idsCount = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
-	// for a bank's format, only TakeIDsForRowNumbers sets it
+	// A bank's own format may really number its transactions from 1, so there only
+	// TakeIDsForRowNumbers sets rowNumbers.
 	f.rowNumbers = f.idsCount && (f.source == nil || !f.source.bank)
 	f.uniqueIDs = identifies && !f.rowNumbers
 	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
@@ -205,12 +214,15 @@ func (h *hasher) content(b *builder) [sha256.Size]byte {
 		h.text(word)
 	}
 	h.text("")
+	// An id that is a number may be a row number, so it is left out.
 	if id := strings.TrimSuffix(b.id, ".0"); !allDigits(id) {
 		h.text(id)
 	} else {
 		h.text("")
 	}
 	h.postings = h.postings[:0]
+	// Of a statement's postings only the first counts, since rules choose the others. In other
+	// files, the postings count whose account comes from a cell.
 	for i, p := range e.Postings {
 		if b.Shape == Statement && i == 0 ||
 			b.Shape != Statement && p.AccountCell.column != noColumn {
@@ -285,7 +297,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
 			e.Occurrence = 1
-			// the tag shows that this id, unlike one from an earlier release, is exact
+			// Release eb8a9c4 rounded a workbook's long ids. The tag shows that this id is exact,
+			// although it looks rounded.
 			if looksRounded(b.id) {
 				b.tag(IDTag, b.id)
 			}
@@ -295,6 +308,7 @@ func (f *File) Each(visit func(*Entry) error) error {
 					e.Reference, e.Occurrence = b.idReference(), repeats[id]
 				}
 			}
+		// The ids are not unique, so the reference stays the derived one.
 		default:
 			if b.tag(IDTag, b.id); n == 1 {
 				e.Alias = b.idReference()

@@ -115,6 +115,7 @@ func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
 	if looksRounded(b.id) {
 		forms = append(forms, Rounded{Reference: strings.Clone(b.idReference()), Unchanged: true})
 	}
+	// Each bit of set selects one long cell. The fourth bit selects all further cells too.
 	for set := 1; set < 1<<min(len(b.long), combined); set++ {
 		var cells []string
 		for at, cell := range b.long {

@@ -37,7 +37,9 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 	return forms, err
 }
 
-// inferUnmarked sets UnmarkedOut and UnmarkedAmbiguity for a file without a flag.
+// inferUnmarked sets UnmarkedOut, or else MostlyUnmarked and UnmarkedAmbiguity, for a table that is
+// read without --unmarked and --negate. If only credits have a suffix, the unmarked amounts go out.
+// If no debit has one, they come in, which the caller compares with earlier downloads.
 func (f *File) inferUnmarked() {
 	switch c := &f.mainColumn().numbers; {
 	case f.source != nil:
@@ -67,6 +69,8 @@ func (f *File) compareSignFlags() error {
 	c := &f.mainColumn().numbers
 	forms, err := f.amountForms()
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
+	// report records a serious finding as the ambiguity, and any other as a note. Each case below
+	// is a flag that contradicts a mark or the other flag, as its message explains.
 	report := func(at *Cell, serious bool, text string) {
 		if fault := f.Errorf(*at, "%s", text); serious && forms.unmarked != nil {
 			f.Ambiguity = fault

@@ -74,6 +74,7 @@ func (o *Options) sniff(data *io.SectionReader) (string, error) {
 	}
 	sniffed, err := io.ReadAll(start.open())
 	head := string(sniffed)
+	// Leave out the last line of a longer file, since it is probably cut off.
 	if end := strings.LastIndexByte(head, '\n'); data.Size() > sniffBytes && end > sniffBytes/2 {
 		head = head[:end]
 	}

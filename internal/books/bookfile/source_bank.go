@@ -55,7 +55,9 @@ var bankFields = []field{
 	{"reference", roleReference},
 }
 
-// bankValues returns the values of bankFields.
+// bankValues returns the values of bankFields. loose says that the format, such as QIF, does not
+// fix how amounts are written. The amount is then passed on as written, to be surveyed like a CSV
+// column.
 func bankValues(r *bankfile.Row, loose bool) []string {
 	amount, fee, balance, status := r.Written, "", "", ""
 	if !loose {
@@ -169,14 +171,18 @@ func isoDate(text string) Date {
 	return Date(date)
 }
 
+// addBankRows adds the rows to the spool. A field becomes a column only if some row has a value for
+// it, except that the date and the amount, fields 0 and 1, always do.
 func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 	fields, filled := slices.Clone(bankFields), make([]bool, len(bankFields))
 	filled[0], filled[1] = true, true
 	for _, r := range rows {
+		// The bank's amount is what the account moved, so it is net of any fee.
 		if r.Fee.Sign() != 0 {
 			fields[1].role = roleNet
 		}
 		for _, part := range append([]bankfile.Row{r}, r.Parts...) {
+			// The type has the whole QIF category. If it differs from the category, it has a class.
 			if part.Category != "" && part.Category != part.Type {
 				f.source.classed[accountName(cleanCell(part.Type))] = false
 			}
@@ -220,6 +226,7 @@ func (t *sourceTable) recordOf(r *bankfile.Row) record {
 func (b *builder) addSplit(r *row, parts [][]string) (err error) {
 	var others []Posting
 	var total juno.Amount
+	// Each part is built as an entry of its own, and only its counter postings are kept.
 	visit := b.visit
 	b.visit = func(b *builder) error {
 		others, total = append(others, b.entry.Postings[1:]...), plus(total, b.moved.net())

@@ -33,6 +33,8 @@ var journalFields = []field{
 	{"ref", roleReference},
 }
 
+// readJournal fills the spool from the text of a Ledger or hledger journal. *left is the number of
+// bytes that included files may still have.
 func (f *File) readJournal(text string, left *int64) error {
 	if f.options.account != "" {
 		return errors.New("the file is a journal, which names its accounts: leave out --account")
@@ -115,7 +117,9 @@ func (f *File) adoptCurrencies(j *plaintext.Journal) {
 	f.options.symbols, f.source.scales = codes, j.Scales
 }
 
-// addTransaction adds the rows of the nth transaction. places counts the entries of each log index.
+// addTransaction adds the rows of the nth transaction. The rows share a label in the entry column:
+// the transaction's number, or in an export its log index and its position within that log entry,
+// such as 12.0. places counts the transactions of each log index so far.
 func (t *sourceTable) addTransaction(j *plaintext.Journal, n int, places map[string]int) error {
 	x := &j.Transactions[n]
 	if x.Exchange && t.options.conversionAccount == "" {

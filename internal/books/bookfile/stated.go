@@ -32,6 +32,8 @@ func (f *File) adoptBalance() error {
 	case f.Account() == "" || len(f.order) == 0:
 		return nil
 	}
+	// The running balances of an unproven source were computed from its only balance, so they
+	// confirm nothing.
 	for i := range f.chains {
 		if f.source != nil && !f.source.proven && len(f.stated)+len(f.openings) == 0 {
 			f.chains[i].derived = true
@@ -126,6 +128,8 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 	top, bottom := int(slices.Min(f.order)), int(slices.Max(f.order))
 	var closing, others []loneBalance
 	for i, kind := range f.kinds {
+		// Only closing rows count, and text rows that are neither between the rows of data nor the
+		// header.
 		if kind != closingRow && (kind != textRow || top < i && i < bottom || i == f.first-1 &&
 			f.header != nil) {
 			continue
@@ -141,6 +145,8 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 				b.Date = 0
 			}
 			closing = append(closing, loneBalance{b, false})
+		// Such a balance is late, and may include further rows, unless it has the date of the last
+		// row.
 		case namesBookedBalance(r.cells) && (b.Date == 0 || b.Date >= lastDay):
 			others = append(others, loneBalance{b, b.Date != lastDay})
 		}
@@ -181,6 +187,7 @@ func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 		}
 	}
 	b := StatedBalance{Line: r.line, Amount: stated.Amount, Currency: strings.Clone(stated.unit)}
+	// A debt that the file writes as a positive number is a negative balance in the books.
 	if o := &f.options; f.owed || o.positiveBalance == balanceOwed ||
 		o.positiveBalance == "" && o.negate && f.isDebtAccount() && b.Amount.Sign() > 0 {
 		b.Amount = b.Amount.Neg()

@@ -122,10 +122,12 @@ func (f *File) classify(r *row) (rowKind, error) {
 	if !dated && slices.Equal(r.cells, f.header) {
 		return textRow, nil
 	}
+	// money says that some money column other than the balance has a digit.
 	money := slices.IndexFunc(f.money, func(i int) bool {
 		return i != f.at[roleBalance] && strings.ContainsAny(plain(r.raw(i)), "0123456789")
 	}) >= 0
 	account := r.raw(f.at[roleAccount])
+	// An empty case takes the row for data; statusKind then decides whether it is posted.
 	switch {
 	case f.options.skipsRow(r):
 		return skippedRow, nil
@@ -134,11 +136,15 @@ func (f *File) classify(r *row) (rowKind, error) {
 	case dated && money:
 	case money && isPending(date):
 		return skippedRow, nil
+	// A dated row without money is data too, unless it is named like a balance or a count.
 	case dated:
 		if kind := labelKind(r.cells); kind != dataRow && kind != totalRow {
 			return kind, nil
 		}
+	// A further posting of a journal's entry need not repeat the date.
 	case date == "" && account != "" && money && !totalWords[fold(account)]:
+	// A date cell that begins with a digit is probably a faulty date, unless the row is only a
+	// remark such as "12 transactions".
 	case date != "" && isDigit(r.text(f.at[roleDate])[0]) && (money || len(r.cells) > 2 ||
 		!strings.Contains(date, " ")):
 	default:
@@ -167,7 +173,8 @@ func (f *File) onlyMoney(r *row) bool {
 	return true
 }
 
-// labelKind returns the kind of row that the first words of a cell announce, or dataRow.
+// labelKind returns the kind of row that the first words of a cell announce, or dataRow. A count,
+// or a balance that is not called opening or closing, is a textRow.
 func labelKind(cells []string) rowKind {
 	for _, cell := range cells {
 		if cell == "" || len(cell) > 200 || isDigit(cell[0]) {
@@ -289,6 +296,8 @@ func (f *File) findDirection() {
 	for i := range f.columns {
 		c := &f.columns[i]
 		n := c.values.sides
+		// The column must name some debit. If it names no credit, single letters are not enough. It
+		// must name a side in every row, unless it is the type column of a statement.
 		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
 			!(fundingStems.in(c.name) && cardStems.in(c.name)) &&
 			(c.role == roleType && f.Shape == Statement ||
@@ -387,6 +396,8 @@ func (f *File) gatherEntries() error {
 func (f *File) decideShape(keys *keySurvey) error {
 	given := f.options.account != ""
 	signed := f.has(f.mainAmount()) && f.columns[f.at[f.mainAmount()]].numbers.signed()
+	// grouped says that several rows seem to form one entry: they share a number, or some have no
+	// date.
 	grouped := keys.repeats && (f.has(roleEntry) || f.has(roleID)) || f.undated
 	at := Cell{max(f.first-1, 0), noColumn}
 	switch {
@@ -396,13 +407,17 @@ func (f *File) decideShape(keys *keySurvey) error {
 	case f.has(roleDebitAccount) && f.has(roleCreditAccount):
 		f.Shape = Payments
 		f.drop(roleSource, roleTarget)
+	// With --account, a file with signs or balances is a statement that merely names both parties.
 	case f.has(roleSource) && f.has(roleTarget) && (!given || !signed && !f.has(roleBalance)):
 		f.Shape, f.Transfers = Payments, true
+	// Each row names both its own account and the other one, so --account is not needed.
 	case f.has(roleAccount) && f.has(roleCounterAccount) && !given:
 		f.Shape = Statement
+	// Rows of several accounts are a journal. With --account, they must also be grouped.
 	case f.has(roleAccount) && (keys.accounts && (grouped || !given) || !given && f.has(roleEntry)),
 		f.has(roleAccount) && len(f.order) == 0:
 		f.Shape = Journal
+		// An id that differs in every row identifies postings, and does not group them.
 		if f.key = f.keyColumn(); !f.has(roleEntry) && !keys.repeats && !keys.gaps {
 			f.key = noColumn
 		}

@@ -134,6 +134,8 @@ func (t *tableReader) cutTitle() error {
 	for _, r := range t.data[:min(len(t.data), headRowsMax)] {
 		widths = append(widths, len(r.cells))
 	}
+	// The header is the first row that is as wide as most rows are. That width must occur more than
+	// once, unless the row is the last one and has the known names of a header.
 	wide := slices.DeleteFunc(slices.Clone(widths), func(n int) bool { return n == 1 })
 	usual, times := mostCommon(wide)
 	n := slices.IndexFunc(widths, func(width int) bool { return width >= usual })

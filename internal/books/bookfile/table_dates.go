@@ -48,6 +48,7 @@ func (t *tableReader) surveyDates(i int) string {
 		switch {
 		case !ok:
 			return false
+		// A bare number, such as 46023 or 20260101, is a date only under a header that names one.
 		case named && d.serial && allDigits(cell):
 		case !isWrittenDate(cell), allDigits(cell) && !named:
 			return false

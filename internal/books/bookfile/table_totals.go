@@ -73,8 +73,10 @@ func (t *tableReader) checkTotals() error {
 // is a sum: of all rows above, of the rows since the last total, or, for the first row, of the rows
 // below. It also checks the total that cutFooter has left out.
 func (t *tableReader) findTotals(i int, labelled, totals []bool) {
+	// all adds every row, items the rows that are no totals, section such rows since the last
+	// total, and below every row but the first.
 	var all, items, section, below columnSum
-	// the column numbers the rows: in 1, 2, 3 the third is no total
+	// counting says that the column numbers the rows so far. In 1, 2, 3 the third is no total.
 	counting := t.table.Columns[i].Type == typeInteger
 	for k, cells := range t.table.Rows {
 		a, err := juno.ParseAmount(cells[i])
@@ -82,10 +84,13 @@ func (t *tableReader) findTotals(i int, labelled, totals []bool) {
 		if err != nil || a.Sign() == 0 {
 			continue
 		}
+		// A sum needs two terms, since equal neighbours are common. One is enough in a row that
+		// looks like a subtotal: it has fewer values than the row above, and an empty first cell.
 		least := 2
 		if t.isSparse(k) && cells[0] == "" {
 			least = 1
 		}
+		// A sparse last row may also hold the amount that brings the sum to zero.
 		sums := section.explains(a, least) || items.explains(a, 2) || all.explains(a, 2) ||
 			k == len(t.data)-1 && t.isSparse(k) && items.explains(a.Neg(), 2)
 		if labelled[k] || sums && !counting {

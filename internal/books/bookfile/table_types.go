@@ -63,6 +63,8 @@ func (t *tableReader) chooseTypes() error {
 // the decimal marks of all columns are known.
 func (t *tableReader) chooseType(i int) error {
 	c, notes := &t.table.Columns[i], len(t.Notes)
+	// A column such as "Invoice" can hold ids, dates or amounts, so its cells decide. dated says
+	// that all are dates which do not begin with the year.
 	document := t.namesDocument(i)
 	dated := document && !t.hasCell(i, func(cell string) bool { // 2026-01-17 may be an id
 		return allDigits(cell[:min(len(cell), 4)]) || !isWrittenDate(cell)
@@ -133,6 +135,8 @@ func (t *tableReader) holdsMoney(i int) bool {
 	return t.columns[i].role >= roleAmount && t.columns[i].role <= roleBalance
 }
 
+// holdsIDs reports whether the header of column i suggests ids, which must stay text. Under a
+// header such as "Item", that is so only if some cell has a point, as 1.10 has.
 func (t *tableReader) holdsIDs(i int) bool {
 	c := &t.columns[i]
 	if t.holdsMoney(i) || c.role == roleDate {
@@ -161,6 +165,7 @@ const (
 func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) bool) coverage {
 	var misfit *row
 	good, bad := 0, 0
+	// Unless the header suggests the type, stop once the misfits clearly outnumber the other cells.
 	for k := 0; k < len(t.data) && (suggested || bad < good+headRowsMax); k++ {
 		switch r := &t.data[k]; {
 		case isBlank(r.raw(i)):
@@ -251,6 +256,8 @@ func (t *tableReader) surveyNumbers(i int) string {
 		return survey.survey(&n, r.index)
 	})
 	switch {
+	// A leading zero, as in 0041, shows an id, unless the column is money with decimals or the
+	// option numeric names it.
 	case fit == fewCells, padded && !(money && decimals) && !forced:
 	case fit == mostCells:
 		t.mixed = append(t.mixed, i)

@@ -143,8 +143,11 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		if s == nil || !flows[s].added || flows[s].to < s.to { // the part ends before the union
 			continue
 		}
+		// implied is the opening balance of the whole: p's closing balance less all entries so far.
 		implied := minus(plus(o.Amount, flows[s].moved), s.moved)
 		switch {
+		// A late balance may include later rows, so it yields to the next one, and a difference
+		// from it is no error.
 		case !s.known || s.late:
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
 			s.through, s.source, s.sameDay = o.Through, p, o.sameDay

@@ -35,6 +35,8 @@ func (f *File) checkWidths() error {
 		if err := f.rows.read(int(i), &r); err != nil {
 			return err
 		}
+		// A row that is wider than only one of the two, the header or the narrowest row, is refused
+		// only if an amount seems to have been split at its comma.
 		at := slices.IndexFunc(f.money, func(c int) bool {
 			return f.separator == ',' && c+1 < len(f.columns) && !slices.Contains(f.money, c+1) &&
 				(f.columns[c+1].role == roleNone || f.columns[c+1].role >= rolePayee) &&

@@ -40,6 +40,8 @@ func (f *File) wordingOf(roles []meaning) wording {
 	return w
 }
 
+// place returns the key by which text columns are sorted: the payee, the memo, the notes, and last
+// a statement's reference.
 func (t textColumn) place() role {
 	if t.role == roleReference {
 		return roles
@@ -128,6 +130,7 @@ func (f *File) findContinuations() error {
 	f.continued = map[int]int{}
 	last := int(slices.Max(f.order))
 	var r, above row
+	// owner is the row that a text would continue, or -1 if there is none.
 	for i, owner := int(slices.Min(f.order)), noColumn; i < len(f.kinds); i++ {
 		if f.kinds[i] != textRow {
 			owner = i
@@ -136,7 +139,8 @@ func (f *File) findContinuations() error {
 		if err := cmp.Or(f.rows.read(i-1, &above), f.rows.read(i, &r)); err != nil {
 			return err
 		}
-		// After the last row, a blank line sets off a footer.
+		// below says that no blank line separates the row from the one above, whose cells may span
+		// lines. After the last row of data, a blank line sets off a footer.
 		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
 		switch {
 		case r.raw(f.at[roleDate]) != "" || f.textOf(&r) == "" || i > last && !below,
@@ -202,6 +206,8 @@ const wordingsMax = 24
 // without the flag, with a different role for one column, and with every text as a memo.
 func (f *File) listOtherWordings() error {
 	current := f.meanings()
+	// byName has the roles that the text columns would have without --columns. optional lists the
+	// columns that an earlier flag may have included or left out.
 	byName, everyText := slices.Clone(current), slices.Clone(current)
 	var optional []int
 	for i, c := range f.columns {

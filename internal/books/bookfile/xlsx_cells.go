@@ -207,7 +207,8 @@ func (f *File) describes(i int) bool {
 
 func isMoney(of role) bool { return of >= roleAmount && of <= roleBalance }
 
-// readsAsShown reports whether a cell under a merge means what the merge shows.
+// readsAsShown reports whether cell i of r, which the merge s hides, may be read as it is stored.
+// That is so if the entry comes out as a person would read the sheet.
 func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 	of, cell, left := c.columns[i].role, r.raw(i), int(s.left)
 	switch {
@@ -217,6 +218,8 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 		return false
 	case int(s.top) == r.line: // the texts of a row are joined
 		return of >= rolePayee && c.columns[left].role >= rolePayee
+	// The cell is empty, and the merge begins in an earlier row. Only a journal takes values from
+	// an earlier row. The shape is still unset if the survey failed.
 	case c.Shape != Journal && (c.Shape != "" || !c.has(roleAccount)):
 		return false
 	case of == roleCurrency: // a row without a date has the currency of the row with the date
@@ -227,7 +230,9 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 	return of == roleDate || of >= roleType && of <= roleCode || of >= rolePayee
 }
 
-// checkOther checks a row that is not posted, which it might be if its formulas had results.
+// checkOther checks a row that is not posted, which it might be if its formulas had results. It
+// refuses the row if a value is unknown and the row could be data: it has, or may have, both an
+// amount and another used cell.
 func (c *cellCheck) checkOther(r *row) error {
 	date := c.at[roleDate]
 	unknown, money, other := noColumn, false, false

@@ -36,6 +36,8 @@ func (p *cellParts) dateStyles() (map[string]bool, error) {
 		return nil, err
 	}
 	dated := map[int]bool{}
+	// These are the ranges of the built-in number formats that show a date or a time. A workbook
+	// does not list them.
 	for _, builtin := range [][2]int{{14, 22}, {27, 36}, {45, 45}, {47, 47}, {50, 58}} {
 		for id := builtin[0]; id <= builtin[1]; id++ {
 			dated[id] = true
@@ -44,6 +46,8 @@ func (p *cellParts) dateStyles() (map[string]bool, error) {
 	for _, f := range part.Formats {
 		code := strings.ToLower(f.Code)
 		fields := formatLiterals.ReplaceAllString(code, "")
+		// # and 0 are placeholders for the digits of a number, except in fractions of a second, as
+		// in ss.00.
 		digits := strings.ContainsAny(fields, "#0") && !strings.Contains(fields, "s.0")
 		dated[f.ID] = strings.ContainsAny(fields, "ymdh") && !digits &&
 			!elapsedField.MatchString(code)

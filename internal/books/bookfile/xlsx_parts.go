@@ -11,7 +11,8 @@ import (
 	"strings"
 )
 
-// cellParts are the parts of a workbook that hold its cells.
+// cellParts are the parts of a workbook that hold its cells. A workbook is a zip archive, and a
+// part is one of the XML files in it.
 type cellParts struct {
 	all    map[string]*zip.File // by name in lower case
 	needed []*zip.File          // the parts to copy
@@ -28,6 +29,7 @@ func copyCellParts(data *io.SectionReader, target string) (_ *cellParts, err err
 	if data.Size() > workbookBytesMax {
 		return nil, fmt.Errorf("a workbook has at most %d MiB", workbookBytesMax>>20)
 	}
+	// The budget limits only the reading of the list of parts, and is lifted afterwards.
 	budget := &readBudget{data, directoryMax}
 	archive, err := zip.NewReader(budget, data.Size())
 	if budget.left < 0 {
@@ -118,8 +120,9 @@ func (p *cellParts) find() error {
 	return err
 }
 
-// need adds a part to the copy, if the workbook has it and its declared size is within the limits.
-// Package zip fails where a part is longer than declared.
+// need adds a part to the copy, if the workbook has it. It fails if the part's declared size
+// exceeds the limits; package zip fails where a part is longer than declared. streamed says that
+// the part is not loaded whole, so it does not count against smallPartsMax.
 func (p *cellParts) need(name string, streamed bool) error {
 	part := p.all[name]
 	if part == nil {

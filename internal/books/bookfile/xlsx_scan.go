@@ -78,6 +78,8 @@ func scanPart(
 	return &s, nil
 }
 
+// tag handles one XML tag; piece begins after its "<". In a worksheet, the element c is a cell, f
+// its formula, v its value and "is" an inline string.
 func (s *partScan) tag(piece []byte) error {
 	end := tagEnd(piece)
 	if end <= 0 || piece[0] == '?' || piece[0] == '!' {
