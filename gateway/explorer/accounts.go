@@ -8,8 +8,9 @@ import (
 	"juno"
 )
 
-// accountsSQL lists the balances in the order of their accounts, beginning after a given account
-// and currency. Its format argument is a list of further columns.
+// accountsSQL lists the balances in the order of their accounts, beginning after the account ?1 and
+// the currency ?2. The names are at least ?3 and less than ?4. Its format argument is a list of
+// further columns.
 const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, %s" +
 	"kind, status AS account_status, updated_index, updated_at FROM accounts " +
 	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
@@ -28,7 +29,8 @@ const (
 		"AS stored_available, "
 )
 
-// lastRune sorts after every character that a name can have.
+// lastRune is the greatest Unicode character. Appended to a prefix, it gives the upper bound for
+// the names with that prefix.
 const lastRune = "\U0010ffff"
 
 func buildAccounts(v *visit) (any, error) {
@@ -46,6 +48,7 @@ func buildAccounts(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	// shown and saved are the columns on pending entries for the page and for the downloads.
 	shown, saved := "", ""
 	if atomic {
 		shown = pendingColumns + availableColumn
@@ -113,7 +116,9 @@ const (
 		"FROM generate_series(?3, ?4, ?5) s JOIN log l ON l.log_index = s.value"
 )
 
-// historySQL names the other side of each change, and the date and the memos of its postings.
+// historySQL lists the balance changes of the account ?1 before the entry ?2, newest first. It
+// names the other side of each change, and the date and the memos of its postings. ?3 is the limit,
+// and ?4 the account's bookSign.
 var historySQL = "SELECT (SELECT max(x.date) FROM postings x WHERE " + sameChange +
 	" AND x.account = h.name) AS date, h.log_index, (SELECT group_concat(DISTINCT x.memo) " +
 	"FROM postings x WHERE " + sameChange + " AND x.account = h.name) AS memo, " +
@@ -146,6 +151,8 @@ func buildAccount(v *visit) (any, error) {
 		return nil, err
 	}
 	if a.Facts == nil {
+		// A name such as assets need not be an account itself. Its statement shows the accounts
+		// below it.
 		if parent, err := v.isParent(name); parent || err != nil {
 			return redirection(v.Link("/statement", paramAccount, name)), err
 		}
@@ -240,7 +247,9 @@ func (a *accountPage) chart(v *visit, name string) error {
 	if err != nil {
 		return err
 	}
-	if row[2].Kind != juno.Null && !parent { // books are often entered long after their dates
+	// Books are often entered long after their dates, so an account with a kind is charted by
+	// accounting date instead of commit time. That chart would include any subaccounts.
+	if row[2].Kind != juno.Null && !parent {
 		a.Chart = v.chartOf("statement", filter{paramAccount: name}, []string{a.Currency}).Href
 	}
 	for _, row := range a.Balances.Rows {

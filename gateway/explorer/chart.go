@@ -34,7 +34,8 @@ const (
 	paramChart = "chart" // the currency of the chart
 )
 
-// chartOf returns the chart of a report, nil if it has no currency.
+// chartOf returns the placeholder for a report's chart, or nil if currencies is empty. The chart
+// shows the currency that the reader chose, or else the first.
 func (v *visit) chartOf(report string, f filter, currencies []string) *chartPlace {
 	if len(currencies) == 0 {
 		return nil
@@ -116,6 +117,8 @@ func (v *visit) servePlot(w http.ResponseWriter) error {
 		if err != nil {
 			return err
 		}
+		// A series is a net debit, so an account whose book balance rises with credits needs the
+		// opposite sign.
 		shown[0].credit = sign > 0
 	}
 	periods, err := v.periods(r.filter)
@@ -129,7 +132,8 @@ func (v *visit) servePlot(w http.ResponseWriter) error {
 	return serveJSON(w, p)
 }
 
-// plot reads the balances at the end of each period, or for a chart with bars its income statement.
+// plot returns a point for each period: the balances at its end, or for a chart with bars its
+// income statement. c selects the accounts, and in is the currency.
 func (v *visit) plot(shown []measure, periods []period, c conditions, in string) (*plot, error) {
 	p := &plot{Labels: []string{}, Series: make([]series, len(shown))}
 	for _, period := range periods {
@@ -194,6 +198,8 @@ func (v *visit) periods(f filter) ([]period, error) {
 	if errFrom != nil || errTo != nil { // the journal is empty
 		return nil, nil
 	}
+	// Count the balances, but no further than the number at which a chart has only periodsMin
+	// points.
 	row, err = v.one("SELECT count(*) FROM (SELECT 1 FROM accounts WHERE name > '' LIMIT ?) a",
 		juno.IntegerValue(chartBalancesMax/periodsMin))
 	if err != nil || row == nil {

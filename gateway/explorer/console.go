@@ -140,6 +140,7 @@ func (c *console) showAmounts(v *visit) error {
 		}) {
 			continue
 		}
+		// A column such as amount_minor counts minor units, which have no decimal places.
 		pads := currency >= 0 && c.Dialect != juno.DialectPostgres &&
 			!strings.HasSuffix(column.Text, "_minor")
 		for _, row := range t.Rows {

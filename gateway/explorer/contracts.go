@@ -46,6 +46,7 @@ func buildContract(v *visit) (any, error) {
 		func(row []juno.Value) {
 			version := row[0].Integer
 			sources[version] = cleanLines(row[1].Text)
+			// The requested version is shown, or else the current one.
 			if row[2].Integer != 0 && shown == 0 ||
 				v.values.Get("version") == strconv.FormatInt(version, 10) {
 				shown = version

@@ -4,11 +4,33 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
+// # Pages
+//
+// Read explorer.go first: the function pages lists the site. Each request gets a visit, which has
+// the URL's parameters, runs SQL statements and makes links. A page's build function, such as
+// buildAccounts, reads the page's data through the visit and returns it for a template. A constant
+// whose name ends in SQL is a statement in Juno's own dialect, or a part of one. In it,
+// fixed(amount, currency) writes an amount with the decimal places of its currency. The name of a
+// result column chooses its heading and its format (table.go). A list usually asks for one row more
+// than it shows, to learn whether there is a next page.
+//
+// # Terms
+//
+// An entry is an entry of the log, identified by its index. Its command can post several journal
+// entries, each with balanced postings; in SQL, the column entry numbers them within the log entry.
+// A pending entry reserves money until it is captured, voided or expires. An account can have a
+// kind, such as asset or income. Its stored balance is its credits less its debits. Its book
+// balance is the same, but has the opposite sign for assets and expenses.
+//
+// A limited reader has a scope: it sees only some accounts, and the commands of at most one client.
+// Which tables and columns exist depends on the ledger's rules version. A variable named atomic
+// says that the ledger has juno.RulesAtomic, which introduced pending entries.
+//
 // # Point in time
 //
 // Every page shows the ledger as it was right after one entry. That is the newest entry, unless the
-// URL parameter at names another. All links pass the parameter on, so the slider at the top moves
-// the whole site into the past. All statements of a page read as of the same entry, even if more
+// URL parameter at names another. Links pass the parameter on, so the slider at the top moves the
+// whole site into the past. The statements of a page read as of the same entry, even if more
 // entries commit meanwhile. What is not in the log, such as a node's status and its evidence, is
 // always shown as it is now.
 //
@@ -17,7 +39,8 @@
 // A report is one SQL statement that has the filters as literals. Its downloads, its query receipt
 // and its link to the console all use that text, as of the entry that the page shows. A page shows
 // a bounded part of the rows: a list is split into pages, and a tree adds up the omitted accounts
-// in one row. Amounts stay exact, except for the coordinates of charts.
+// in one row. Amounts are computed exactly; only the coordinates of charts are floating-point
+// numbers.
 //
 // # Safety
 //

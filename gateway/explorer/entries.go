@@ -13,8 +13,9 @@ import (
 const listRows = 50
 
 // entriesSQL lists the entries from the newest to the oldest, each with its command if it has one.
-// Its second parameter says whether to include term-start entries that did nothing. Its format
-// argument is the expression that describes an entry without a command, such as dueSQL.
+// A new leader begins its term with a term-start entry; the second parameter says whether to
+// include such entries if they did nothing. The format argument is the expression that describes an
+// entry without a command, such as dueSQL.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), l.kind) AS body, " +
 	"coalesce(c.error_code, c.status) AS status " +
@@ -184,6 +185,8 @@ func buildEntry(v *visit) (any, error) {
 		return nil, err
 	}
 	_, err = v.table(&e.Signatures, partsMax, entryProofsSQL, at, at, most)
+	// A limited reader may not read the signatures, which is no error of the page. Such a reader is
+	// offered a receipt only for a command that it can see.
 	if errors.Is(err, scope.ErrForbidden) {
 		if err = nil; e.Command == nil {
 			e.Receipt = ""

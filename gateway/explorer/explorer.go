@@ -215,6 +215,8 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		return v.serveChart(w)
 	}
 	for _, p := range pages() {
+		// A page without a group can have a wildcard in its path, such as /entries/{index}, so it
+		// is also matched by the request's pattern.
 		if p.path != r.URL.Path && (p.group != "" || !strings.HasSuffix(r.Pattern, p.path)) {
 			continue
 		}
@@ -227,6 +229,7 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 			http.Redirect(w, r, string(to), http.StatusSeeOther)
 			return nil
 		}
+		// A page's data can override its status and its title.
 		title, status := p.title, http.StatusOK
 		if s, ok := body.(interface{ Status() int }); ok {
 			status = cmp.Or(s.Status(), status)

@@ -260,7 +260,8 @@ func (c conditions) where() string {
 }
 
 // within returns the condition that a column names an account or one below it. The range comes
-// first, since an index can serve it; ";" follows the separator.
+// first, since an index can serve it. Its end uses ";", the character after the separator ":". The
+// rest excludes names such as bank2 from the range of bank.
 func within(column, account string) string {
 	return column + " >= " + quoted(account) + " AND " + column + " < " + quoted(account+";") +
 		" AND (" + column + " = " + quoted(account) + " OR " + column + " >= " +

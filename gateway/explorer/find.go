@@ -45,6 +45,8 @@ func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete boo
 	if scope.From(v.ctx).Limited() {
 		statement = fmt.Sprintf(anyCaseMatchesSQL, "journal") + anyCasePendingSQL
 	}
+	// A copy of the visit gets the shorter deadline, so that the page can still be shown
+	// afterwards.
 	hurried := *v
 	ctx, cancel := context.WithTimeout(v.ctx, buildWithin)
 	defer cancel()

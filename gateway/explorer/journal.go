@@ -133,6 +133,8 @@ func (v *visit) matching(f filter) (*match, error) {
 			" OR "+mayBeTagged(text)+" AND EXISTS (SELECT 1 FROM journal_tags t\n    WHERE "+
 			"t.log_index = j.log_index AND t.entry = j.entry AND "+contains("t.value", text)+"))")
 	}
+	// dated is the table that gets the conditions on the date and the reference; journal_tags has
+	// neither. A reference is the most selective filter, and is looked up in the journal.
 	scanned, dated := entries, entries
 	switch {
 	case f[paramReference] != "":
@@ -182,7 +184,8 @@ func (m *match) from(further ...string) string {
 
 // places returns the positions of one page of entries before a given position, and sets the links
 // of the pager. No table is stored in the full order of the list. To avoid sorting all entries, it
-// first finds the range of the order's first key that the page can reach.
+// runs two statements. The first finds the lowest value of the first sort key, the date or the log
+// index, that the page can reach. The second sorts only the entries from that value on.
 func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	index, entry := m.alias+".log_index", m.alias+".entry"
 	keys, order := index+", "+entry, index+" DESC, "+entry+" DESC"
@@ -195,8 +198,8 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 		first, start = m.date, juno.TextValue(day)
 		keys, order = keys+", "+first, first+" DESC, "+order
 	}
-	// One value more than the page needs is read, because the starting value may have no entries
-	// left.
+	// A page needs listRows+1 entries, and each distinct value has at least one. One more value is
+	// read, because all entries with the starting value may be on earlier pages.
 	const values = listRows + 2
 	var reach Table
 	_, err := v.table(&reach, values, "SELECT DISTINCT "+first+" "+m.from(first+" <= ?1")+
@@ -253,6 +256,7 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if err != nil {
 		return err
 	}
+	// Under older rules, NULLs stand in for the columns 9 to 11, which need juno.RulesAtomic.
 	further := "NULL, NULL, NULL"
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"

@@ -14,6 +14,8 @@ func (e *entryPage) life(v *visit) error {
 	var events []juno.PaymentEvent
 	var err error
 	query := func(_ context.Context, q juno.Query) (juno.Rows, error) { return v.start(q) }
+	// The page is about one payment if it has a single journal entry, or else a single pending
+	// entry.
 	switch {
 	case len(e.Posted) == 1:
 		events, err = typed.LifeOfEntry(v.ctx, query, e.Index, e.Posted[0].place, v.At)
@@ -27,6 +29,7 @@ func (e *entryPage) life(v *visit) error {
 			events, err = typed.LifeOfPending(v.ctx, query, name.Reference, index, v.At)
 		}
 	}
+	// A single event would only repeat what the page shows.
 	if err != nil || len(events) < 2 {
 		return err
 	}

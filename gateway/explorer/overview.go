@@ -141,6 +141,7 @@ func (o *overview) readSupply(v *visit) error {
 	return err
 }
 
+// limitedSQL reads a table that limited readers are refused, to find out whether the reader is one.
 const limitedSQL = "SELECT 1 FROM guards LIMIT 1"
 
 // limited reports whether the reader has a scope, either by its token or by the gateway's key.
@@ -204,6 +205,7 @@ func nodes(r *juno.NodeReport) Table {
 		}
 		add(p.Node, state, badge, p.Committed)
 	}
+	// Sorting by length first puts the node numbers in numeric order.
 	slices.SortFunc(t.Rows, func(a, b []Cell) int {
 		return cmp.Or(len(a[0].Text)-len(b[0].Text), strings.Compare(a[0].Text, b[0].Text))
 	})

@@ -104,7 +104,8 @@ func buildPending(v *visit) (any, error) {
 			c.compare("e.state =", state)
 		}
 		c.compare("e.reference =", p.filter[paramReference])
-		// Postings have the columns of these conditions too, and an index by account.
+		// c selects the pending entries. table and search find the references for one page faster:
+		// pending_postings has the columns of the conditions so far too, and an index by account.
 		table, search := "pending_entries", slices.Clone(c)
 		if account := p.filter[paramAccount]; account != "" {
 			posts, err := v.posts("e.account", account)
@@ -129,8 +130,10 @@ func buildPending(v *visit) (any, error) {
 	})
 }
 
-// read reads one page of the entries. The table is ordered by reference only, which several clients
-// may share, so it first searches a table for the references that the page can have.
+// read reads one page of the pending entries that c selects. They are listed by reference and log
+// index, but are stored by reference only, which several clients may share. To avoid sorting all of
+// them, read first finds the references that the page can have, in table under the conditions
+// search.
 func (p *pendingPage) read(v *visit, table string, search, c conditions) (err error) {
 	after, in := v.values.Get(paramAfter), juno.Index(0)
 	if after != "" {

@@ -15,7 +15,7 @@ const periodColumnsMax = 36
 // byPriorYear is the value of paramBy that compares a period with the same days a year earlier.
 const byPriorYear = "prior year"
 
-// monthsOf are the other values of paramBy.
+// monthsOf gives the length in months of the other values of paramBy.
 var monthsOf = map[string]int{"month": 1, "quarter": 3, "year": 12}
 
 // layout describes the columns of a report's amounts.

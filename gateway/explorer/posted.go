@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// posted is one journal entry of a command.
+// posted is one journal entry of a command, as the page of the log entry shows it. place is its
+// number within the command.
 type posted struct {
 	Facts    []Fact
 	Postings Table
@@ -15,13 +16,15 @@ type posted struct {
 }
 
 const (
-	// postedMax is how many journal entries of a group are shown.
+	// postedMax is how many journal entries, and how many pending entries, the page of a log entry
+	// shows. A group is a command with several statements.
 	postedMax = 20
 
 	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
 	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
 		"WHERE log_index = ? AND entry = ?"
-	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. It takes forcedSQL.
+	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. Its format argument is the result of
+	// forcedSQL.
 	atomicFactsSQL = "SELECT date, reference, memo, tags, " +
 		"iif(tags IS original_tags, NULL, coalesce(original_tags, 'none')) AS original_tags, " +
 		"captures_reference AS captures, iif(" + reversesPart + ", NULL, reverses) AS reverses, " +
@@ -29,14 +32,15 @@ const (
 		refundedSoFar + " AS refunded, " +
 		"iif(%s, 'whatever the floors and the status blocked', NULL) AS forced " +
 		"FROM journal j WHERE log_index = ? AND entry = ?"
-	// reversesPart is whether the journal entry j is a reversal of less than the entry that it
-	// names, in any currency. A group is only reversed whole.
+	// reversesPart is a condition that holds if the journal entry j reverses less than the whole
+	// entry that it names, in some currency. A group is only reversed whole.
 	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN EXISTS (SELECT 1 FROM postings o " +
 		"WHERE o.log_index = j.reverses AND o.reference IS j.reverses_reference " +
 		"GROUP BY o.currency HAVING sum(o.amount) > coalesce((SELECT sum(x.amount) " +
 		"FROM postings x WHERE x.log_index = j.log_index AND x.entry = j.entry " +
 		"AND x.currency = o.currency), 0)) END"
-	// refundedSoFar is what was taken back of the journal entry j, if something is left.
+	// refundedSoFar is the amount that partial reversals have taken back from the journal entry j.
+	// It is NULL if there are none, or if j is reversed completely.
 	refundedSoFar = "CASE WHEN j.reversed_by IS NULL AND j.refunded > 0 THEN fixed(j.refunded, " +
 		"(SELECT min(x.currency) FROM postings x " +
 		"WHERE x.log_index = j.log_index AND x.entry = j.entry)) END"

@@ -5,7 +5,8 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// A page is read at one index, so it can start a statement early without changing what it shows.
+// A page runs several statements in sequence, and each costs a round trip if the nodes are distant.
+// All are read at one index, so a statement can start early without changing what the page shows.
 
 // prefetch starts a statement that the page will soon pass to query.
 func (v *visit) prefetch(text string, args ...juno.Value) {
@@ -20,6 +21,8 @@ func (v *visit) beginQueries() {
 	v.queries.Distant.Store(v.Read() == "" && v.site.distant.Load())
 }
 
+// endQueries remembers for the next request whether the nodes were distant, and closes the
+// prefetched results that the page has not used.
 func (v *visit) endQueries() {
 	if v.Read() == "" {
 		v.site.distant.Store(v.queries.Distant.Load())

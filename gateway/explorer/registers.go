@@ -106,6 +106,8 @@ func (r *register) fill(v *visit, p *registerPage) (err error) {
 		p.Subtitle = f.period()
 	}
 	p.Rows = Table{Caption: capital(r.name), Empty: r.empty, Stack: true}
+	// Open items, the only register with a summary, use the account to choose the list and not to
+	// narrow it.
 	if p.Filtered && p.Summary == nil {
 		p.Rows.Empty = "Nothing matches the filters."
 	}
@@ -143,6 +145,7 @@ func buildOpenItems(v *visit) (any, error) {
 			p.Rows.Empty = "No bank statement was imported."
 			return err
 		}
+		// The form's first field is the account. It must show the default that was chosen above.
 		p.Fields[0].Value, p.Fields[0].Placeholder = f[paramAccount], ""
 		p.Summary = &Table{Caption: "Balances", Empty: "The balance is zero.", Stack: true}
 		_, err = v.table(p.Summary, partsMax, fmt.Sprintf(clearedSQL, f.openItems()),

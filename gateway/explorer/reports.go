@@ -175,6 +175,8 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 	if err != nil {
 		return err
 	}
+	// layout may fill in the first day of the year. If the ledger then refuses the report, it is
+	// read again without that day, unless the reader chose it.
 	chosenYear := f[paramYear]
 	l, err := r.layout(v, f, closedThrough)
 	if err != nil {
@@ -243,7 +245,9 @@ func addEarnings(trees map[string]*tree) error {
 	return nil
 }
 
-// sum returns the sections of a report by name.
+// sum reads a report, and returns the tree of each section by the section's name. A row has the
+// section, the account and the currency, followed either by an amount for each column, or by one
+// amount and the period to which it belongs.
 func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error) {
 	trees, read := map[string]*tree{}, r.read
 	if l.periods != nil {
@@ -277,9 +281,12 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 	return trees, err
 }
 
+// show formats the trees as the sections of the page, in the order of the list sections.
 func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
 	columns, currencies := l.headings, usedCurrencies(trees)
 	p.Wide, p.Totaled = l.periods != nil || len(columns) > 2, l.totaled
+	// bare says that the amounts are shown without their currency, because there is only one and a
+	// heading names it.
 	bare := (p.Wide || len(columns) > 1) && len(currencies) == 1
 	if bare && p.Wide {
 		p.Unit = "In " + juno.Clean(currencies[0])

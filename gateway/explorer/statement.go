@@ -191,9 +191,10 @@ func lineCounterparties(aggregate string) string {
 
 // counterparties returns a SQL expression that aggregates the other side of a posting. If the
 // condition paid holds, these are the accounts that the account paid; otherwise, the accounts that
-// paid it. The condition same selects the rows x that belong to the same journal entry. Nodes of
-// release eb8a9c4 name only the transit account in some transfers, so the expression then uses the
-// postings on the other side.
+// paid it. The condition same selects the rows x that belong to the same journal entry.
+//
+// In some transfers, nodes of release 0.3.0 (eb8a9c4) name only the transit account, a placeholder
+// for several accounts. The expression then uses the postings on the other side instead.
 func counterparties(aggregate, account, paid, same string) string {
 	other := "iif(" + paid + ", x.target, x.source)"
 	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +

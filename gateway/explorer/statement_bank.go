@@ -12,6 +12,10 @@ const reversedHidden, reversedShown = "hidden", "shown"
 // unreversedSQL wraps a call of account_statement. It omits each entry that is cancelled by
 // reversals within the same statement, and those reversals. The omitted rows add up to zero, so the
 // closing balance does not change.
+//
+// The step linked gives each line its change of the balance (delta) and its origin, which is the
+// entry that it reverses, or else its own. The step paired adds up the lines of each origin. The
+// final SELECT computes the running balance again from the lines that remain.
 const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM %s),
   linked AS (SELECT l.*, j.reverses, coalesce(j.reverses, l.log_index) AS origin,
       iif(j.reverses IS NULL, l.reference, j.reverses_reference) AS origin_reference,

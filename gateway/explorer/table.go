@@ -252,6 +252,8 @@ func (v *visit) table(
 	return more, err
 }
 
+// read runs a statement and puts up to rowsMax rows into t; present says how each column is shown.
+// It reports whether there are more rows.
 func (v *visit) read(
 	t *Table, rowsMax int, present func(c *juno.Column) presentation, q juno.Query,
 ) (more bool, err error) {

@@ -84,6 +84,7 @@ func (t *tree) add(b *balance) error {
 		if err := at.total.add(b.currency, b.amounts); err != nil {
 			return err
 		}
+		// The rows arrive in tree order, so if the node exists already, it is the last child.
 		n := len(at.children)
 		switch {
 		case depth == 0 && name <= t.after:
@@ -160,7 +161,9 @@ func (v *visit) showTree(
 	for _, c := range t.computed {
 		w.Rows = append(w.Rows, shownRow{Text: capital(c.section), Cells: w.cells(c.root.total)})
 	}
-	if t.section == "" && t.root.name == "" && t.root.own != nil { // of a trial balance
+	// A trial balance has no sections. Its retained earnings have no account name, so they are the
+	// root's own amounts.
+	if t.section == "" && t.root.name == "" && t.root.own != nil {
 		w.Rows = append(w.Rows, shownRow{Text: "Retained earnings", Cells: w.cells(t.root.own)})
 	}
 	w.Total = shownRow{Text: "Total", Cells: w.cells(t.root.total)}

@@ -61,7 +61,9 @@ var trialBalance = treeReport{
 	},
 }
 
-// carried returns the source of a trial balance's rows.
+// carried returns the FROM item of a trial balance. That is function, the call of a table function,
+// if the filter has no financial year with a day before it. Otherwise function is wrapped in
+// format, which moves the income and the expenses of earlier years to the retained earnings.
 func (f filter) carried(format, function string) string {
 	if f[paramYear] <= firstDate {
 		return function

@@ -108,6 +108,7 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 // choose sets the point in time from the reader's input: the number of an entry, a time, or nothing
 // for the present. On the SQL console, a time is in the console's time zone.
 func (v *visit) choose(moment string) error {
+	// The slider at its right end means the present, even if more entries have committed since.
 	if moment == "" || moment == v.values.Get(paramNewest) {
 		return nil
 	}
@@ -127,6 +128,7 @@ func (v *visit) choose(moment string) error {
 	if err != nil {
 		return err
 	}
+	// A time before the first entry shows the first entry.
 	if v.At, v.Past = 1, true; row != nil && row[0].Integer > 0 {
 		v.At = juno.Index(row[0].Integer)
 	}
@@ -328,6 +330,7 @@ func (v *visit) scan(text string, use func(row []juno.Value) error, args ...juno
 	}
 }
 
+// note adds the warnings of a finished statement to v.Notes, each once.
 func (v *visit) note(rows juno.Rows) {
 	for _, n := range query.Wrap(rows).Notes() {
 		if n.Text == v.Stale {

@@ -6,8 +6,10 @@ import (
 	"time"
 )
 
-// checkSlow logs a statement that is still running, since it may never end. One timer serves all
-// statements that begin before it fires, so that a short one costs no timer.
+// checkSlow runs when the session's timer fires. It logs a slow statement while it is still
+// running, since it may never end. One timer serves all statements that begin before it fires, so
+// that a short one costs no timer. If the current statement is not slow yet, the timer is set
+// again; otherwise the next Begin starts a new one.
 func (s *Session) checkSlow() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

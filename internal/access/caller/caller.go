@@ -1,10 +1,14 @@
-// Package caller carries, in a context, the identity and rights of whoever sent a request to the
-// HTTP or PostgreSQL port.
+// Package caller carries, in a context, the identity and rights of whoever sent a request to a
+// server's HTTP, PostgreSQL or client port.
 //
 // A port creates a [Caller] after authentication, and revokes it when its token loses a permission.
 // Code that submits commands calls [Caller.BeginWrite] first, so a request that was admitted before
 // the revocation cannot write after it. A write that has begun is allowed to finish, so that the
 // client learns its outcome.
+//
+// A token is a named secret from the server's token file. It is limited if it has a scope, which
+// confines it to some accounts (package scope). A client is the identity that signs commands in the
+// ledger. A book is one of several ledgers that a server can serve.
 package caller
 
 import (
@@ -67,8 +71,8 @@ func From(ctx context.Context) *Caller {
 
 type readingKey struct{}
 
-// Reading marks a context as belonging to a read for which no write waits, so that the read may be
-// queued.
+// Reading marks a context as belonging to a read for which no write waits. A busy server may queue
+// such a read without delaying a write.
 func Reading(ctx context.Context) context.Context {
 	return context.WithValue(ctx, readingKey{}, true)
 }

@@ -10,13 +10,13 @@ import (
 // SlotOf. Its methods are safe for concurrent use.
 type Slot interface {
 	// Claim counts the connection for a token that has authenticated. If the port has too many
-	// connections, either another one gives way, or the error is a *budget.Refusal.
+	// connections, either another one is evicted, or the error is a *budget.Refusal.
 	//
-	// If this connection has to give way later, the listener calls evict, which must end it soon
-	// and must not block. If evict is nil, the listener closes the connection.
+	// If this connection is evicted later, the listener calls evict, which must end it soon and
+	// must not block. If evict is nil, the listener closes the connection.
 	Claim(book *budget.Book, token string, evict func(*budget.Refusal)) error
 	// Protect says whether the connection has an open transaction, or a write that waits for its
-	// answer. Such a connection is the last of its token to give way.
+	// answer. Among the connections of its token, such a connection is evicted last.
 	Protect(on bool)
 }
 

@@ -47,7 +47,8 @@ type Reader interface {
 
 type unresolvedKey struct{}
 
-// Unresolved returns the context of a client whose scope its server cannot look up.
+// Unresolved returns the context of a client whose scope its server cannot look up. The ledger that
+// serves the read must then check the client itself, with [CheckResolved].
 func Unresolved(ctx context.Context, client juno.KeyID) context.Context {
 	return context.WithValue(ctx, unresolvedKey{}, client)
 }

@@ -27,7 +27,8 @@ const PrefixesMax = 32
 const (
 	// separator divides the name of an account into components.
 	separator = ':'
-	// The name of a module's vault consists of vaults, the module, vaultSeparator and a suffix.
+	// A vault is an account in which a module of contracts keeps money. Its name consists of
+	// vaults, the module, vaultSeparator and a suffix, as in v:escrow/7.
 	vaults, vaultSeparator = "v:", '/'
 )
 
@@ -154,6 +155,7 @@ func (s Scope) Ranges() (all []Range) {
 		return []Range{{}}
 	}
 	for p := range s.all() {
+		// The first range is the name p alone, and the second the names that begin with "p:".
 		all = append(all, Range{p, p + "\x00"},
 			Range{p + string(separator), p + string(separator+1)})
 		if strings.HasPrefix(p, vaults) {

@@ -295,6 +295,7 @@ func (v *amountVetting) verdict() error {
 	return nil
 }
 
+// remedy returns the advice on how to put n's column to use, for the error of verdict.
 func (v *amountVetting) remedy(n *numbers) string {
 	const report = "a processor's balance report, which has a row for each movement"
 	counts := v.amountFlags(n.column) + " if it is what the account moved"

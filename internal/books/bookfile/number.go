@@ -126,6 +126,7 @@ func (n *numberText) readAffixes(before, after string) bool {
 		for word := range strings.FieldsFuncSeq(s, func(r rune) bool {
 			return r == ' ' || r == '-' || r == '+'
 		}) {
+			// A single letter names a side only after the number.
 			if named := sideSuffixes[unitKey(word)]; named != noSide && (i == 1 || len(word) > 1) {
 				n.side = named
 				signs++
@@ -192,6 +193,7 @@ func (n *numberText) value(mark int) (juno.Amount, bool) {
 	}
 	var a juno.Amount
 	var err error
+	// Up to 18 digits fit in an int64, which spares the common case the big numbers.
 	if len(digits) <= 18 && places >= 0 && places <= 18 && n.divisor == "" {
 		unit := int64(1)
 		for range places {
@@ -349,6 +351,8 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 		return a, err
 	}
 	a.present = true
+	// --unmarked says which way the amounts of the main column go if they have no sign and no
+	// suffix. Without it, the suffixes of the other cells may imply the side.
 	if f.options.unmarked != "" && n.side == noSide && f.Shape == Statement &&
 		like == f.at[f.mainAmount()] && !f.has(roleDirection) {
 		if f.options.unmarked == "out" && !n.negative && !strings.Contains(cell, "+") {

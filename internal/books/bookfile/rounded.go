@@ -83,6 +83,8 @@ func (b *builder) noteRow(r *row) {
 	}
 }
 
+// roundingChanges reports whether rounding to 15 digits would change a cell that an entry can
+// depend on. Ignored columns and the running balance do not count.
 func (f *File) roundingChanges(r *row, column int) bool {
 	of := f.columns[column].role
 	if !isMoney(of) {

@@ -104,6 +104,8 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 	return nil
 }
 
+// findLoneBalance returns the balance from --balance, or else from the file. It returns nil if
+// there is none, or if a source's own balances already confirm its rows.
 func (f *File) findLoneBalance() (*loneBalance, error) {
 	switch o := &f.options; {
 	case o.balance != nil:

@@ -45,6 +45,7 @@ func (t *tableReader) decideMark(i int) error {
 			"decimal => '%c' confirms it", t.columnName(i), markBytes[mark])
 		return nil
 	}
+	// decideNumbers works on the columns in t.money, so this column is decided by itself.
 	t.money = []int{i}
 	return t.decideNumbers()
 }

@@ -3,7 +3,9 @@ package bookfile
 // The history of an account with several currencies has two amounts in a row: the one that was sent
 // and the one that arrived. Which of them is the account's depends on the row's direction.
 
-// hasTargets reports whether a statement has a column of the amounts that arrived.
+// hasTargets reports whether a statement has a column of the amounts that arrived. Unless --columns
+// names that column, the file must have the typical layout of such a history: a target currency, a
+// direction and an id, but no running balance.
 func (f *File) hasTargets() bool {
 	return f.options.account != "" && f.has(roleTargetAmount) &&
 		(f.columns[f.at[roleTargetAmount]].given ||
@@ -35,6 +37,8 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 	}
 	direction, kind := r.text(b.at[roleDirection]), r.text(b.at[roleType])
 	switch {
+	// An outgoing row in two currencies is an exchange if its direction or its type says so, or if
+	// it has neither.
 	case m.gross.Sign() < 0 && target.currency != m.currency &&
 		(direction+kind == "" || isExchangeMark(direction) || isExchangeMark(kind)):
 		b.revised = true

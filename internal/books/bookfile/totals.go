@@ -35,6 +35,8 @@ func (f *File) checkTotals() error {
 	if !slices.Contains(f.kinds, totalRow) {
 		return nil
 	}
+	// section has the sums since the last total, and whole the sums of the finished sections. above
+	// lists the totals that precede all rows, which are checked last.
 	section, whole := tallies{}, tallies{}
 	var r row
 	var above []int

@@ -135,7 +135,7 @@ func (f *File) noteHintedUnit() error {
 var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
 
 // recordUnitAmbiguity sets f.UnitAmbiguity for a unit that the cell at names for the amounts in
-// column.
+// column. If the header is in camel case, it refuses the file instead.
 func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string) error {
 	d := &UnitAmbiguity{
 		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),

@@ -74,6 +74,7 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 	if len(all) > sheetsMax {
 		return "", fmt.Errorf("a workbook has at most %d sheets", sheetsMax)
 	}
+	// filled lists the visible sheets with any cells, and tables the ones with a known header.
 	var filled, tables []string
 	for _, name := range all {
 		if f.options.sheet != "" {
