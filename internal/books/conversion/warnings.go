@@ -47,8 +47,11 @@ type Summary struct {
 	Currency string // the reporting currency
 	Source   string // the table or file that has the rows
 
-	named         []string
-	further       int
+	// named has the warnings about the first namedMax open sides and capital accounts, and further
+	// counts the rest.
+	named   []string
+	further int
+	// paired is the sum of the gains of the paired rows, and total the sum over all rows.
 	paired, total juno.Amount
 	// hasGain says that a paired row has a gain. hasPair says that a paired row has none, which is
 	// true of the earlier side of a real pair, but not of an entry that only writes off one side.
@@ -82,6 +85,8 @@ func (s *Summary) Warnings() []string {
 	if s.further > 0 {
 		all = append(all, fmt.Sprintf(furtherWarning, s.Source, s.further))
 	}
+	// The pairing needs no warning if it gives no gain, or if there are only write-offs and all
+	// gains add up to zero.
 	if !s.hasGain || !s.hasPair && s.total.Sign() == 0 {
 		return all
 	}

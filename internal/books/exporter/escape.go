@@ -9,9 +9,9 @@ import (
 )
 
 // escape writes as %XX each byte of the characters that hledger or Ledger would take for syntax, or
-// drop. These are the characters of the argument anywhere, the characters of first at the start of
-// s, control characters, and spaces other than a single blank between words. A % is escaped only
-// before two hexadecimal digits, so "5% off" stays.
+// drop. These are the characters in anywhere, the characters in first if they begin s, control
+// characters, invalid UTF-8, and spaces other than a single blank between words. A % is escaped
+// only before two hexadecimal digits, so "5% off" stays.
 func escape(s, anywhere, first string) string {
 	var b strings.Builder
 	for i := 0; i < len(s); {
@@ -61,6 +61,8 @@ func escapeValue(value string) string { return escape(value, ",[", ":") }
 // reservedTags have a meaning in hledger, in Ledger or in this export.
 var reservedTags = strings.Fields("date date2 payee uuid value ref log_index actor reverses memo")
 
+// escapeKey escapes the key of a tag. Escaping the first letter of a reserved key takes its meaning
+// away.
 func escapeKey(key string) string {
 	first := ""
 	if slices.Contains(reservedTags, strings.ToLower(key)) {

@@ -62,6 +62,7 @@ func writeTransaction(w io.Writer, e *entry, scales map[string]int) error {
 		p := &e.postings[i]
 		fmt.Fprintf(&b, "    %-36s  %12s %s", escapeAccount(p.account), amount,
 			commodity(p.currency))
+		// A fraction was rounded, so a tag keeps its exact value.
 		if exact := p.amount.String(); strings.Contains(exact, "%") {
 			b.WriteString("  ; exact: " + strings.Replace(exact, "%", "/", 1))
 		}
@@ -79,6 +80,7 @@ func commodity(currency string) string {
 	return currency
 }
 
+// cutMemo cuts off at most memoBytesMax bytes, at the boundary of a character.
 func cutMemo(memo string) (line, rest string) {
 	end := min(len(memo), memoBytesMax)
 	for end < len(memo) && end > 1 && !utf8.RuneStart(memo[end]) {
@@ -105,8 +107,8 @@ func decimals(postings []posting, scales map[string]int) []string {
 		}
 		exact := new(big.Rat).Add(p.amount.Rat(), carried[p.currency])
 		texts[i] = exact.FloatString(roundedPlaces)
-		// The amount of the last fraction is an exact decimal, because all other amounts are
-		// decimals by now and all sum to zero.
+		// The last fraction of a currency, with the carried error, is an exact decimal, because all
+		// other amounts are decimals by now and all sum to zero. It is written without rounding.
 		if a, err := juno.AmountFromRat(exact); err == nil && i == last[p.currency] &&
 			!strings.Contains(a.String(), "%") {
 			texts[i] = a.String()

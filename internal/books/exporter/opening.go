@@ -57,6 +57,7 @@ func writeOpening(
 	}
 	o := opening{ledger, at, map[string][]posting{}, map[holding]juno.Amount{}}
 	err = o.readLater(ctx, day.AddDate(0, 0, 1).Format(time.DateOnly))
+	// If the ledger refuses the query, the later postings stay in the opening balances.
 	if refused, is := errors.AsType[*juno.QueryError](err); is {
 		warn(fmt.Sprintf("the opening balances of %s include what is dated later: %s", e.date,
 			refused.Message))
@@ -102,7 +103,9 @@ func (o *opening) readLater(ctx context.Context, from string) error {
 	return rows.Err()
 }
 
-// balances returns the rows of balancesQuery without the later postings.
+// balances returns the rows of balancesQuery without the later postings. The ledger stores credits
+// less debits and a posting counts debits as positive, so the later postings are added and the sum
+// is negated.
 func (o *opening) balances(rows juno.Rows) (postings []posting, _ error) {
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		h := holding{row[0].Text, row[1].Text}

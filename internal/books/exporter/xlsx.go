@@ -32,6 +32,8 @@ type workbook struct {
 	rowsMax int // the most rows of a sheet, including its header
 	styles  map[string]int
 
+	// sheet is the current sheet, sheets counts the sheets, and line counts the rows of the current
+	// one.
 	sheet        *excelize.StreamWriter
 	sheets, line int
 }
@@ -73,6 +75,8 @@ func writeXLSX(w io.Writer, name string, rows juno.Rows, rowsMax int) (err error
 	return b.file.Write(w)
 }
 
+// nextSheet ends the current sheet and begins another with the header. Further sheets are named
+// "NAME 2" and so on.
 func (b *workbook) nextSheet() (err error) {
 	name := b.name
 	if b.sheets++; b.sheets == 1 {
@@ -103,6 +107,8 @@ func (b *workbook) add(cells []any) error {
 	return b.sheet.SetRow("A"+strconv.Itoa(b.line), cells)
 }
 
+// cell returns a value as a typed cell, or as text if a spreadsheet could not hold it exactly in
+// its type.
 func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
 	text := v.Plain()
 	switch {
@@ -131,6 +137,8 @@ func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
 			return b.styled(t, dateFormat)
 		}
 	}
+	// A spreadsheet counts characters in UTF-16, which never takes more units than UTF-8 takes
+	// bytes.
 	if len(text) > excelize.TotalCellChars &&
 		len(utf16.Encode([]rune(text))) > excelize.TotalCellChars {
 		return nil, fmt.Errorf("a cell holds at most %d characters: export as csv",

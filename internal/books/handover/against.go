@@ -17,7 +17,8 @@ type Queried interface {
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 }
 
-// compare runs the query of a verified receipt on the other ledger, and requires the same answer.
+// compare runs the query of a verified receipt on the other ledger (Checks.Against), at the same
+// index, and requires the same rows. Rows that tie in the query's order may come in any order.
 func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error {
 	if other, ok := b.against.(interface{ Head() juno.Head }); ok && other.Head().Index < r.At {
 		return fmt.Errorf("%w whether its entry %d continues the ledger to compare with, which "+
@@ -25,6 +26,8 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 			other.Head().Index)
 	}
 	q.At, q.Whole = r.At, true
+	// got is the position at which the other ledger has read. Another hash there means another
+	// history, which is reported even if the query then failed.
 	var got juno.Pos
 	verdict, err := ties.Compare(func(q juno.Query) (juno.Rows, error) {
 		rows, err := b.against.Query(b.ctx, q)
@@ -48,6 +51,8 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 	return nil
 }
 
+// uncompared returns the error for a receipt that could not be compared. It does not make the
+// package invalid.
 func uncompared(name string, r *juno.QueryReceipt, err error) error {
 	if errors.Is(err, ties.ErrOrder) {
 		return fmt.Errorf("%w whether %s is right: %w", known.ErrUndecided, name, err)

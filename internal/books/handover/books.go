@@ -26,6 +26,8 @@ type books struct {
 
 // total is the control totals of one currency.
 type total struct {
+	// entries and lines count the journal's entries and postings. lastEntry is the number of the
+	// last entry that was counted.
 	entries, lines, lastEntry int64
 	opening, journal, closing turnover
 }
@@ -65,10 +67,12 @@ func (b *books) add(of balance, net juno.Amount) (err error) {
 	return err
 }
 
+// open adds an opening balance.
 func (b *books) open(of balance, net juno.Amount) error {
 	return cmp.Or(b.add(of, net), b.total(of.currency).opening.add(net))
 }
 
+// post adds a posting of the journal entry with the given number.
 func (b *books) post(of balance, entry int64, isDebit bool, amount juno.Amount) error {
 	t := b.total(of.currency)
 	if t.lines++; t.lastEntry != entry {
@@ -80,6 +84,7 @@ func (b *books) post(of balance, entry int64, isDebit bool, amount juno.Amount) 
 	return cmp.Or(b.add(of, amount), t.journal.add(amount))
 }
 
+// close checks a closing balance, and adds it to the control totals.
 func (b *books) close(of balance, net juno.Amount) error {
 	return cmp.Or(b.settle(of, net), b.total(of.currency).closing.add(net))
 }
@@ -97,6 +102,7 @@ func (b *books) settle(of balance, closing juno.Amount) error {
 
 // totals returns the rows of the control totals, once all closing balances are known.
 func (b *books) totals() (rows [][]juno.Value, _ error) {
+	// A balance that is left has no closing row, so it must be zero.
 	for _, of := range slices.SortedFunc(maps.Keys(b.running), compareBalances) {
 		if err := b.settle(of, juno.Amount{}); err != nil {
 			return nil, err

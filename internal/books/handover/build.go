@@ -65,11 +65,16 @@ type builder struct {
 	ctx      context.Context
 	folder   folder
 	progress Progress
-	pinned   juno.ClusterID
+	// pinned is the ledger that every receipt must be from. If it is zero, the first receipt sets
+	// it.
+	pinned juno.ClusterID
+	// receipts counts the receipts so far, which numbers their files.
 	receipts int
 	books    books
 	report   Report
-	against  Queried // may be nil
+	// against is another copy of the ledger, which must give the rows of every receipt. It may be
+	// nil.
+	against Queried
 	// recorded is the range of entries that were recorded in the period. backdated is the range in
 	// which the package lists the entries with an earlier date.
 	recorded, backdated span
@@ -79,8 +84,13 @@ type builder struct {
 func (b *builder) build() (*Report, error) {
 	p := b.report.Period
 	b.books, b.report.figures, b.report.amends = newBooks(), figures{}, newAmendments()
+	// The first steps fix the position, and prove that the entries before Report.First were
+	// recorded before the period.
 	parts := []func() error{b.position, b.checkBegin, b.prefetch}
-	if b.report.Version > 1 { // first, so that a ledger which cannot answer them fails early
+	// These steps of version 2 prove the link to the earlier package, and read the restatements,
+	// the closing entries and the statements in the reporting currency. They come early, so that a
+	// ledger which cannot answer them fails before the long journal is read.
+	if b.report.Version > 1 {
 		parts = append(parts, b.checkAfter, b.restatements, b.closingPostings, b.converted)
 	}
 	parts = append(parts,
@@ -93,6 +103,8 @@ func (b *builder) build() (*Report, error) {
 		b.signers,
 		func() error { return b.copyRows(&changesFile, changesStatement) },
 	)
+	// The other steps of version 2 write the financial statements and the details (details.go).
+	// locate finds the ranges of the log that the steps after it read.
 	if b.report.Version > 1 {
 		parts = append(parts, b.statements, b.locate, b.backdatedEntries, b.laterReversals, b.tags,
 			b.links, b.cosigners, b.pending, b.prices)
@@ -169,6 +181,8 @@ func (b *builder) eachIn(
 		for i := 0; i < len(rows) && err == nil; i++ {
 			err = use(rows[i])
 		}
+		// After a full page, continue at its first unread key. Otherwise go on with the next range
+		// of the log, if there is one.
 		switch err = cmp.Or(err, b.ctx.Err()); {
 		case err != nil:
 			return err
@@ -238,6 +252,8 @@ func (b *builder) copyRows(f *file, s statement, args ...juno.Arg) error {
 	})
 }
 
+// accounts writes accounts.csv. A package that continues another also notes the accounts' kinds, to
+// compute the changes of earlier results (changes_backdated.go).
 func (b *builder) accounts() error {
 	return b.table(&accountsFile, func(t *table) error {
 		return b.each(accountsFile.name, accountsStatement, func(row []juno.Value) error {
@@ -249,6 +265,7 @@ func (b *builder) accounts() error {
 	})
 }
 
+// signers writes signers.csv, and notes which signers are operators.
 func (b *builder) signers() error {
 	return b.table(&signersFile, func(t *table) error {
 		return b.each(signersFile.name, signersStatement, func(row []juno.Value) error {
@@ -287,6 +304,7 @@ func (b *builder) balances(
 	})
 }
 
+// sides returns the cells debit and credit, of which one has the amount and the other is NULL.
 func sides(isDebit bool, amount juno.Value) (debit, credit juno.Value) {
 	if isDebit {
 		return amount, credit

@@ -19,7 +19,8 @@ import (
 // A package continues an earlier one by proving the chain hash at that package's position, and by
 // listing all entries after it that are dated before its own period (ADR 0060).
 
-// hashStatement reads the hash from the next entry if the log begins right after :after.
+// hashStatement reads the chain hash of entry :after. If the log begins right after that entry,
+// :entry is the next one, whose prev_hash has it.
 var hashStatement = statement{
 	text: "SELECT iif(log_index = :after, hash, prev_hash) FROM log WHERE log_index = :entry " +
 		"LIMIT :rows",
@@ -61,7 +62,9 @@ func (p Period) checkFollows(earlier Period) error {
 		errChain, earlier.To, p.From)
 }
 
-// checkContinues compares two verified packages.
+// checkContinues checks that a verified package continues an earlier one: it is of the same ledger
+// or of its recovery, its period and its position follow on, and its opening balances are the
+// earlier closing balances plus the backdated entries.
 func (r *Report) checkContinues(earlier *Report) error {
 	ledger := earlier.Proof.Cluster
 	recovered := slices.ContainsFunc(r.Proof.Recoveries,
@@ -133,6 +136,7 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 	}
 	for i, c := range all {
 		own := checks
+		// Only the last package is pinned. checkContinues ties the others to it.
 		if i < len(all)-1 {
 			own.Pinned = juno.ClusterID{}
 		}
@@ -145,6 +149,7 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 				return nil, &PackageError{c.path, c.wrong(err)}
 			}
 			r.follows, chain[i-1].continued = true, true
+			// Drop the figures that no later step needs, to save memory.
 			chain[i-1].figures = chain[i-1].figures.moved()
 		}
 		chain = append(chain, r)

@@ -57,6 +57,7 @@ func (r *Report) ownPeriod() reported {
 	return reported{r.From.String(), r.To.String(), r.Proof.Head.Index, r}
 }
 
+// daysBefore returns all days before the package's period, as read at a log entry.
 func (r *Report) daysBefore(at juno.Index) reported {
 	return reported{to: r.dayBefore().String(), at: at}
 }
@@ -71,7 +72,7 @@ func (i income) post(currency string, net juno.Amount) (err error) {
 }
 
 // changes returns a ChangedResult for each currency in which two results differ. If was is nil, now
-// is the difference.
+// is the difference. converted says that both are in the reporting currency.
 func (p reported) changes(was, now income, converted bool) (all []ChangedResult, _ error) {
 	currencies := slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(now))
 	slices.Sort(currencies)
@@ -136,6 +137,7 @@ func (r *Report) reviewWritten(ctx context.Context, ledger Ledger, o *Options) {
 
 // period adds the changes of a period to a report.
 func (v *review) period(r *Report, p reported) {
+	// A period that was read at the very entry of today's figures cannot have changed.
 	if p.at == v.at {
 		return
 	}

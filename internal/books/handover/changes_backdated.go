@@ -104,9 +104,13 @@ func (a *amendments) noteLink(row []juno.Value) {
 // fromBackdated returns the changes of a period that the later packages show.
 func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	last := c[len(c)-1]
+	// Nothing is known unless some package of the chain continues from the period's position or a
+	// later one.
 	if last.After.Index < p.at {
 		return nil, nil
 	}
+	// sofar collects the closing entries of all packages in order, since a backdated entry may
+	// reverse one of them.
 	sofar := newAmendments()
 	sofar.kinds, sofar.operators = last.amends.kinds, last.amends.operators
 	was, now, err := p.ownIncome(sofar.kinds)
@@ -168,16 +172,23 @@ func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing,
 		credited = credited || isResult(kind) && p.net.Sign() <= 0
 	}
 	switch {
+	// An entry without a result account changes no result, whatever it is.
 	case !result:
 		return closing, true
+	// The tag may not count if it was changed and the day is closed, or if a client that is no
+	// operator has credited a result account.
 	case e.closing != e.wasPosted && e.date <= closedThrough,
 		e.closing && credited && !a.operators[e.actor]:
 		return closing, false
+	// The entry's own tag decides, or it is neither tagged nor a reversal.
 	case e.closing || e.reverses == entryPlace{}:
 		return closing, true
+	// It reverses a closing entry, or a whole group that has one.
 	case closing:
 		return true, e.reverses[1] != wholeCommand
 	}
+	// It reverses an entry that is not known to be closing. With an equity account, that may be a
+	// closing entry from before the first package.
 	return false, !equity
 }
 

@@ -11,7 +11,9 @@ import (
 	"juno/internal/query"
 )
 
-// These statements have a name and a number in each row.
+// These statements have a name and a number in each row. incomeText gives the net income of each
+// currency. laterText counts the entries after :position that reverse an entry of the period from a
+// later day, and the ones that are dated up to :to.
 const (
 	incomeText = "SELECT currency, total FROM income_statement(:from, :to%s) " +
 		"WHERE section = 'net income'"

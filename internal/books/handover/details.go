@@ -42,8 +42,10 @@ var (
 			"OR forced) ORDER BY log_index, entry LIMIT :rows",
 		columns: 9, ofLog: true,
 	}
-	// reversalsStatement has the columns of journalStatement, then the reversed entry. With :held,
-	// it looks up no entry that the ledger lacks.
+	// reversalsStatement gives the postings that are dated after the period and reverse an entry of
+	// the period, or a backdated entry, which is in the log between :low and :high. It has the
+	// columns of journalStatement, then the reversed entry. :held is the first entry that the
+	// ledger has, so it looks up no earlier one.
 	reversalsStatement = statement{
 		text: "WITH r AS MATERIALIZED (SELECT log_index, entry, reverses, reverses_entry, " +
 			"reverses_reference FROM journal WHERE " + inPage + " AND date > :to AND " +
@@ -62,6 +64,8 @@ var (
 			" AND cosigners IS NOT NULL ORDER BY log_index LIMIT :rows",
 		columns: 3, ofLog: true,
 	}
+	// pendingStatement gives the entries that are pending now, or were pending at :last, the last
+	// log entry of the period.
 	pendingStatement = statement{
 		text: "SELECT e.reference, e.actor, holder, e.state, account, side, p.currency, " +
 			"p.amount, p.captured, p.released, memo, scheduled, expires_at, committed_at, " +
@@ -104,6 +108,7 @@ func (b *builder) value(s statement, args ...juno.Arg) (juno.Value, error) {
 // locate sets b.recorded and b.backdated.
 func (b *builder) locate() error {
 	r := &b.report
+	// after has the first log entry after the day before the period, and after its last day.
 	var after [2]juno.Index
 	for i, day := range []string{r.dayBefore().String(), r.To.String()} {
 		last, err := b.value(recordedStatement, indexArg("held", r.First), textArg("day", day))

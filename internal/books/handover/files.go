@@ -27,6 +27,7 @@ type file struct {
 	columns   []column
 }
 
+// column is a column of a CSV file, as columns.csv describes it.
 type column struct{ name, kind, doc string }
 
 var (

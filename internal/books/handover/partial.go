@@ -55,7 +55,7 @@ func explainLack(err error, first juno.Index) error {
 	case query.IsMissing(err, query.MissingForReceipt):
 		return fmt.Errorf("%w; if no entry follows the snapshot yet, submit any command", err)
 	case ok && query.StateOf(e) == query.StateNotHeld:
-		// without the hint, which is meant for the author of a statement
+		// Leave out the error's hint, which is meant for the author of a statement.
 		err = errors.New(e.Message)
 	case errors.Is(err, errPartial):
 		err = fmt.Errorf("entries 1 to %d are not held here, and %w", first-1, err)

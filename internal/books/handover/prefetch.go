@@ -2,8 +2,10 @@ package handover
 
 import "juno"
 
-// prefetch lets a writer ask for the first pages of files that depend only on the period. The
-// journal and its details are left out: their pages are the longest.
+// prefetch lets a writer ask early for the first pages of some files that depend only on the
+// period, which saves round trips to a distant ledger. The journal, its tags and its links are left
+// out, because their pages are the longest. A verifier reads stored receipts, and needs no
+// prefetching.
 func (b *builder) prefetch() error {
 	w, writes := b.folder.(*writer)
 	if !writes {

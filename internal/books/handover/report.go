@@ -36,8 +36,9 @@ type Report struct {
 	Reduced string
 
 	alerts []string // further warnings that are in no file
+	// amends has what the package says about the results of earlier periods.
 	amends amendments
-	// the names of files that a file manager added, which are not checked
+	// ignored has the names of files that a file manager added, which are not checked.
 	ignored              []string
 	figures              figures
 	backdated, reversals entryCount

@@ -51,6 +51,10 @@ func (r *Report) noteRestatement(row []juno.Value) {
 	index, change, subject := row[0].Integer, row[1].Text, row[2].Text
 	first, last, actor, through := row[5].Text, row[6].Text, row[7].Text, row[9].Text
 	from, to := r.From.String(), r.To.String()
+	// first and last are the closed days that the row concerns, and through is the last day that
+	// was closed at the time. The package's figures were closed by then if through reaches the end
+	// of the period, or today's last closed day if that is earlier.
+	//
 	// A change of a price or of an account's kind also changes the balance sheets of later periods,
 	// so only the tag closing must concern a day of this period.
 	own := through >= min(to, r.ClosedThrough) && first <= to &&

@@ -48,7 +48,7 @@ var sections = []string{
 // less credits.
 type figure struct {
 	kind string // the kind of the account, such as "asset"
-	// closedOut is what closing entries have posted
+	// backdated is the sum of the backdated entries, and closedOut the sum of the closing entries.
 	opening, closing, backdated, closedOut juno.Amount
 }
 
@@ -163,6 +163,8 @@ func (s *financialStatement) add(section string, of balance, net juno.Amount) {
 // statements writes the income statement and the balance sheet, in the accounts' own currencies.
 func (b *builder) statements() error {
 	income, sheet := newFinancialStatement(), newFinancialStatement()
+	// An account other than an asset also counts in the total "liabilities and equity". The balance
+	// of a result account appears on the balance sheet only as part of the retained earnings.
 	for _, of := range slices.SortedFunc(maps.Keys(b.report.figures), compareBalances) {
 		f, total := b.report.figures[of], balance{currency: of.currency}
 		if f.kind != "asset" {

@@ -62,6 +62,8 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	} else if err != nil && query.StateOf(err) == query.StateNotHeld {
 		claim.Reduced = "the ledger lacks early entries"
 	}
+	// Fall back to version 1, unless the caller has asked for a version or for something that needs
+	// a newer one.
 	if claim.Reduced != "" && !needsNewest && o.Version == 0 {
 		claim.Version = 1
 		report, err = write(ctx, ledger, path, claim, &o)
@@ -165,6 +167,7 @@ func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.Que
 		} else {
 			return r, w.save(name, text)
 		}
+		// Double the limit until one is too large, and bisect from then on.
 		if rows *= 2; tooMany > 0 {
 			rows = (tooFew + tooMany) / 2
 		}

@@ -78,6 +78,7 @@ func listZip(f *os.File) (files []*zip.File, _ error) {
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
 		return nil, unreadableZip(err)
 	}
+	// The list has been read, and the members have their own bounds.
 	limited.left = math.MaxInt64
 	for _, file := range archive.File {
 		// PowerShell 5 writes backslashes, and tar a leading dot.
@@ -109,6 +110,7 @@ func zippedPackages(name string, files []*zip.File) ([]*checker, error) {
 			return nil, fmt.Errorf("the zip file also holds %.200q, which nothing proves; unpack "+
 				"it, and verify the package's folder", f.Name)
 		} else if c == nil {
+			// A file manager's file outside all packages is reported with the first one.
 			c, folder = all[0], ""
 		}
 		open := func() (io.ReadCloser, error) { return openZipped(f) }

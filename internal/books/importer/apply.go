@@ -99,6 +99,7 @@ func (p *Plan) eachChunk(ctx context.Context, send func(*chunk) error) (err erro
 		})
 	}()
 	for c := range chunks {
+		// After a failure, drain the channel. Its closing shows that readErr has been set.
 		if err != nil {
 			continue
 		}
@@ -166,7 +167,8 @@ func (p *Plan) eachMissing(add func(text string, entry int) error) error {
 			return nil
 		}
 		p.command(e, n, &st)
-		// The content leaves the id out, and sorts the postings of a refund.
+		// AppendContent reuses the buffer, but it leaves out the payment id and sorts the postings
+		// of a refund.
 		if st.Entry.ID != "" || st.Verb == journal.Reverse {
 			return add(st.String(), n)
 		}

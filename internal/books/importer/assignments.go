@@ -16,7 +16,8 @@ import (
 // the books have postings that the journal lacks, that amount gives another balance. A balance
 // assertion is then false in the books, as when each year's file has an opening entry.
 
-// assignedBalance is a balance that a missing entry assigns or asserts.
+// assignedBalance is a balance that a missing entry assigns or asserts. If inclusive is set, it
+// includes the subaccounts.
 type assignedBalance struct {
 	account, currency string
 	inclusive         bool
@@ -84,6 +85,7 @@ func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, err
 			}
 			for _, a := range e.Assignments {
 				switch {
+				// An assignment of another balance does not concern b.
 				case b != assignedBalance{a.Account, a.Currency, a.Inclusive}:
 				case a.Asserted:
 					change.asserts = !change.known
@@ -116,6 +118,8 @@ func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) err
 		if err != nil {
 			return c.noteUncompared(b, "assignments", err)
 		}
+		// The books' balance is from the end of the day, so it includes the known entries that
+		// follow this one on that day. Take them out again.
 		before = plus(before, booked)
 		for j := i + 1; j < len(changes) && changes[j].date == change.date; j++ {
 			if changes[j].known {
@@ -180,6 +184,7 @@ func (c *checker) noteUncompared(b assignedBalance, what string, cause error) er
 	return c.books.ctx.Err()
 }
 
+// balanceThrough returns the books' value of a balance at the end of a day, as debits less credits.
 func (c *checker) balanceThrough(b assignedBalance, day bookfile.Date) (juno.Amount, error) {
 	var sum juno.Amount
 	const query = "SELECT account, currency, net_debit FROM balances(?) " +

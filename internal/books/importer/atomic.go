@@ -72,7 +72,10 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 			case sent.entries[i] == record:
 				p.parts++
 				r.noteID(p.id)
+			// Moves, links, tags and prices are not counted.
 			case sent.entries[i] < 0:
+			// After an attempt with an unknown outcome, a replay is this import's own entry, and
+			// counts as added.
 			case outcomes[i].Replayed && r.Unknown == 0:
 				r.Replayed++
 			default:
@@ -99,8 +102,9 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	return p.submitAtomic(ctx, rest, r, progress)
 }
 
-// decide submits a chunk as an atomic batch, and repeats that after a temporary failure. If it
-// returns no error, no outcome has one.
+// decide submits a chunk as an atomic batch until the ledger has applied or refused it. It makes up
+// to idleRoundsMax attempts if the failures are temporary. If it returns no error, no outcome has
+// one.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
 	for round, anyUnknown := 1, false; ; round++ {
 		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
@@ -122,6 +126,7 @@ func (p *Plan) Written(r Result) string {
 	done, all := r.Added+r.Replayed, p.Entries-p.Known
 	stopped := fmt.Sprintf("stopped after %d of %d entries", done, all)
 	switch {
+	// Without atomic batches, only the entries are counted.
 	case !p.atomic:
 	case r.Unknown > 0:
 		stopped += fmt.Sprintf(", and the next %d commands may be applied, all or none", r.Unknown)

@@ -28,7 +28,8 @@ const (
 		"statement will"
 )
 
-// settleEarlier decides which entries the statements before the file have cleared.
+// settleEarlier decides which entries the statements before the file have cleared. A statement that
+// the file continues (chain.go) counts as earlier even if it ends on the file's first day.
 func (c *checker) settleEarlier(g *register) {
 	before := g.from
 	for _, s := range g.book.Statements {
@@ -48,11 +49,14 @@ func (g *register) explain(excess juno.Amount, through ...journal.Date) juno.Amo
 	return g.book.Explain(excess, through...)
 }
 
-// settleOpening finds the entries that the file's opening balance already includes. No row of the
-// file can match one of them.
+// settleOpening finds the entries that the file's opening balance already includes, so that the
+// file's rows are not taken for them. It sets g.opened and g.repeats, and the items' fields apart,
+// presumed and beforeGap.
 func (c *checker) settleOpening(g *register) {
 	c.settleEarlier(g)
 	before := addDays(g.from, -1)
+	// excess will be the amount by which the cleared balance before the first row exceeds the
+	// opening balance.
 	excess := g.book.ClearedOn(before)
 	var sameDay []*item // a download can begin within a day
 	for _, it := range g.items {
@@ -67,6 +71,9 @@ func (c *checker) settleOpening(g *register) {
 	}
 	if g.balance != nil {
 		excess = minus(excess, g.balance.Amount)
+		// If the opening balance agrees only with the first day's rows of other downloads included,
+		// the file begins after those rows. If it also needs the entries that the file's first rows
+		// have claimed, those rows are further payments that look the same.
 		rest := plus(excess, sumOf(sameDay))
 		g.repeats = g.knownFirst.Sign() != 0 && plus(rest, g.knownFirst).Sign() == 0
 		if excess.Sign() != 0 && rest.Sign() == 0 {
@@ -77,6 +84,8 @@ func (c *checker) settleOpening(g *register) {
 		}
 		g.opened = g.explain(excess, before).Sign() == 0
 	}
+	// Without an opening balance that the books explain, an open item may have cleared on days
+	// whose statement was never imported. covered is the day from which no statement is missing.
 	var covered journal.Date
 	if !g.opened && c.options.Match != matchAll {
 		covered = g.book.CoveredSince(g.from, c.lacksStatement)
@@ -111,6 +120,8 @@ func (c *checker) settle(g *register, matches []*evidence) {
 			it.Matched = true
 		}
 	}
+	// A correction with the same amount clears together with the reversed entry that a row has
+	// matched.
 	for _, it := range g.items {
 		if next := it.correction; it.Matched && next != nil && next.Date <= g.through &&
 			next.Amount.Equal(it.Amount) {
@@ -121,6 +132,9 @@ func (c *checker) settle(g *register, matches []*evidence) {
 	if g.balance == nil {
 		return
 	}
+	// The last day can be shared with other downloads. sameDay sums the rows of that day that only
+	// other downloads have. The rows of a statement that continues the file are not in the file's
+	// closing balance.
 	excess, sameDay := minus(g.clearedOn(g.through), g.closing), zero
 	for _, it := range g.items {
 		switch {
@@ -156,7 +170,8 @@ func (g *register) isContinuedBy(amount juno.Amount) bool {
 	return amount.Sign() == 0
 }
 
-// clearedOn returns the cleared balance at the end of a day of the statement, after the import.
+// clearedOn returns the cleared balance at the end of a day of the statement, after the import. On
+// the last day all rows of the file count, because a row's date can be later than that day.
 func (g *register) clearedOn(day journal.Date) juno.Amount {
 	sum, rowsThrough := g.book.ClearedOn(day), day
 	if day == g.through {
@@ -168,6 +183,8 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 			sum = plus(sum, it.Amount)
 		}
 	}
+	// A matched row counts on its own date and with its own amount. Whatever the book has already
+	// counted for its entries is taken out, so that nothing counts twice.
 	for _, e := range g.matches {
 		for _, l := range e.rows {
 			if l.date <= rowsThrough && len(e.entries) > 0 {
@@ -235,6 +252,8 @@ func (c *checker) compareBalances() error {
 			continue
 		}
 		text, differs := c.compare(g)
+		// Even without --strict, refuse a file whose first rows were taken for entries that its
+		// opening balance includes: those rows would never be posted.
 		if differs && c.options.Strict || g.excess.Sign() != 0 && g.missing > 0 && g.repeats {
 			return errors.New(strings.TrimSuffix(text+"; "+c.unopened, "; "))
 		}
@@ -257,11 +276,15 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 	} else if len(open) > 1 {
 		apart = fmt.Sprintf(" apart from %d open items of %s", len(open), money(sumOf(open)))
 	}
+	// later is the amount that the bank has by the last day, and that the books have only on later
+	// days.
 	booked := plus(g.book.BookedOn(g.through), g.postedThrough(g.through))
 	later := minus(plus(g.clearedOn(g.through), sumOf(open)), booked)
 	if apart != "" && later.Sign() != 0 {
 		apart += ", and " + money(later) + " that are booked on a later day"
 	}
+	// A row that is posted beside its open item leaves the cleared balance right. So that case is
+	// tested first, and its difference includes the open items.
 	difference, since, cause := plus(g.excess, sumOf(open)), g.first, ""
 	switch twice := c.firstDoubled(g); {
 	case twice != nil && difference.Sign() != 0:

@@ -24,7 +24,9 @@ const anyScale = -1
 const (
 	scalesSQL     = "SELECT name, ifnull(scale, -1) FROM currencies"
 	referencesSQL = "SELECT 1 FROM entry_references LIMIT 1"
-	derivedSQL    = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
+	// derivedSQL finds a reference that begins with "import:" and is no record of an import. In
+	// ASCII, ';' follows ':'.
+	derivedSQL = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
 		"reference < 'import;' AND NOT starts_with(reference, '" + imports.Prefix + "') LIMIT 1"
 	trialSQL = "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
 		"AND what IN ('code', 'message')"
@@ -125,6 +127,8 @@ func (b *books) loadScales() error {
 	})
 }
 
+// load reads what every check needs to know of the ledger. Unless b.at is set, its first query
+// fixes the index at which all later queries read.
 func (b *books) load() error {
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {

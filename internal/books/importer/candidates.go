@@ -9,7 +9,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// use is a client's use of a reference.
+// use is a client's use of a reference. References are unique for each client, so several clients
+// can have used the same one.
 type use struct {
 	own      bool // the importing client used it
 	index    int64
@@ -31,6 +32,7 @@ type candidate struct {
 	key, id string        // the key and the value of the tag with its id
 }
 
+// readable reports whether the log still has the entry, so that k.held is set.
 func (k *candidate) readable() bool { return k.held.date != 0 }
 
 func (k *candidate) at() usedAt { return usedAt{k.index, k.reference} }
@@ -55,6 +57,7 @@ func (c *checker) rowOf(e *bookfile.Entry, n int) *row {
 	return r
 }
 
+// series returns all series of references under which the ledger may have the row.
 func (r *row) series() []bookfile.Series {
 	all := []bookfile.Series{r.Plain}
 	for _, name := range r.Names {
@@ -67,9 +70,7 @@ func (r *row) series() []bookfile.Series {
 // Earlier releases left a gap in the series for each row that they knew by its content.
 const siblingsMin = 32
 
-// candidatesOf returns the entries that the ledger has under the identities of some rows. It reads
-// each series beyond the number of the file's rows in it, and doubles the range until its second
-// half is empty.
+// candidatesOf returns the entries that the ledger has under the identities of some rows.
 func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, error) {
 	var series []bookfile.Series
 	for _, r := range rows {
@@ -78,6 +79,9 @@ func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, e
 	return c.candidatesIn(series)
 }
 
+// candidatesIn returns the entries that the ledger has in some series, with the standing ones
+// first. A series has no known end. So it is read beyond the number of the file's rows in it, and
+// the range is doubled until its second half is empty.
 func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]*candidate, error) {
 	type span struct{ from, to int }
 	spans := map[bookfile.Series]span{}
@@ -85,6 +89,8 @@ func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]
 		if s.Derived && !c.books.derived {
 			continue
 		}
+		// Skip a series that has only one row in the file if the filter shows that its first two
+		// references are unused.
 		first := s.Reference(1)
 		if n := c.repeats[first]; n > 0 || !c.isUnused(first) || !c.isUnused(s.Reference(2)) {
 			spans[s] = span{1, max(2, n+1)}

@@ -16,13 +16,14 @@ import (
 // equal their rows look. An overlapping download can have such a balance only if the shared rows
 // add up to zero. This file finds the chain of such consecutive statements around the file.
 
-// The values of matching.chained.
+// The values of matching.chained: an imported statement precedes the file, or follows it.
 const (
 	precedes = iota + 1
 	follows
 )
 
-// findReturns sets register.returns and register.reaches.
+// findReturns sets register.returns and register.reaches. They show whether rows at the start or
+// the end of the file add up to zero, and so could be shared with a statement whose balance fits.
 func (c *checker) findReturns() {
 	moved := map[*register]juno.Amount{}
 	for _, r := range c.amounts {
@@ -74,6 +75,8 @@ func (c *checker) findChain(g *register) {
 		}
 		switch s := &r.statements[0]; {
 		case (flowKey{s.Account, s.Currency}) != g.flowKey:
+		// An earlier import of this very file is not part of the chain. It only shows whether the
+		// opening balance was derived.
 		case r.digest == c.file.Digest:
 			g.assumed = g.assumed || s.Assumed
 		default:
@@ -90,10 +93,16 @@ func (c *checker) findChain(g *register) {
 	if all := c.file.Statements; len(all) > 0 && all[0].Opening != nil {
 		opensOn = max(journal.Date(all[0].Opening.Date), g.first)
 	}
+	// Walk forwards from the file. An overlap is ruled out if no row starts from the file's closing
+	// balance on or after the first day of the other statement, and that statement ends with
+	// another balance.
 	c.walkChain(&own, others, follows, func(last, s *journal.BankStatement) bool {
 		return opensOn != 0 && s.From >= last.Through &&
 			continues(last, s, g.reaches < s.From && !s.Closing.Equal(own.Closing))
 	})
+	// Walk backwards from the file. An overlap is ruled out if the file's rows do not return to its
+	// opening balance by the last day of the other statement, and that statement ends before the
+	// file or opens with another balance.
 	slices.Reverse(others)
 	c.walkChain(&own, others, precedes, func(last, s *journal.BankStatement) bool {
 		ends := s.Through <= last.From
@@ -135,6 +144,8 @@ func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	switch {
 	case !earlier.HasBalance || !later.HasBalance:
 		return isNext
+	// Of two statements that end on the same day, the one with the lower number is not the later
+	// one.
 	case numbered && earlier.Through == later.Through && slices.Compare(q[:], p[:]) < 0:
 		return false
 	}
@@ -182,6 +193,7 @@ func (c *checker) checkBankAccount() error {
 // sameBankAccount compares two spellings, such as an IBAN and BANK/NUMBER, or a card's number and
 // its last digits. Some countries' IBANs have two check digits after the number.
 func sameBankAccount(a, b string) bool {
+	// number returns the last run of digits, without leading zeros.
 	number := func(text string) string {
 		text = strings.ReplaceAll(strings.ReplaceAll(text, "-", ""), ".", "")
 		runs := strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })

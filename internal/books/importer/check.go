@@ -35,6 +35,7 @@ type checker struct {
 	flowList   []*flow
 	currencies []string // the currencies that the plan creates
 
+	// touched has the flow of each posting of the entry that follow is adding.
 	touched       []*flow
 	otherReadings []otherReading
 	joinable      joinable
@@ -77,10 +78,12 @@ type account struct {
 
 // classifyRows finds the known rows, and the evidence about the others.
 func (c *checker) classifyRows(progress juno.Progress) error {
+	// This pass over the file is the first half of the progress, and checkEntries is the second.
 	err := c.findKnown(func(done, all int) { progress(done/2, all) })
 	if c.options.purpose != reconciling {
 		err = c.refuseRereading(err)
 	}
+	// A review needs c.known for every row, and findKnown has left it empty.
 	if err == nil && c.reviews && !c.mayKnow() {
 		err = c.file.Each(func(*bookfile.Entry) error {
 			c.known = append(c.known, false)
@@ -171,6 +174,8 @@ func (c *checker) findKnown(progress juno.Progress) error {
 	return inTurn(c.refuseOtherReadings, c.refuseRenoted, c.refuseOtherUnits)
 }
 
+// addAll calls add for every entry of the file. If findKnown has had nothing to search, it also
+// extends c.known and gives out the payment ids.
 func (c *checker) addAll(progress juno.Progress) error {
 	var st journal.Statement
 	return c.eachEntry(progress, func(e *bookfile.Entry) error {
@@ -201,6 +206,7 @@ func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) 
 	var chunk []bookfile.Entry
 	size := 0
 	err := c.eachEntry(progress, func(e *bookfile.Entry) error {
+		// The size is an estimate, in which a posting takes 256 bytes.
 		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
 		for _, tag := range e.Tags {
 			size += len(tag.Value)
@@ -289,6 +295,8 @@ func isOrdinary(e *journal.Entry) bool {
 		!slices.ContainsFunc(e.Tags, func(t journal.Tag) bool { return !plain(t.Value) })
 }
 
+// checkPosting checks the account's name and the decimal places of the amount. It notes the account
+// for planAccounts, and plans the currency if the ledger lacks it.
 func (c *checker) checkPosting(p *bookfile.Posting) error {
 	if c.accounts[p.Account] == nil {
 		if err := juno.CheckName(p.Account); err != nil {
@@ -383,7 +391,7 @@ func (c *checker) planAccounts() error {
 			return c.file.Errorf(a.cell, "%v", err)
 		}
 		// Check for lookalike names here, because the trials see only a part of the new accounts at
-		// a time.
+		// a time. Two names that are both ASCII are allowed to look alike.
 		skeleton := lookalike.Skeleton(name)
 		if other, ok := skeletons[skeleton]; !ok {
 			skeletons[skeleton] = name

@@ -5,6 +5,8 @@ import (
 	"strings"
 )
 
+// isCheque reports whether a text has a word for a cheque. This file has the tests that keep a
+// cheque from being matched with another payment of the same amount.
 func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.Has) }
 
 // isCheque reports whether the memo of an entry calls it a cheque, or its reference does and no

@@ -11,7 +11,8 @@ import (
 )
 
 // identical reports whether a candidate has the content of a row, assuming that the candidate has
-// the given identifying tags in place of the row's own.
+// the given identifying tags in place of the row's own. It compares digests, so it builds the row's
+// command in each form in which the entry may have been posted.
 func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 	if r.released != nil && r.released.identical(k, tags...) {
 		return true
@@ -42,6 +43,8 @@ func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 	return k.held.date == journal.Date(r.Date) && sameDigest(found, &st)
 }
 
+// isIdentifying reports whether a tag is one in which an import keeps a row's id, row number or
+// reference column.
 func isIdentifying(t journal.Tag) bool {
 	return t.Key == bookfile.IDTag || t.Key == bookfile.RowTag || t.Key == bookfile.ReferenceTag
 }
@@ -103,6 +106,7 @@ func sameContent(uses []use, st journal.Statement) bool {
 
 func isOwn(u use) bool { return u.own }
 
+// sameDigest reports whether one of the uses of a reference has the digest of st.
 func sameDigest(uses []use, st *journal.Statement) bool {
 	if len(uses) == 0 {
 		return false

@@ -15,8 +15,8 @@ import (
 // This file confirms pairs of a row and an entry that only their amounts and dates suggest.
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
-// row's rules name that account or none. The first posting of an entry tells that account if no
-// record does.
+// row's rule names that account or the row has no rule. For an entry without a record of its
+// import, that account is taken from the reference, or else from the first posting.
 func (c *checker) confirmTransfers(lines []*line) error {
 	var unrecorded []*item
 	for _, l := range lines {
@@ -26,6 +26,8 @@ func (c *checker) confirmTransfers(lines []*line) error {
 			l.prove(it, byBareTransfer)
 		case imports.Covers(it.Source, l.other):
 			l.prove(it, byTransfer)
+		// The cases below are for imports under rules that kept no record. They need a row with a
+		// rule.
 		case l.other == "" || c.books.runAt(it.Index, it.actor) != nil:
 		case strings.HasPrefix(it.Reference, l.other+"/"):
 			l.prove(it, byTransfer)
@@ -51,6 +53,8 @@ func (it *item) isStray() bool { return it.stated() && !it.Matched && !it.apart 
 // that only one side has.
 func (g *register) confirmOverlap() {
 	var pairs []*evidence
+	// from and to are the first and the last day of the pairs, and amounts says that they have
+	// different amounts. alone counts the unmatched rows of each day.
 	from, to, amounts, alone := lastDate, journal.Date(0), false, maps.Clone(g.missingOn)
 	for _, e := range g.matches {
 		l, it := e.rows[0], e.entries[0]
@@ -92,6 +96,8 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 			carried = max(carried, s.Through)
 		}
 	}
+	// agreed and explained are like whole, but ignore more of the open items. The likelier a pair
+	// is, the more may be ignored: see "Links by balances" in the package comment.
 	agreed, breaks := g.agreesThrough(func(it *item) bool { return it.Day <= carried })
 	// A mistyped entry has a reason to be open too, and so has a cheque that is not paid in yet.
 	explained, _ := g.agreesThrough(func(it *item) bool {
@@ -101,6 +107,7 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	for _, e := range g.matches {
 		l, it := e.rows[0], e.entries[len(e.entries)-1]
 		switch day := max(l.date, it.Day); {
+		// Balances confirm only pairs that are likely.
 		case e.reason.certainty != likely:
 		case it.stated():
 			if g.excess.Sign() == 0 || day <= whole {
@@ -115,12 +122,15 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 			if day <= whole && c.options.matchDays == nil && mayClearLate(l, it) {
 				e.reason = byBalances
 			}
+		// A sum of scattered parts is never confirmed.
 		case e.reason == scatteredSum:
 		case day <= max(whole, agreed):
 			e.reason = byBalances
 		case day <= explained && !l.amount.IsInt():
 			e.reason = byBalances // whole amounts are equal by chance too often
 		case e.reason == nearAmount && g.excess.Sign() == 0 && day <= g.last:
+			// breaks has the days of the unexplained items. The pairs between two such days form
+			// one run.
 			n, _ := slices.BinarySearch(breaks, it.Day+1)
 			runs[n] = append(runs[n], e)
 		}
@@ -155,6 +165,7 @@ func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date
 			e.reason = &why
 		}
 		switch {
+		// Only the links by balances with entries that no statement has can be disputed.
 		case e.reason != byBalances || it.stated():
 		case slices.ContainsFunc(e.entries, l.lacksCheque):
 			dispute(*againstCheque)
@@ -201,7 +212,8 @@ func (l *line) fitsAccounts(it *item) bool {
 		slices.ContainsFunc(it.accounts, func(a string) bool { return imports.Covers(l.other, a) })
 }
 
-// mayClearLate reports whether a row can be an earlier entry. A bank names a cheque as one.
+// mayClearLate reports whether a row can be an entry that is dated up to namedDaysMax days before
+// it. If the entry is a cheque, the row must be one too, because banks mark cheques as such.
 func mayClearLate(l *line, it *item) bool {
 	return it.Day < l.date && distance(l, it) <= namedDaysMax &&
 		(!it.wording().isCheque() || l.wording().isCheque() || l.check != "")
@@ -212,6 +224,8 @@ func mayClearLate(l *line, it *item) bool {
 func (g *register) agreesThrough(
 	expected func(*item) bool,
 ) (agreed journal.Date, days []journal.Date) {
+	// gap is the book balance less the bank's, as it changes from day to day. The cleared balance
+	// includes the rows of other statements, so they are taken out first and added on their days.
 	gap, changes := g.excess, map[journal.Date]juno.Amount{}
 	for _, it := range g.items {
 		stray := it.isStray() && g.from <= it.Day && it.Day <= g.through

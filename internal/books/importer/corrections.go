@@ -31,11 +31,14 @@ func (c *checker) takeCorrection(s *entry, p *bookfile.Posting) (*item, error) {
 	}
 	it := c.corrections[p.Account].take(p.Amount.String()+p.Currency, ordinalOf(s.date), anyDays)
 	if it != nil {
+		// Giving the item a line marks it as taken.
 		it.line = new(line)
 	}
 	return it, nil
 }
 
+// loadCorrections returns the standing postings to an account that no import has made. A key is the
+// amount, as debits less credits, followed by the currency.
 func (b *books) loadCorrections(account string) (queues[string], error) {
 	found := queues[string]{}
 	err := b.eachEntry(selection{account, firstDate, lastDate}, func(e *entry) {

@@ -27,6 +27,7 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 		n++
 		row := d.byRow[c.rowKey(e, n)]
 		seen[row] = true
+		// The verdict review leaves the row to the table.
 		switch {
 		case row == nil || row.verdict == verdictReview:
 			return nil
@@ -38,6 +39,8 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 		return c.checkDecision(row, n)
 	})
 	for _, row := range d.all {
+		// A decision about an opening balance may be left over, because not every run adds that
+		// entry (opening.go).
 		if err == nil && !seen[row] && !strings.HasPrefix(row.row, "opening") {
 			err = d.errorf(row, "the statement, or how it is read, has changed since the plan: "+
 				planAgain)
@@ -80,6 +83,8 @@ func (c *checker) checkDecision(row *decision, n int) error {
 	case c.options.reposted != nil: // the first round has checked them
 	case row.verdict == verdictLink && c.file.Shape != bookfile.Statement:
 		return d.errorf(row, "only the row of a statement can be linked: write skip or post")
+	// A link is checked by resolveLink. A row without evidence can be posted whatever the plan
+	// showed.
 	case row.verdict == verdictLink, row.verdict == verdictPost && c.evidenceOf[n] == nil:
 	case changed:
 		return d.errorf(row, "the entries that the row may be have changed since the plan: "+
@@ -110,12 +115,15 @@ func (c *checker) withoutUnedited(rows []decided) []decided {
 	})
 }
 
+// hasLabels reports whether the given labels, in any order, are the labels of the evidence's
+// entries.
 func (e *evidence) hasLabels(given []string) bool {
 	return slices.Equal(slices.Sorted(strings.FieldsSeq(labels(e.entries))),
 		slices.Sorted(slices.Values(given)))
 }
 
-// withdrawEvidence removes the decided rows from the detectors' evidence.
+// withdrawEvidence removes the decided rows from the detectors' evidence. It refuses decisions that
+// cover only some rows of a sum.
 func (c *checker) withdrawEvidence(rows []decided) error {
 	decisions := map[int]*decision{}
 	for _, r := range rows {
@@ -193,6 +201,8 @@ func (c *checker) linkableItems() map[labelled]*item {
 	return free
 }
 
+// resolveLink sets e.entries to the entries that a decision names, and takes them out of free. It
+// checks that they add up to the rows of e.
 func (c *checker) resolveLink(r decided, e *evidence, free map[labelled]*item) error {
 	d, sum := c.options.Decisions, zero
 	for _, label := range r.entries {

@@ -29,6 +29,7 @@ type Decisions struct {
 	all   []*decision
 }
 
+// decision is one row of an edited plan.
 type decision struct {
 	line       int    // of the file of decisions
 	row, state string // the two parts of the key: the row, and its state when the plan was written
@@ -37,7 +38,9 @@ type decision struct {
 }
 
 var (
-	keyPattern   = regexp.MustCompile(`^((?:r[0-9]+|opening)-[0-9a-f]{8})-([0-9a-f]{8})$`)
+	// A key is written by rowKey and keyStates, such as r7-0a1b2c3d-4e5f6a7b.
+	keyPattern = regexp.MustCompile(`^((?:r[0-9]+|opening)-[0-9a-f]{8})-([0-9a-f]{8})$`)
+	// A label is #12 or #12/1. The # is optional, and #12/0 is the same as #12.
 	labelPattern = regexp.MustCompile(`^#?([0-9]+)(?:/0|(/[0-9]+))?$`)
 )
 
@@ -77,6 +80,8 @@ func decisionsText(r io.Reader) (string, error) {
 	return strings.NewReplacer("\r\n", "\n", "\r", "\n", "\x1a", "").Replace(text), err
 }
 
+// plainCell returns a cell in lower case, without the quotes, equals signs and invisible characters
+// that spreadsheets put around a value.
 func plainCell(cell string) string {
 	return strings.ToLower(strings.Trim(cell, " \t'\"=\u00a0\ufeff\u200b"))
 }
@@ -122,6 +127,7 @@ func (d *Decisions) read(table *csv.Reader, columns [3]int) error {
 	}
 }
 
+// add checks the cells verdict, entries and key of one row, and records its decision.
 func (d *Decisions) add(row *decision, word, entries, key string) error {
 	parts := keyPattern.FindStringSubmatch(key)
 	if parts == nil {

@@ -11,9 +11,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// chooseDirection decides what a payment list means. An existing account is a wallet if it is a
-// liability or has no kind, and its name is not from a chart of accounts. A payment lowers a wallet
-// by a debit and an asset by a credit, so a list with both has two readings.
+// chooseDirection sets Plan.Wallets, which says whether a payment of a payment list debits or
+// credits its source. A payment lowers a customer's wallet by a debit, and an asset by a credit.
+// Unless the user gives --payments, the accounts decide. An existing account is a wallet if it is a
+// liability or has no kind, and its name implies no kind. A list that has both a wallet and an
+// asset or expense is ambiguous, and is refused.
 func (c *checker) chooseDirection() error {
 	if rule := c.file.PaymentRule(); !c.file.Transfers || rule != "" {
 		c.Wallets = c.file.Transfers && rule == "wallets"

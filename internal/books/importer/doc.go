@@ -36,6 +36,30 @@
 // link the row to the items, post it, skip it or refuse the file. An entry is standing if it is not
 // reversed. A run is an earlier import.
 //
+// A file has one of three shapes: a bank statement of one account, a journal, or a payment list. In
+// a statement, a row's first posting is to the statement's own account, and the user's rules choose
+// the other account, the row's category. A row that no rule fits goes by default to the suspense
+// account, bookfile.DefaultCounterAccount. A move is a later entry that gives a posted row another
+// category. A transfer is a payment between two of the user's accounts, and so is on two
+// statements; item.Source names the other account whose statement has posted it. An interim report
+// (camt.052, camt.054 or MT942) lists payments before the bank's statement does.
+//
+// The book balance is the sum of all items, and the cleared balance is the sum of the cleared ones.
+// A link is the record that a row is an entry which was in the books already. An item is stated if
+// a row of an imported statement accounts for it, and presumed if it counts as cleared although no
+// balance proves that. Its correction is the entry that was booked in its place after a reversal.
+// An ordinal is a date as a number of days since 1970.
+//
+// A candidate is an entry of the ledger that has one of the references which a row could have. It
+// is free until a row claims it. Its digest is the ledger's hash of its content, including the
+// reference. A trial runs a command in the ledger without keeping its effects. A flow is the effect
+// of the missing entries on one balance (flows.go). Concurrent imports are serialized by numbered
+// turns (turns.go), or under older rules by a lease (lease.go).
+//
+// The ledger may hold entries that an earlier release has imported, and importing their file again
+// must add nothing. Several searches therefore look for a row as an earlier release would have
+// posted it. The comments call release 0.3.0 by its commit, eb8a9c4.
+//
 // A ledger that was restored from a snapshot lacks the log before it. Of those entries it knows
 // only the ones with a reference, and not their memos.
 //

@@ -23,6 +23,8 @@ type review struct {
 	through journal.Date
 }
 
+// reviewOf returns the last review of the row that posted an item, or the zero review. A statement
+// reviews its own new rows (NewReviewed), or all rows of its days (AllReviewed).
 func (g *register) reviewOf(it *item) (last review) {
 	for _, s := range g.book.Statements {
 		if s.Index > last.index && (s.NewReviewed && s.Index == it.By ||
@@ -37,6 +39,8 @@ func (g *register) reviewOf(it *item) (last review) {
 func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	var open []*item
 	for _, it := range g.items {
+		// Collect the entries that a posted row may repeat: the open items, and the reversed
+		// entries that never had a row.
 		if (it.Status == imports.Open || it.Reversal != nil) && !it.Matched && it.Date <= g.last {
 			it.presumed, open = false, append(open, it)
 		}
@@ -93,7 +97,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 }
 
 // mayRepeat reports whether the entries of some evidence may repeat a posted row, given the row's
-// last review r.
+// last review r. row is the entry that the row has posted.
 func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	switch it := e.entries[0]; {
 	case e.reason == otherPayment:
@@ -135,6 +139,7 @@ func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 			day := itemDate(it)
 			for _, other := range between(equal, itemDate, day-c.transferDays(), day) {
 				switch {
+				// That import cannot have repeated an entry that was booked after it.
 				case other.Index > c.books.runAt(it.Index, it.actor).index:
 				case isOpen(it):
 					twins[it.Place] = other
@@ -147,7 +152,7 @@ func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	return twins
 }
 
-// postedLine returns the row that has posted an entry.
+// postedLine reconstructs the row that has posted an entry, and gives it the number n.
 func postedLine(it *item, n int) *line {
 	l := &line{date: it.Day, ordinal: ordinalOf(it.Day), amount: it.Amount, words: wordsOf(it.Memo)}
 	l.n, l.described, l.check = n, len(l.words), checkNumberIn(l.words)

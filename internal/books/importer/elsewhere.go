@@ -12,7 +12,8 @@ import (
 )
 
 // findExported marks an entry of an exported file as known if this ledger has it at the position
-// that the export names.
+// that the export names. It is the first of this file's searches for rows that the ledger has under
+// none of their own references.
 func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	var indexes []int64
 	oldest := -1
@@ -98,6 +99,7 @@ func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil
 	}
+	// alone has the references of the entries that no row of the file accounts for.
 	alone := map[string]bool{}
 	for _, o := range c.otherReadings {
 		alone[o.reference] = !c.isClaimed(usedAt{o.index, o.reference}) || o.opposite
@@ -178,6 +180,7 @@ func (c *checker) findIgnoredAmounts() (all []*evidence, _ error) {
 		}
 		return err
 	})
+	// Require two such rows, unless only one row is unmatched.
 	if len(all) < min(2, missing) {
 		return nil, err
 	}

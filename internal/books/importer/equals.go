@@ -32,6 +32,8 @@ type equals struct {
 	texts    map[uint64]bool
 	prefixes map[string]bool
 
+	// byContent has the unclaimed entries of the log that have the date and memo of such a row, by
+	// contentHash.
 	byContent map[uint64][]equal
 	// unread has the unclaimed entries before the snapshot. tooMany is set if they exceed
 	// comparisonsMax.
@@ -151,7 +153,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		for _, d := range part {
 			indexes, references = append(indexes, d.index), append(references, d.reference)
 		}
-		// called for its effect: it records the reversed ones
+		// usesOf is called for its side effect: it records which of the entries are reversed.
 		if _, err := c.usesOf(references); err != nil {
 			return err
 		}
@@ -170,6 +172,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 // findUnread reads the references from before the snapshot, if their entries can have any of the
 // given days.
 func (c *checker) findUnread(days []bookfile.Date, first int64) error {
+	// rows counts the rows on the days that may have entries before the snapshot.
 	q, rows := &c.equals, 0
 	for _, day := range days {
 		if c.books.followsSnapshot(day) {

@@ -10,6 +10,8 @@ import (
 // does not reserve its entries against other rows, and it gives way to better evidence about its
 // own rows.
 type findings struct {
+	// all includes the evidence that has given way since, and byRow has the current evidence of
+	// each row. taken has the entries that are reserved.
 	all   []*evidence
 	byRow map[*line]*evidence
 	taken map[*imports.Item]bool
@@ -23,7 +25,9 @@ func newFindings(first []*evidence) *findings {
 	return f
 }
 
-// isResemblance reports whether the entries differ from the rows, or are no longer in the books.
+// isResemblance reports whether the evidence is too weak to reserve its entries: its certainty is
+// similar or weaker. Evidence of a correction, of an equal later entry or of a reversal does
+// reserve them.
 func (e *evidence) isResemblance() bool {
 	return e.reason.certainty >= similar && e.reason != correctedEntry && e.reason != laterText &&
 		e.reason != nextPayment && !slices.ContainsFunc(e.entries, (*item).isReversal)
@@ -36,6 +40,7 @@ func (f *findings) free(lines []*line) []*line {
 	return without(lines, func(l *line) bool { return !f.isFree(l) })
 }
 
+// add records some evidence, unless it is a resemblance and one of its rows is explained already.
 func (f *findings) add(e *evidence) {
 	weak := e.isResemblance()
 	// A partial sum explains least, so it also gives way to another resemblance.

@@ -13,7 +13,7 @@ import (
 )
 
 // standInCurrency takes the place, in a trial, of a currency that is not created yet. Every ledger
-// has it, and operators issue it as they do what CreateCurrency makes.
+// has it, and operators can issue it, as they can issue a currency that CreateCurrency makes.
 const standInCurrency = "XXX"
 
 // The directions in which a stored balance moves. A variable named way holds one of them, so
@@ -23,6 +23,7 @@ const (
 	up
 )
 
+// flowKey identifies a balance.
 type flowKey struct{ account, currency string }
 
 // flow is what the missing entries do to one balance, relative to its value in the ledger.
@@ -33,11 +34,14 @@ type flowKey struct{ account, currency string }
 type flow struct {
 	flowKey
 	sum, before juno.Amount // after and before the current entry
-	inEntry     bool
-	moved       [2]bool    // by a whole entry
-	far         [2]extreme // after such a move
-	// the lowest point within a payment from the account to itself, if below zero
-	own        extreme
+	// inEntry says that the current entry has a posting to the balance.
+	inEntry bool
+	moved   [2]bool    // by a whole entry
+	far     [2]extreme // after such a move
+	// own is the lowest point within a payment from the account to itself, if that is below zero.
+	own extreme
+	// first and firstDebit are the account's cells in its first posting and its first debit, for
+	// errors.
 	first      bookfile.Cell
 	firstDebit *bookfile.Cell
 }
@@ -82,6 +86,8 @@ func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(
 		c.noteSelfPayments(e, st.Entry.Postings)
 	}
 	for i, f := range c.touched {
+		// change is -1, 0 or 1, which gives the way down for -1 and up for 1. A new extreme is the
+		// first move in that way, or a sum beyond the last extreme.
 		change := f.sum.Cmp(f.before)
 		if way := (change + 1) / 2; f.inEntry && change != 0 &&
 			(!f.moved[way] || f.sum.Cmp(f.far[way].sum) == change) {
@@ -137,6 +143,9 @@ func (c *checker) eachProbes(yield func([]probe, int) bool) {
 		var probes []probe
 		size := 0
 		for i, f := range c.flowList {
+			// Every balance is tried upwards, which also checks its account's status. Only a
+			// balance with a debit is tried downwards, because a debit needs authority. size
+			// estimates the bytes of the trial's command.
 			if way == up || f.firstDebit != nil {
 				probes = append(probes, probe{f, f.far[way].sum})
 				size += 4*len(f.account) + 2*len(f.currency) + 250
@@ -212,7 +221,9 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	}
 	command, standsFor := c.trialCommand(probes, way)
 	code, message, err := c.books.try(command)
-	// Limits are checked in the order of the postings, so the other account's floor comes last.
+	// The stand-in account has the floor 0, and pays for a trial upwards, so it may lack the funds.
+	// Limits are checked in the order of the postings, and its postings come last. That refusal
+	// therefore means that all probes have passed.
 	if err != nil || code == "" || code == juno.CodeFunds && way == up {
 		return "", err
 	}
@@ -235,11 +246,14 @@ func (c *checker) trialCommand(probes []probe, way int) (command, standsFor stri
 			group.Statements = append(group.Statements, c.openStatement(p.account))
 		}
 		posting := journal.Posting{Account: p.account, Debit: way == down, Currency: p.currency}
+		// If the flow never goes beyond its start in this way, the posting has the amount 0.
 		if p.to.Sign() == 2*way-1 {
 			posting.Amount = p.to.Abs()
 		}
 		if slices.Contains(c.currencies, p.currency) {
 			// A new currency has no balance and no limits: only a fall below zero can be refused.
+			// Whatever the account holds of standInCurrency is debited too, so that the fall starts
+			// from zero.
 			if posting.Currency, standsFor = standInCurrency, p.currency; way == up {
 				posting.Amount = juno.Amount{}
 			} else if posting.Amount.Sign() > 0 && a.standIn.Sign() > 0 {

@@ -14,6 +14,8 @@ import (
 // notes: earlier releases accepted such files, and a bank's recurring download must not stop at its
 // first row with a fee.
 func (c *checker) checkIgnoredColumn() error {
+	// ambiguity is the one that can refuse the file. The signs of a debt's statement are such an
+	// ambiguity only if the ledger has the account as a liability.
 	ambiguity := c.file.Ambiguity
 	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)
 	if ambiguity == nil && ofDebt != nil {
@@ -25,6 +27,8 @@ func (c *checker) checkIgnoredColumn() error {
 			return err
 		}
 	}
+	// If the ambiguity of the signs has not become that one, it gets a note, or an error under
+	// --strict.
 	switch signs := c.file.SignAmbiguity; {
 	case signs == nil || signs == ambiguity:
 	case c.options.Strict:
@@ -32,6 +36,9 @@ func (c *checker) checkIgnoredColumn() error {
 	default:
 		c.Notes = append(c.Notes, signs.Error())
 	}
+	// Amounts without a mark for their direction are ambiguous only if this file or an earlier
+	// import of the account takes them for money out. They can refuse the file only if most amounts
+	// are unmarked.
 	switch f := c.file; {
 	case f.UnmarkedAmbiguity == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
 	case ambiguity == nil && f.MostlyUnmarked:

@@ -118,6 +118,7 @@ func (o *Options) Set(name, value string) (err error) {
 		}
 		o.Match = value
 	default:
+		// Every other option is about how the file is read.
 		o.givesBalance = o.givesBalance || name == "balance"
 		o.namesBankAccount = o.namesBankAccount || name == "bank-account"
 		err = o.File.Set(name, value)
@@ -238,6 +239,8 @@ func decideVerdicts(
 		err = inTurn(c.readRegisters, c.checkBankAccount, func() error {
 			return c.classifyRows(progress)
 		})
+		// If the ledger has one of the file's ids for other money, the ids may merely number the
+		// rows. The file is then identified by its content, and the search starts over.
 		if c.reusesIDs && file.TakeIDsForRowNumbers() {
 			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
@@ -283,6 +286,7 @@ func newChecker(
 		categories: categories{map[int]int{}, map[int]string{}},
 		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
 	}
+	// A plan, decisions and a reconciliation also need verdicts on the known rows.
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
 	if o.pages != nil {
 		maps.Copy(c.chained, o.pages.imports)
@@ -302,6 +306,7 @@ func newChecker(
 	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.checkIgnoredColumn)
 }
 
+// checkOptions refuses options and files that need a newer rules version than the ledger has.
 func (c *checker) checkOptions() error {
 	switch {
 	case c.file.HasRefunds() && c.books.rules < juno.RulesHold:

@@ -32,8 +32,9 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 			inStatement, inReport = inStatement || b.HasBalance, inReport || !b.HasBalance
 		}
 	}
-	// A statement that is imported together with a report has the report's payments in place of
-	// their total.
+	// A statement that was imported together with a report has the report's payments in place of
+	// their total. Those entries are therefore counterparts of a later statement's row too, if the
+	// pair is a sum.
 	isItemized := (l.parts != nil || l.items != nil) && bookfile.IsDerived(it.Reference)
 	return inStatement && (isReport || isItemized) || inReport && !inStatement && !isReport
 }
@@ -41,7 +42,8 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 // pairValueDates pairs rows with their counterparts where a report has only value dates and a
 // statement has booking days too. The rows may be from either of the two.
 func (s *search) pairValueDates(lines []*line) (err error) {
-	// A report that tells value dates from booking days needs no such search.
+	// Keep the rows of a statement that have their own value date, and the rows of a report that
+	// have none. A report that tells value dates from booking days needs no such search.
 	lines = slices.DeleteFunc(lines, func(l *line) bool {
 		return l.statement == nil || l.statement.Interim == (l.valueDate != 0)
 	})

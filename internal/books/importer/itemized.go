@@ -9,7 +9,6 @@ import (
 // planItemized handles a statement that has posted the total of a batch to suspense before a report
 // lists the batch's payments. Each payment is then linked with the total, and moved to the account
 // of its own rule.
-
 func (c *checker) planItemized() error {
 	totals, err := c.suspendedTotals()
 	if len(totals) == 0 || err != nil {
@@ -30,6 +29,8 @@ func (c *checker) planItemized() error {
 		if total == nil || c.file.IsUncategorized(e) {
 			return nil
 		}
+		// Leave the total alone if its day is closed, if a person has since posted to suspense, or
+		// if it has a standing move.
 		earlier := movesOf(total.usedAt, moves)
 		if total.date <= c.books.closed || correctionWarnings(byHand, []*entry{total}) != nil ||
 			slices.ContainsFunc(earlier, func(m *entry) bool { return m.reversedBy == 0 }) {

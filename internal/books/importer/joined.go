@@ -89,6 +89,7 @@ func (c *checker) refuseJoined() error {
 		whole := c.joinable.hashes(entries[at].date.String(), entries[at].postings)
 		for _, first := range whole {
 			for _, p := range c.joinable.byFirst[first] {
+				// Another entry adds at least two postings.
 				if len(whole) > len(p.postings)+1 && includes(whole, p.postings) {
 					return c.joinedError(p.cell, fmt.Sprintf("entry %d of the ledger", at.index))
 				}
@@ -138,6 +139,7 @@ func (c *checker) joinedError(at bookfile.Cell, entry string) error {
 		"else put a letter before its number", juno.CodeReference, entry)
 }
 
+// includes reports whether every element of part is in whole.
 func includes(whole, part []uint64) bool {
 	return !slices.ContainsFunc(part, func(x uint64) bool { return !slices.Contains(whole, x) })
 }

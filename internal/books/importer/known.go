@@ -71,6 +71,7 @@ type rowAt struct {
 	cell bookfile.Cell
 }
 
+// clash is the refusal of row n, which applies only if the row is still missing after matching.
 type clash struct {
 	n     int
 	fault error
@@ -284,7 +285,8 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 	if err != nil {
 		return err
 	}
-	// Other clients' references count as taken once a row has claimed them.
+	// The client's own references are taken. Other clients' references count as taken once a row
+	// has claimed them.
 	taken := func(reference string) bool {
 		return slices.ContainsFunc(c.users[reference], func(k *candidate) bool {
 			return k.own || c.isClaimed(k.at())
@@ -329,6 +331,8 @@ func (c *checker) similarTo(r *row) *candidate {
 			return k
 		}
 	}
+	// Last, try the references that the row has in a file without ids. A row with a real id must
+	// not take an entry that is known to have another id.
 	k := c.free(r.Plain, func(k *candidate) bool {
 		switch {
 		case !r.hasRealID():
@@ -347,6 +351,8 @@ func (c *checker) similarTo(r *row) *candidate {
 // row number.
 func (r *row) hasRealID() bool { return r.Named && !r.Counted }
 
+// undecided is the format of a refusal of a row that an entry may or may not be. together is its
+// usual remedy.
 const (
 	undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
 		"remove the row if the ledger has it, or else %s"
@@ -356,6 +362,7 @@ const (
 // refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
 // other money. taken says that the row cannot get its reference.
 func (c *checker) refuseUndecided(r *row, taken bool) error {
+	// The client has used the row's id for an entry that did not fit the row.
 	own := c.freeStanding(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
 	if own != nil {
 		cause, hint := "for another date or other amounts", c.file.IDHint()
@@ -369,6 +376,8 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		fault := c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause,
 			cmp.Or(c.unitHint(own.index), hint))
+		// A bank's id for another amount on the same day may be a batch's total and its first
+		// payment, so that refusal waits until matching is done.
 		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
 			c.reusesIDs = true
 			return fault
@@ -376,6 +385,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		c.clashes = append(c.clashes, clash{r.n, fault})
 		return nil
 	}
+	// An equal entry has an id that was taken for a row number.
 	numbered := c.freeStanding(r.Plain, func(k *candidate) bool {
 		return k.key == bookfile.RowTag && (k.own || r.isSame(k))
 	})
@@ -384,6 +394,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 			numbered.reference, "is equal, and its id "+numbered.id+" may have been a row number",
 			together)
 	}
+	// An entry under one of the row's references precedes the snapshot, and its digest differs.
 	unread := c.freeStanding(r.Plain, func(k *candidate) bool { return !k.readable() })
 	change := "description"
 	for _, name := range r.Names {
@@ -415,6 +426,8 @@ func (c *checker) assign(r *row, taken func(reference string) bool) {
 	}
 }
 
+// countUnnamed counts a known row in c.unnamed if the ledger lacks its id, and that is no row
+// number.
 func (c *checker) countUnnamed(r *row, unnamed bool) {
 	if unnamed && r.hasRealID() {
 		c.unnamed.add(r.Entry)
@@ -441,8 +454,9 @@ func (c *checker) noteByContent(t tally, entry string) {
 	c.noteTally(t, "is known by its content: the ledger has an equal entry "+entry, "")
 }
 
-// noteTally adds a note that says what of the first row of a tally, counts the other rows, and ends
-// with advice.
+// noteTally adds a note about the rows of a tally, if there are any. The argument what describes
+// the first row, as "is posted again" does in "line 7 is posted again; so are 3 later ones". advice
+// ends the note.
 func (c *checker) noteTally(t tally, what, advice string) {
 	if t.count == 0 {
 		return

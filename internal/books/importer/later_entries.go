@@ -73,8 +73,9 @@ func newOpenEntries(g *register, taken map[*imports.Item]bool) *openEntries {
 	return o
 }
 
-// correcting returns an entry after a reversed one that has the amount of a row, or several entries
-// of one day that were booked next to the reversal; or nil.
+// correcting returns the entries that may correct the reversed entry old and have the amount of the
+// row l, or nil. It prefers one entry with that amount to several entries of one day that add up to
+// it. All must be booked after old, and be among the nearest to its reversal in the log.
 func (o *openEntries) correcting(s *search, old *item, l *line) []*item {
 	nearReversal := func(all []*item) []*item {
 		at, _ := slices.BinarySearchFunc(all, old.Reversal.Index, func(it *item, n int64) int {

@@ -14,10 +14,14 @@ import (
 )
 
 // Below juno.RulesAtomic there are neither payment ids nor atomic batches, so an import holds a
-// lease while it posts (ADR 0057). The lease is a sequence of named guards. A step changes one
-// to "never", which can be done once, and defines the next as "always". Even steps acquire the
-// lease, and odd ones release it. Each entry applies only while its import's guard can be changed,
-// so the lease of a killed or stalled import can be revoked at any time.
+// lease while it posts (ADR 0057). The lease is built from named guards, the ledger's conditions of
+// authority. A guard that is "always" can be redefined by anyone, and one that is "never" by
+// nobody.
+//
+// The lease is a sequence of such guards. A step changes one to "never", which can be done once,
+// and defines the next as "always". Even steps acquire the lease, and odd ones release it. Each
+// entry applies only while its import's guard can be changed, so the lease of a killed or stalled
+// import can be revoked at any time.
 
 // How long an import waits for the holder of the lease, and how often it looks.
 const leaseWait, leasePoll = time.Second, 50 * time.Millisecond
@@ -42,8 +46,10 @@ func (p *Plan) leaseCommand(step int, nonce string) string {
 // fence returns the statement that is refused once the lease has passed on.
 func (p *Plan) fence() string { return "Do " + journal.Quote(p.defineGuard(p.lease, "always")) }
 
+// fenced returns a command that applies an entry only if the fence is accepted too.
 func fenced(entry, fence string) string { return "Group { " + entry + "; " + fence + " }" }
 
+// isStepTaken reports whether some import has taken a step, whose guard is then "never".
 func (p *Plan) isStepTaken(b *books, step int) (bool, error) {
 	code, _, err := b.try(p.leaseProbe(step))
 	return code == juno.CodeAuth, err
@@ -78,7 +84,7 @@ func (p *Plan) revokeLease(ctx context.Context) error {
 	return cmp.Or(p.takeStep(ctx), p.overtaken())
 }
 
-// applyLeased applies the plan entry by entry.
+// applyLeased acquires the lease, applies the plan entry by entry, and releases the lease.
 func (p *Plan) applyLeased(ctx context.Context, r *Result, progress func()) error {
 	if err := p.takeStep(ctx); err != nil {
 		return err
@@ -97,6 +103,8 @@ func (p *Plan) applyLeased(ctx context.Context, r *Result, progress func()) erro
 	return err
 }
 
+// sendFenced submits the plan's commands while the import holds the lease. The creations need no
+// fence, because they cannot be applied twice.
 func (p *Plan) sendFenced(ctx context.Context, r *Result, progress func()) error {
 	// After an upgrade, others import without the lease.
 	now := p.newest(ctx)

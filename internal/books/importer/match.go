@@ -20,8 +20,8 @@ type line struct {
 	date    journal.Date
 	ordinal int // the date as a day number
 	amount  juno.Amount
-	// words has the words of its texts and its code, in the first described bytes, and then the
-	// words of its id.
+	// words is a result of wordsOf. Its first described bytes are the words of the row's texts and
+	// its code, and the rest are the words of its id.
 	words     string
 	described int
 	parsed    *wording
@@ -102,6 +102,8 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 // confirm or dispute the pairs.
 func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error) {
 	c.settleOpening(g)
+	// The candidates are the open items, the rows of other statements, and the recent presumed
+	// items, unless they are claimed or belong to a consecutive statement.
 	oldest := addDays(g.first, -max(namedDaysMax, c.options.days()))
 	items := without(g.items, func(it *item) bool {
 		return it.claimed || it.apart ||
@@ -159,6 +161,9 @@ func (c *checker) readLines() (map[*register][]*line, error) {
 		switch amount := e.Postings[0].Amount; {
 		case c.known[n] || e.IsOpening() || amount.Sign() == 0:
 			return nil
+		// A row is always kept if an item or a link has its amount, or if it is part of a batch.
+		// Any other row can only match as part of a sum or by a typing error, and counts against
+		// the limit.
 		case amounts[keyOf(amount)] || e.Batch.Size > 1:
 		case odd == oddLinesMax:
 			c.unsearched = true

@@ -47,6 +47,8 @@ func (s *search) pairNearest(
 	slow := s.c.transferDays()
 	s.work = searchStepsMax
 	for _, it := range items {
+		// A row may be long after its entry. An entry by hand that has probably cleared, or that
+		// has no memo, is compared only with near rows.
 		near := between(lines, lineOrdinal, it.ordinal-slow, it.ordinal+max(slow, namedDaysMax))
 		if it.Source == "" && (it.presumed || it.Memo == "") {
 			near = between(near, lineOrdinal, it.ordinal-s.days, it.ordinal+s.days)
@@ -81,6 +83,8 @@ func areClose(l *line, it *item) bool {
 	return okGap && ok && gap <= size/closeShare || isMistyped(l.amount, it.Amount)
 }
 
+// isClose reports whether an item that was booked by hand is near a row and has a close amount, and
+// no cheque speaks against the pair.
 func (s *search) isClose(l *line, it *item) bool {
 	return s.isNear(l, it) && !it.presumed && it.Day <= s.last && areClose(l, it) &&
 		!l.lacksCheque(it) && !contradicts(l, it)
@@ -115,16 +119,21 @@ func addDifferences(lines []*line, items []*item) {
 // digits, by the texts, by the item's reference, or as the other side of a transfer.
 func (s *search) resembles(l *line, it *item) bool {
 	switch {
+	// The opposite direction counts only with the same amount, as after a mistyped sign.
 	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):
 		return false
 	case it.Source != "":
 		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.counter) &&
 			distance(l, it) <= s.c.transferDays()
 	case distance(l, it) <= s.days:
+		// A near item needs two exchanged digits, or the row's text together with a further sign,
+		// or its reference in the row's text.
 		return isTransposed(l.amount, it.Amount) || it.wording().agrees(l.wording()) &&
 			(areClose(l, it) || it.text.sharesNumber(l.parsed) || it.isVoid()) ||
 			len(it.Reference) >= 3 && strings.Contains(" "+l.words, " "+wordsOf(it.Reference))
 	}
+	// A distant item must precede the row and have its text, and also its document number or two
+	// exchanged digits.
 	return l.ordinal > it.ordinal && it.wording().agrees(l.wording()) &&
 		(it.text.sharesNumber(l.parsed) || isTransposed(l.amount, it.Amount))
 }
@@ -133,6 +142,7 @@ func (s *search) resembles(l *line, it *item) bool {
 func isTransposed(a, b juno.Amount) bool {
 	x, okX := a.Abs().Minor(typedScale)
 	y, okY := b.Abs().Minor(typedScale)
+	// Drop the equal digits at the end. The last two that remain must then be exchanged.
 	for x != y && x%10 == y%10 {
 		x, y = x/10, y/10
 	}
@@ -155,6 +165,7 @@ func isMistyped(a, b juno.Amount) bool {
 	if digitsX == digitsY || isTransposed(a, b) {
 		return true
 	}
+	// Drop the equal digits at the start. The next digit of y must then be extra or wrong.
 	for x != "" && x[0] == y[0] {
 		x, y = x[1:], y[1:]
 	}
@@ -174,7 +185,8 @@ type group[T any] struct {
 	sum   juno.Amount
 }
 
-// groupsOf groups a list by day and direction, and also by the first word of the texts.
+// groupsOf groups a list by day and direction, and also by the first word of the texts. describe
+// returns an element's ordinal, amount and words. Groups of one are left out.
 func groupsOf[T any](all []T, describe func(T) (int, juno.Amount, string)) (found []*group[T]) {
 	byKey := map[groupKey]*group[T]{}
 	for _, x := range all {

@@ -21,6 +21,9 @@ func (c *checker) findLinked(g *register, lines []*line) []*line {
 		date             journal.Date
 		amount, text, id string
 	}
+	// Each link is indexed under two keys. The exact key has its id, or else its text and noID. The
+	// loose key has its text, whether or not it has an id. All rows try their best key before any
+	// row tries its second.
 	const noID = "-"
 	q := map[key][]*linkedItem{}
 	for _, it := range g.items {
@@ -81,6 +84,7 @@ func (g *register) claimLinks(
 	for _, k := range parts {
 		k.used, k.claimed, claimedBy[k.item] = true, true, k.link.By
 		g.knownBy = max(g.knownBy, k.link.By)
+		// The row is on this statement, although the book clears its entry only later.
 		if k.ClearedOn(g.through).Sign() == 0 {
 			g.early = plus(g.early, k.link.Amount)
 		}
@@ -155,6 +159,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 		}
 	}
 	for _, l := range b.lines {
+		// Look up every sequence of up to nameWordsMax successive words of the row.
 		for rest := l.words; rest != "" && len(q) > 0; _, rest, _ = strings.Cut(rest, " ") {
 			for end, n := 0, 0; l.item == nil && end < len(rest) &&
 				n < min(longest, nameWordsMax); n++ {
@@ -175,7 +180,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 	}
 }
 
-// splitCodes puts a blank between a letter and a digit, so that INV103 matches INV-103.
+// splitCodes puts a blank between a letter and a following digit, so that INV103 matches INV-103.
 func splitCodes(words string) string {
 	var split []byte
 	from := 0

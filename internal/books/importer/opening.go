@@ -23,7 +23,10 @@ func (c *checker) planOpenings() error {
 	return err
 }
 
+// planOpening prepends the opening entry e to the file if the account has never been used, is new
+// again, or already has exactly that entry. In the last case the row is then found as known.
 func (c *checker) planOpening(e *bookfile.Entry) error {
+	// held says that the account has a balance, and used that it has a balance or a posting.
 	p, used, held := e.Postings[0], false, false
 	for i, query := range []string{
 		"SELECT 1 FROM accounts WHERE name = ? AND currency = ? AND balance <> 0",

@@ -14,7 +14,8 @@ import (
 // and the entry never clears. So every such duplicate shows as an item that is open for too long.
 // The books may be closed before then, so a recent item is reported too if a row may include it.
 
-// isInTransit reports whether the bank can still lack an item on the statement's last day.
+// isInTransit reports whether the bank can still lack an item on the statement's last day. Any item
+// may take twice --match-days, a transfer transferDays, and a written cheque namedDaysMax.
 func (c *checker) isInTransit(g *register, it *item) bool {
 	age := daysBetween(it.Date, g.through)
 	return age <= 2*c.options.days() || it.Source != "" && age <= c.transferDays() ||
@@ -26,9 +27,10 @@ func (c *checker) isOverdue(g *register, it *item) bool {
 	return it.isOpen() && !c.isInTransit(g, it) && !c.lastStatement().Interim
 }
 
-// mayBePosted reports whether a posted row may be, or include, an open item. That does not apply to
-// a cheque, which has a row of its own. The row of a transfer goes to the other account or to
-// suspense, whatever fee it has lost.
+// mayBePosted reports whether a posted row may be, or include, an item. That holds for every
+// overdue item. A more recent one needs a posted row of its direction that is at most --match-days
+// before it, or later. A recent cheque does not count, because it has a row of its own. The row of
+// a transfer goes to the other account or to suspense, whatever fee it has lost.
 func (c *checker) mayBePosted(g *register, it *item) bool {
 	last := func(to string) journal.Date { return g.lastPosted[transferKey{to, it.Amount.Sign()}] }
 	near := addDays(it.Date, -c.options.days())
@@ -43,6 +45,7 @@ func (c *checker) mayBePosted(g *register, it *item) bool {
 		near <= max(last(it.Source), last(bookfile.DefaultCounterAccount))
 }
 
+// notePosted updates g.lastPosted for a row that is posted to the account counter.
 func (g *register) notePosted(day journal.Date, amount juno.Amount, counter string) {
 	for _, key := range [...]transferKey{{"", amount.Sign()}, {counter, amount.Sign()}} {
 		g.lastPosted[key] = max(g.lastPosted[key], day)

@@ -72,6 +72,8 @@ func augment(lines []*line, items []*item, days int) (grown bool) {
 		if l.item != nil {
 			continue
 		}
+		// Follow the path from l: to its earliest item, to that item's present line, and so on. If
+		// it ends at a free item, give each line on it its earliest item.
 		end := earliest[l]
 		for end != nil && end.line != nil {
 			end = earliest[end.line]
@@ -117,10 +119,12 @@ func preferEarlier(lines []*line, items []*item, days int) {
 }
 
 // pairByRules pairs the lines of each category separately. Among rows with one amount, an entry
-// takes the row whose rule names the entry's other account, or else a row that no rule fits.
+// takes the row whose rule names the entry's other account, or else a row that no rule fits. The
+// lines that are left may then take any item for which due is true.
 func (b *bucket) pairByRules(days int, due func(*item) bool) {
 	byOther := groupBy(b.lines, func(l *line) string { return l.other })
 	others := slices.Sorted(maps.Keys(byOther))
+	// The lines without a rule have the key "", and come last in this order.
 	for _, other := range slices.Backward(others) {
 		b.extend(byOther[other], days, func(it *item) bool {
 			return it.Source != "" && (other == "" || imports.Covers(it.Source, other)) ||

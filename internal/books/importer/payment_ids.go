@@ -13,6 +13,7 @@ import (
 	"juno/internal/command/syntax"
 )
 
+// hasPaymentIDs reports whether the file has payment ids, and the ledger's rules can store them.
 func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
 
 // surveyPayments sets books.complete and books.unpaid, which let some searches for payment ids be
@@ -75,6 +76,9 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 		entry := t.claimKey()
 		key := maphash.Comparable(c.seed, entry)
 		inParts, claimed := c.claimed[key]
+		// The row is the whole entry, or else one of its payments. Several rows can share an entry
+		// in the second way: each claims only its payment id, and the entry is marked as claimed in
+		// parts.
 		if c.sameMoney(statements[t.position()], r.Entry, &r.st) {
 			c.known[r.n] = c.claim(entry)
 			if c.known[r.n] && t.reference != "" {
@@ -180,7 +184,8 @@ func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
 }
 
 // mayBeImported reports whether a payment with this id and reference may come from the import of a
-// file with the same columns as e.
+// file with the same columns as e. Every imported entry has a reference. If the payment id is also
+// the row's id, that reference must be a hash or name the id.
 func mayBeImported(e *bookfile.Entry, id, reference string) bool {
 	named := bookfile.IDOf(reference)
 	return reference != "" &&
@@ -225,7 +230,9 @@ func (c *checker) tryIDs(ids []string) (map[string]string, error) {
 	return used, err
 }
 
-// refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot.
+// refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot. A
+// payment without an id of its own is named by its position in the log, such as "17.0". The row may
+// thus be a payment of this ledger that cannot be compared.
 func (c *checker) refuseUnreadPositions(chunk []bookfile.Entry, known []bool) error {
 	oldest, lowest := -1, int64(c.books.at)+1
 	for i := range chunk {

@@ -113,6 +113,7 @@ type openKey struct {
 	amount amountKey
 }
 
+// openByAmount returns the first otherCandidatesMax open items of each balance and amount.
 func (c *checker) openByAmount() map[openKey][]*item {
 	open := map[openKey][]*item{}
 	for _, g := range c.registerList {
@@ -158,6 +159,7 @@ func describeCandidates(items []*item, currency string) string {
 	return strings.Join(all, " | ")
 }
 
+// fingerprint returns a hash of some values as eight hexadecimal digits.
 func fingerprint(parts ...any) string {
 	sum := sha256.Sum256(fmt.Appendln(nil, parts...))
 	return fmt.Sprintf("%x", sum[:4])

@@ -9,7 +9,6 @@ import (
 // prefetcher returns the Prefetcher of the check. A check reads at one index, so it can start a
 // query early without changing its result. The rows of a quorum read are complete in memory, so
 // unused ones need no Close.
-
 func (b *books) prefetcher() *nearby.Prefetcher[juno.Rows] {
 	if b.queries == nil {
 		b.queries = nearby.NewPrefetcher(b.ctx, b.ledger.Query)

@@ -57,7 +57,8 @@ func (c *checker) planPrices() error {
 	for _, p := range missing {
 		cause := obstacle
 		byHand := stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll
-		// Release 0.4.0 imported no prices and 0.5.0 all, so the rules version decides.
+		// Release 0.4.0 imported no prices, and 0.5.0 imported all. Each rules version keeps the
+		// behavior of its release, so under the older one a pair with rates set by hand gets none.
 		if cause == "" && byHand && c.books.rules < juno.RulesHold {
 			cause = "the pair has rates that were set by hand: give --prices all"
 		}
@@ -135,7 +136,8 @@ func (c *checker) obstacleToPrices() (string, error) {
 			!slices.ContainsFunc(c.books.runs, ofJournal)) {
 		return "the file was imported before: give --prices all", nil
 	}
-	// The ledger checks the signer before it looks for the currencies.
+	// The ledger checks the signer before it looks for the currencies. So a trial with the test
+	// currency XTS shows whether the client may set prices, even if XTS does not exist.
 	code, message, err := c.books.try("Price 2000-01-01 XTS 1 XXX")
 	if code != "" && code != juno.CodeCurrency {
 		return refusal(code, message), err

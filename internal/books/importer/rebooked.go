@@ -18,7 +18,8 @@ type movement struct {
 	account, currency, amount string
 }
 
-// heading is the first line of an entry, and outside a journal the accounts that its file names.
+// heading is the date and the memo of an entry. For a statement it also has the own account, and
+// for a payment list both accounts.
 type heading struct {
 	date     journal.Date
 	memo     string
@@ -53,13 +54,16 @@ func (c *checker) traits(s *entry, days int) (all []uint64) {
 }
 
 // findRebooked finds the missing entries that share a trait with an imported entry for which no
-// entry of the file accounts. The balance of a statement says more, if it has one.
+// entry of the file accounts. It skips a statement that has a balance, because comparing that
+// balance is the better check.
 func (c *checker) findRebooked() (all []*evidence, _ error) {
 	isJournal := c.file.Shape == bookfile.Journal
 	if !slices.Contains(c.known, false) || len(c.books.runs) == 0 && !c.books.derived ||
 		slices.ContainsFunc(c.registerList, func(g *register) bool { return g.balance != nil }) {
 		return nil, nil
 	}
+	// eachUnnamed visits the missing entries without evidence, if they have no id or the file is a
+	// journal.
 	eachUnnamed := func(visit func(*bookfile.Entry, int)) error {
 		n := -1
 		return c.file.Each(func(e *bookfile.Entry) error {

@@ -16,7 +16,6 @@ import (
 // movePrefix begins the reference of a move. An entry never changes, so a row gets another category
 // by a move: an entry between its old and its new other accounts, whose reference names the entry
 // of the row. The row's own account is left alone.
-
 const movePrefix = imports.MovePrefix
 
 func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
@@ -78,6 +77,8 @@ func (c *checker) planMoves() error {
 		return errors.New("--recategorize applies the rules of a statement, and the file is none")
 	}
 	moves, errMoves := c.books.loadMoves()
+	// itemized has the entries that one import has linked with several rows: the totals of batches.
+	// linked has the entries that another account's statement has linked.
 	itemized, errItemized := c.linkedEntries(
 		"account = ? GROUP BY log_index, import_id HAVING count(*) > 1")
 	linked, err := c.linkedEntries("account <> ?")
@@ -128,6 +129,9 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 	if _, err := c.meetInSuspense(e); err != nil {
 		return err
 	}
+	// The move is the row's new postings less everything that its entry and its standing moves have
+	// posted. An Entry counts debits as positive and Change counts credits as positive, so adding
+	// subtracts.
 	row := e.Postings[0]
 	postings := slices.Clone(e.Postings)
 	for _, held := range append([]*entry{s}, earlier...) {

@@ -126,6 +126,8 @@ func (c *checker) reconciliation(
 		OnlyAtBank: rows.missing, Inferred: rows.inferred,
 		Books: g.book.BookedOn(g.through), Estimated: g.estimated, Unexplained: g.excess,
 	}
+	// Look for the rows that are known, although the books lack their money on the last day: their
+	// entries were reversed, or are dated later.
 	var reversed []*item
 	openOn := g.book.OpenOn(g.through)
 	for _, it := range g.items {
@@ -139,6 +141,7 @@ func (c *checker) reconciliation(
 			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
 		}
 	}
+	// If the reversed rows are the whole difference, they are listed, and nothing is unexplained.
 	if g.balance == nil || plus(g.excess, sumOf(reversed)).Sign() == 0 {
 		r.Unexplained = zero
 		for _, it := range reversed {
@@ -193,6 +196,7 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 	return twins
 }
 
+// objection returns the first reason why a register is not reconciled, or "".
 func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Place]string) string {
 	// An import without --strict links a disputed row, and so books nothing twice.
 	mayDouble := func(e *evidence) bool {

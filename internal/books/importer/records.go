@@ -53,6 +53,7 @@ func (c *checker) planLinks() error {
 	if !c.atomic {
 		return nil
 	}
+	// An entry whose signer is hidden has the actor "", and cannot be named in a tag command.
 	mayTag := map[string]bool{c.client: true, "": false}
 	for _, g := range c.registerList {
 		if g.exists && c.options.Match != matchNone && len(c.guards) < guardsMax {
@@ -77,6 +78,8 @@ func (c *checker) planLinks() error {
 				}
 			}
 		}
+		// A row that is known by an equal entry which no import has posted needs a link too.
+		// Otherwise that entry would stay open.
 		for _, it := range g.items {
 			if g.needsLink(it) && (g.missing > 0 || c.restates) {
 				row := postedLine(it, 0)
@@ -89,6 +92,8 @@ func (c *checker) planLinks() error {
 	return nil
 }
 
+// linkOf returns the link of a row with an item. If the item corrects a reversed entry, the link
+// names that entry, and the book moves it to the correction.
 func (g *register) linkOf(l *line, linked *item) imports.Link {
 	it := cmp.Or(linked.Corrects, &linked.Item)
 	return imports.Link{
@@ -106,6 +111,8 @@ func (c *checker) planStatements() error {
 			continue
 		}
 		s := c.statementOf(g)
+		// NewReviewed and AllReviewed spare later imports from reporting the same suspected
+		// duplicates again: see reviewOf.
 		s.NewReviewed = !c.unsearched && !slices.ContainsFunc(c.evidence, func(e *evidence) bool {
 			return e.register == g && e.verdict != verdictLink && e.reason != byDecision &&
 				e.reason != otherPayment
@@ -182,6 +189,8 @@ func (c *checker) planTag(g *register, it *item, mayTag map[string]bool) (bool, 
 	return mayTag[it.actor], nil
 }
 
+// recordLinks plans the commands that store links, each of about linkBytesMax at most. The size of
+// a link is estimated.
 func (c *checker) recordLinks(account string, links []imports.Link) {
 	const fixedBytes = 72
 	for len(links) > 0 {

@@ -35,6 +35,8 @@ func (c *checker) filterSQL() string {
 		"WHERE starts_with(reference, ?) LIMIT ", c.filterLimit())
 }
 
+// loadFilter reads the references with each prefix. A prefix whose references reach the limit may
+// have more, so the filter says nothing about it.
 func (c *checker) loadFilter() error {
 	c.filter.hashes = map[uint64]struct{}{}
 	for _, prefix := range c.filterPrefixes() {

@@ -85,7 +85,7 @@ type item struct {
 	correction *item
 }
 
-// stated reports whether a row of some statement accounts for the item.
+// stated reports whether a row of an imported statement accounts for the item.
 func (it *item) stated() bool { return it.Status >= imports.Posted }
 
 // isOpen reports whether the item stays open after the import.
@@ -183,6 +183,8 @@ func (c *checker) readRegisters() error {
 	c.findReturns()
 	for _, g := range c.registerList {
 		g.from, g.through = g.first, g.last
+		// A file in a bank's own format states its last day, which the dates of its rows can
+		// exceed.
 		if s := c.lastStatement(); g.balance != nil && s.Opening != nil && s.Closing != nil {
 			g.through = cmp.Or(journal.Date(g.balance.Through), g.last)
 		}
@@ -200,7 +202,7 @@ func (c *checker) lastStatement() *bookfile.BankStatement {
 	return new(bookfile.BankStatement)
 }
 
-// countMissing sums the rows that are not known, and keeps only their amounts.
+// countMissing adds the missing rows to their registers, and drops the known rows from c.amounts.
 func (c *checker) countMissing() {
 	c.known = append(c.known, make([]bool, len(c.amounts)-len(c.known))...)
 	missing := c.amounts[:0]
@@ -215,6 +217,8 @@ func (c *checker) countMissing() {
 	c.amounts = missing
 }
 
+// count adds an amount and a number of rows to the missing rows of a day. Both can be negated to
+// take a row out again.
 func (g *register) count(date journal.Date, amount juno.Amount, rows int) {
 	g.missing += rows
 	g.missingOn[date] += rows
@@ -235,6 +239,7 @@ func (c *checker) loadRegister(g *register) error {
 		return nil
 	}, g.account)
 	g.loaded, g.book.First = true, min(g.book.First, g.from)
+	// A balance that has never changed has no entries.
 	if err != nil || g.version == 0 && present.Sign() == 0 {
 		return err
 	}
@@ -247,6 +252,7 @@ func (c *checker) loadRegister(g *register) error {
 	near := selection{
 		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
 	}
+	// Reversals whose dates are lost are added last, because dateLost may change their dates.
 	var undated []*entry
 	err = c.books.eachEntry(selection{g.account, from, lastDate}, func(e *entry) {
 		delete(unread, e.place().Key())
@@ -347,13 +353,15 @@ func itemOf(e *entry, currency string) *item {
 	return it
 }
 
-// addItem adds an entry to the book. The register keeps a cleared one only if it is near the file.
+// addItem adds an entry to the book and to the register. To save memory, the register keeps a
+// stated item only if it is unclaimed and near the file, or if known rows are reviewed too.
 func (c *checker) addItem(g *register, e *entry, near selection) {
 	it, key := itemOf(e, g.currency), e.claimKey()
 	if it.Amount.Sign() == 0 {
 		return
 	}
 	origin := c.books.runAt(e.index, e.actor).origin()
+	// An entry whose row is posted again counts like an entry of an undone import.
 	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
 	origin.ThirdParty = c.isThirdParty(g, it, origin)
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)

@@ -43,6 +43,7 @@ func (c *checker) notedForms(r *row) []*row {
 
 // seekByMoney notes a row for refuseRenoted. Of equal rows it keeps the first that can be refused.
 func (c *checker) seekByMoney(r *row) {
+	// The date 0 stands for the entries whose date the state lacks.
 	dates := []journal.Date{0}
 	if c.file.Shape != bookfile.Statement || c.file.HasNotes() { // otherwise matching compares them
 		dates = append(dates, journal.Date(r.Date))
@@ -69,6 +70,8 @@ func (c *checker) refuseRenoted() (refusal error) {
 	visit := func(s *entry) {
 		key := datedMoney{s.date, c.contentHash(0, s.postings)}
 		switch r, found := c.equals.renoted[key]; {
+		// Only the first refusal is kept. An entry with a derived reference was compared by that
+		// reference.
 		case !found, refusal != nil, bookfile.IsDerived(s.reference), c.isClaimed(s.usedAt):
 		case r.hasID:
 			c.twins = append(c.twins, r.rowAt)

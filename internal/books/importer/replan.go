@@ -19,6 +19,7 @@ const guardedRoundsMax = 2
 // of which it already has a part. The file is then planned again, for as long as another writer
 // makes progress.
 func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) error {
+	// stale counts the rounds after which nothing but the guarded balances seemed to have changed.
 	for stale := 0; ; {
 		if stale >= guardedRoundsMax {
 			p.guards = nil
@@ -33,8 +34,13 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 		if failed != nil {
 			return failed
 		}
+		// found counts the rows that have become known since the last plan, apart from the ones
+		// that this attempt has counted.
 		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
 		found = max(found, 0)
+		// If no other import has posted a row, taken a turn or a step of the lease, or created
+		// anything, a refused entry or creation would be refused again. Any other refusal is
+		// retried, in the end without the guards.
 		if found == 0 && next.turn <= p.nextTurn() && next.lease <= p.lease &&
 			len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
 			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
@@ -45,7 +51,8 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 		if r.Unknown > 0 && next.id != p.id {
 			r.noteID(p.id)
 		}
-		if r.Unknown > 0 { // they come from our own attempt with an unknown outcome
+		// After an attempt with an unknown outcome, the found rows count as this import's own.
+		if r.Unknown > 0 {
 			r.Added += found
 		} else {
 			r.Replayed += found
@@ -64,6 +71,7 @@ func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
 	switch {
 	case p.commands() == 0 && !p.restates:
 		return nil
+	// Another import holds the lease.
 	case p.lease%2 == 1:
 		return p.revokeLease(ctx)
 	case p.atomic:

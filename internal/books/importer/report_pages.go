@@ -26,6 +26,9 @@ func (c *checker) findEarlierPages() (*earlierPages, error) {
 	if !c.lastStatement().Interim || len(c.registerList) != 1 || !slices.Contains(c.known, true) {
 		return nil, nil
 	}
+	// Of the earlier pages' entries, rows counts all and repeated the claimed ones. Over all
+	// reports of these days, byID says that a claimed entry has an id, and ambiguous that one has
+	// none.
 	g, pages, ambiguous := c.registerList[0], map[int64]int{}, false
 	rows, repeated, byID := 0, 0, false
 	for _, s := range g.book.Statements {

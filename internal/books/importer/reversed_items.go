@@ -23,6 +23,8 @@ func (g *register) noteRebooked(it *item) {
 	}
 	memo := strings.ToLower(it.Memo)
 	switch all, needed := g.rebooked[memo]; {
+	// A reversed entry only creates the key, which says that linked entries with its memo are
+	// needed.
 	case it.isVoid():
 		g.rebooked[memo] = all
 	case needed && len(it.Links) > 0:
@@ -70,6 +72,7 @@ func (g *register) findCorrections() {
 	}
 }
 
+// isReversal reports whether an item is the reversal of an entry, and not that entry itself.
 func (it *item) isReversal() bool { return it.Reversed != 0 && it.Reversed != it.Index }
 
 func (it *item) isVoid() bool { return it.Status == imports.Void }
@@ -78,6 +81,9 @@ func (it *item) hasMemoOf(other *item) bool {
 	return it.Memo != "" && strings.EqualFold(it.Memo, other.Memo)
 }
 
+// mayCorrect reports whether an item may be the correction of the reversed entry old. It must be
+// later in the log. It must also have the same memo, or else be dated on the day of the reversal
+// and have a similar text or a mistyped amount.
 func (it *item) mayCorrect(old *item) bool {
 	if old.claimed && !it.Amount.Equal(old.Amount) { // its row shows that the amount was right
 		return false
@@ -87,7 +93,8 @@ func (it *item) mayCorrect(old *item) bool {
 			isMistyped(it.Amount, old.Amount) && !imports.Conflict(it.Memo, old.Memo)))
 }
 
-// rankFor is lowest for a correction on the day of the reversal, with the same memo and amount.
+// rankFor ranks the possible corrections of old, and the lowest rank wins. The rank is the distance
+// in days from the reversal, with a penalty for another amount and a larger one for another memo.
 func (it *item) rankFor(old *item) int {
 	days := daysBetween(old.Reversal.Date, it.Date)
 	rank := max(days, -days)
@@ -190,6 +197,7 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		return false
 	}
 	day, through := e.rows[0].date, e.register.through
+	// fits says that the pair is strong enough to count although its entry has no correction.
 	fits := e.reason.certainty <= disputed || e.reason == nearAmount || e.reason == runSum
 	for i, copied := range e.entries {
 		it := originals[copied]
@@ -198,6 +206,8 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		case !it.isVoid():
 			counts = counts || fits || e.reason == otherAmount
 		case next == nil:
+			// The row may be the payment itself if the entry was not yet reversed on the row's day.
+			// It may be a return of the payment if it matches the reversal, perhaps less a charge.
 			stood := it.Date < it.Reversal.Date && day <= it.Reversal.Date
 			returned := it.isReversal() && daysBetween(it.Date, day) <= transferDaysMax
 			charged := e.reason == otherAmount && e.rows[0].amount.Cmp(it.Amount) < 0 &&
@@ -221,6 +231,7 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 	return counts
 }
 
+// isUncorrected reports whether an item is a reversed entry or a reversal, and has no correction.
 func (it *item) isUncorrected() bool { return it.isVoid() && it.correction == nil }
 
 // isCancelled reports whether all entries are reversed for good, so that none can double a row.

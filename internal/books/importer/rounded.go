@@ -59,14 +59,22 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 		c.statement(s.entry, &st)
 		same := c.sameMoney(entries[at], s.entry, &st)
 		memo, probablyExact := fromTexts[at]
-		// A column can mix texts and numbers, so the entry may be a revision of a row like it.
+		// alike says that the entry has the row's money, or else its memo and either its date or
+		// its amounts. A column can mix texts and numbers, so such an entry may be a revision of
+		// the row.
 		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
 			(entries[at].date == journal.Date(s.entry.Date) ||
 				sameChanges(entries[at].postings, st.Entry.Postings, ""))
 		switch {
+		// The entry keeps its id in a tag, so that id is exact, and the entry is no rounded form of
+		// the row.
 		case !s.Derived && tagged[at]:
+		// The entry has the row's id and money, and the id is probably exact. That only gets a
+		// note.
 		case !s.Derived && probablyExact && s.Unchanged && same:
 			c.roundable.add(s.entry)
+		// The id is probably exact. Either it is the row's own id, which the ordinary search
+		// compares, or the entry is not like the row.
 		case !s.Derived && probablyExact && (s.Unchanged || !alike):
 		default:
 			return c.file.Errorf(s.entry.ReferenceCell, "%s entry %d of the ledger (%s) may be "+

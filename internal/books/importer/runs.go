@@ -18,6 +18,8 @@ import (
 
 // run is an earlier import: a row of the table imports.
 type run struct {
+	// digest is the hash of the file, and account is the account of a statement or "". selection
+	// says which part of the file was read.
 	id, file, digest, account, signer, selection string
 
 	index      int64 // the log index of its first record
@@ -119,9 +121,9 @@ func (b *books) needRules(option, because string) error {
 // errFirst ends the reading of a file or a query after its first entry.
 var errFirst = errors.New("the first entry was read")
 
-// nameRun finds the account of a statement, and chooses the id of the import. Two runs of one
-// command get the same id until the ledger has a record of one, so that it takes the other for a
-// retry.
+// nameRun finds the account of a statement, and chooses the id of the import. Repeating a command
+// gives the same id until the ledger has a record with it, so that the ledger takes the repetition
+// for a retry.
 func (c *checker) nameRun() error {
 	c.account = c.file.Account()
 	if c.account == "" && c.file.Shape == bookfile.Statement {

@@ -69,6 +69,8 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s := &search{register: g, c: c, days: c.options.days(), items: items, totals: totalsOf(lines)}
 	s.lines = slices.Clone(lines)
 	slices.SortStableFunc(s.lines, byDate)
+	// A batch of the bank is first tried as a whole, together with the single rows, and then
+	// payment by payment.
 	wholes := slices.DeleteFunc(s.free(), func(l *line) bool { return l.total != nil })
 	s.pairBatchIDs(wholes)
 	if err := s.pairEqual(wholes); err != nil {
@@ -147,6 +149,8 @@ func (s *search) pairEqual(lines []*line) error {
 	buckets := s.buckets(lines)
 	var contested []*item // the items that rows of different categories compete for
 	for _, b := range buckets {
+		// The strongest evidence comes first: a cheque number, a reference, another statement's row
+		// of the same day, and the text.
 		b.pairChecks()
 		b.pairNamed(s.account, s.days, byReference)
 		b.extend(b.lines, 0, (*item).stated)
@@ -184,6 +188,8 @@ func (s *search) pairEqual(lines []*line) error {
 func (s *search) pairLate(lines []*line) {
 	for _, b := range s.buckets(lines) {
 		b.pairNamed(s.account, namedDaysMax, lateAmount)
+		// pairNext gives each free line that takes accepts the earliest free item that fits, from
+		// before days before the line to after days after it.
 		pairNext := func(before, after int, takes func(*line) bool, fits func(*item) bool) {
 			items := without(b.items, func(it *item) bool { return !fits(it) })
 			for _, l := range b.lines {
@@ -197,7 +203,9 @@ func (s *search) pairLate(lines []*line) {
 			}
 		}
 		for _, withID := range []bool{false, true} {
-			// Outside the file's days, only a download in another format can have the same row.
+			// Within the file's days, any row of another download can be the line. Otherwise only a
+			// download in another format can have the same row, so exactly one of the two must have
+			// an id.
 			pairNext(s.days, s.days, func(l *line) bool { return withID == (l.id != "") },
 				func(it *item) bool {
 					return it.stated() && (s.first < it.Day && it.Day < s.last || !s.opened &&
@@ -207,13 +215,16 @@ func (s *search) pairLate(lines []*line) {
 		}
 		all, slow := func(*line) bool { return true }, s.c.transferDays()
 		isOpen := func(it *item) bool { return !it.stated() && !it.presumed }
+		// Try the recent open items first, then the older ones.
 		pairNext(slow, 0, all, isOpen)
 		pairNext(anyDays, 0, all, isOpen)
+		// A presumed item is tried only if no opening balance shows that it has cleared.
 		if s.balance == nil {
 			pairNext(slow, 0, all, func(it *item) bool { return it.presumed })
 		} else if !s.opened {
 			pairNext(namedDaysMax, 0, all, func(it *item) bool { return it.presumed })
 		}
+		// Last come the entries that were booked after their row.
 		pairNext(0, slow, all, func(it *item) bool {
 			return isOpen(it) && (it.Day <= s.last || it.Source != "")
 		})
@@ -248,6 +259,8 @@ func (s *search) reasonOf(l *line) *reason {
 	switch it := l.item; {
 	case s.isReported(l):
 		return byReport
+	// The entry has probably cleared while statements were missing. Only a reference or a common
+	// number still links it.
 	case it.beforeGap && l.ordinal-it.ordinal > s.c.transferDays() && l.reason != byReference:
 		if l.reason == byText && !isStale && l.wording().sharesNumber(it.wording()) {
 			return byCommonText
@@ -255,6 +268,7 @@ func (s *search) reasonOf(l *line) *reason {
 		return otherPayment
 	case l.reason == byText && l.hasOtherNumber(it) && contradicts(l, it):
 		return otherCheque
+	// The year of the entry may be mistyped. Only a cheque is linked by its text after so long.
 	case l.reason == byText && isStale && !it.isCheque():
 		return lateAmount
 	case (l.reason == byText || l.reason == byReference) && isStale,
@@ -282,7 +296,7 @@ func (s *search) weighText(l *line, it *item) *reason {
 	switch numbered := row.sharesNumber(memo); {
 	case !onlyEntry && (numbered || near && slices.Equal(row.Words, memo.Words)):
 		return byText
-	// a written cheque would have a row of its own
+	// A written cheque would have a row of its own.
 	case onlyEntry && !near && !numbered && it.Amount.Sign() < 0:
 		return againstCheque
 	}

@@ -27,6 +27,8 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 		others := plus(totals[f.currency], debits[f].Neg())
 		credits := plus(plus(f.sum, f.before.Neg()), debits[f])
 		own := plus(credits, others.Neg())
+		// lowest is the flow's sum after the others have paid, and the account has been debited
+		// with own.
 		lowest := plus(plus(f.before, others), own.Neg())
 		if own.Sign() > 0 && lowest.Cmp(f.own.sum) < 0 {
 			f.own = extreme{lowest, e.Postings[i].AmountCell}

@@ -20,6 +20,7 @@ type lostDays struct {
 
 // followsSnapshot reports whether all entries from a date on can be read.
 func (b *books) followsSnapshot(date bookfile.Date) bool {
+	// Ask the ledger only about a date that lies between the two cached bounds.
 	switch {
 	case date <= b.lost.through:
 	case b.lost.before != 0 && date >= b.lost.before:
@@ -67,6 +68,8 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 func (c *checker) dateLost(
 	g *register, present juno.Amount, undated []*entry,
 ) (juno.Amount, error) {
+	// later starts as the book balance on the last day by the entries that were read. Less the
+	// ledger's own figure, it is the sum of the lost entries that belong to later days.
 	later := minus(present, minus(g.book.BookedOn(lastDate), g.book.BookedOn(g.through)))
 	const text = "SELECT net_debit FROM balances(?) WHERE account = ? AND currency = ?"
 	err := c.books.each(text, func(row []juno.Value) error {

@@ -59,7 +59,8 @@ func (s *search) spend(steps int) bool {
 	return s.work >= 0
 }
 
-// leftovers returns the rows and the entries without a partner, and starts a bounded search.
+// leftovers returns the rows and the entries without a partner, and resets the budget of search
+// steps. It leaves out the presumed items if the opening balance needs them to be cleared.
 func (s *search) leftovers() ([]*line, []*item) {
 	s.work = searchStepsMax
 	return without(s.lines, (*line).isTaken),
@@ -196,6 +197,7 @@ func findParts[T any](
 	if why == runSum {
 		return findRun(all, amountOf, total)
 	}
+	// A part has the sign of the total, and is not larger.
 	all = slices.DeleteFunc(all, func(x T) bool {
 		return amountOf(x).Sign() != total.Sign() || amountOf(x).Cmp(total) == total.Sign()
 	})

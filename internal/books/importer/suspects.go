@@ -95,7 +95,8 @@ func (c *checker) evidenceBy(r *reason) []*evidence {
 	})
 }
 
-// noteEach names the first rows of some evidence, counts the rest, and gives a remedy.
+// noteEach adds a note for each of the first rows of some evidence, in which what connects the line
+// with its claim. rest is the format of the note that counts the others. The remedy comes last.
 func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	for _, e := range all[:min(len(all), namedRowsMax)] {
 		c.Notes = append(c.Notes, "line "+c.lineOf(e.rows[0].cell)+" "+what+" "+e.claim())

@@ -129,6 +129,8 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 			}
 		}
 	}
+	// The second pass reaches back any number of days, but skips the entries that may have cleared
+	// while statements were missing. The third pass includes them.
 	agree := func(l *line, it *item) bool { return l.parsed.agrees(it.text) }
 	b.pairWords(described, days, days, agree, byText)
 	recent := func(l *line, it *item) bool { return !it.beforeGap && agree(l, it) }
@@ -162,7 +164,9 @@ func (b *bucket) pairNames(items []*item, days int) {
 	}
 }
 
-// pairWords gives each free row the oldest entry that fits it, within some days around it.
+// pairWords gives each free row the oldest entry that shares a word with it and fits it. The entry
+// may be up to before days before the row, and up to after days after it. The two are equal in a
+// search among near entries.
 func (b *bucket) pairWords(
 	items []*item, before, after int, fits func(*line, *item) bool, why *reason,
 ) {
@@ -170,6 +174,8 @@ func (b *bucket) pairWords(
 	for _, it := range items {
 		for i := 0; it.line == nil && i < len(it.text.Words); i++ {
 			// A monthly payment before the first statement is probably cleared, whatever its text.
+			// So a search among distant entries takes a presumed item only if it is a cheque and
+			// shares a number.
 			if word := it.text.Words[i]; !it.presumed || before == after || isNumber(word) {
 				q[word] = append(q[word], it)
 			}
@@ -207,6 +213,8 @@ func wordsOf(text string) string {
 	return b.String()
 }
 
+// shortHash returns a hash of eight characters. Links and the references of moves store it, so it
+// must not change.
 func shortHash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return base64.RawURLEncoding.EncodeToString(sum[:6])

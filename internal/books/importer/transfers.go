@@ -82,6 +82,9 @@ func (c *checker) findCrossed() (all []*evidence, _ error) {
 	return all, err
 }
 
+// loadSuspended reads the rows that the statements of an account have posted near the days of the
+// file. It leaves out the rows that went to importing, the file's own account, because matching
+// finds those.
 func (c *checker) loadSuspended(account, importing string) (suspended, error) {
 	isOfAccount := func(r *run) bool { return !r.undone && r.isOf(account) }
 	if account == importing || account == bookfile.DefaultCounterAccount ||

@@ -32,6 +32,7 @@ func (p *Plan) isTaken(b *books, turn int) (bool, error) {
 	return code == juno.CodeID, err
 }
 
+// turnProbe returns a command that does nothing, but has the payment id of a turn.
 func (p *Plan) turnProbe(turn int) string {
 	st := journal.Statement{Verb: journal.Do, Text: `(do "")`}
 	st.Entry.ID = p.turnID(turn)

@@ -68,6 +68,8 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Und
 	}
 }
 
+// plan finds the import with the given id, and fills u.texts with the commands that undo it. If
+// several signers have used the id, it prefers the client's own import.
 func (u *undoing) plan(id string) error {
 	b := u.books
 	if err := b.load(); err != nil {
@@ -186,6 +188,8 @@ func (u *undoing) holds(s *entry) bool { return u.books.runAt(s.index, s.actor) 
 // planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
 // entries that they are linked with.
 func (u *undoing) planUnlinking() error {
+	// bereft says, by the id of another import, that one of its links names an entry that is being
+	// reversed.
 	reversed, bereft := map[int64]bool{}, map[string]bool{}
 	for _, s := range u.entries {
 		reversed[s.index] = true

@@ -53,6 +53,8 @@ func (c *checker) checkUnit() error {
 	}
 	ambiguity, header := c.file.UnitAmbiguity, c.file.HeaderDigest()
 	for _, r := range c.books.runs {
+		// An earlier import's unit matters if this file's unit is ambiguous, or if the client has
+		// imported a file with the same name or header.
 		sameJob := ambiguity != nil ||
 			r.signer == c.client && (r.file == c.options.Name || r.header == header)
 		if sameJob && !r.undone && r.account == c.account && r.unit != unit {
@@ -165,6 +167,7 @@ func (c *checker) refuseOtherUnits() error {
 	return nil
 }
 
+// refuseInUnit does the work of refuseOtherUnits for one unit and one chunk.
 func (c *checker) refuseInUnit(unit bookfile.Unit, chunk []bookfile.Entry, known []bool) error {
 	var rows []*row
 	for i := range chunk {

@@ -9,6 +9,7 @@ import (
 // are frozen (ADR 0103).
 
 // evidence says that some rows may be some entries. Either list can have several, but not both.
+// entries is empty if the detector cannot name them.
 type evidence struct {
 	rows     []*line
 	entries  []*item
@@ -104,7 +105,7 @@ func (o *Options) verdictOn(c certainty) verdict {
 		return row.all
 	case o.Match == matchNone && row.none != "":
 		return row.none
-	// plans and reconciliations show every suspected duplicate
+	// Plans and reconciliations show every suspected duplicate.
 	case o.Strict, o.purpose != importing:
 		return row.strict
 	default:
@@ -270,6 +271,8 @@ func (c *checker) applyVerdicts() error {
 		if g.book.Err != nil {
 			return fmt.Errorf("add the postings of %s: %w", g.account, g.book.Err)
 		}
+		// A late balance may include rows that the file lacks. If it disagrees, it is dropped with
+		// a note.
 		if g.balance != nil && g.balance.Late && g.excess.Sign() != 0 {
 			c.Notes = append(c.Notes, lateBalanceNote)
 			g.balance, g.excess = nil, zero

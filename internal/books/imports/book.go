@@ -172,7 +172,8 @@ func (b *Book) looksLikeRow(it *Item, o Origin) bool {
 }
 
 // ClaimsRow reports whether an item looks like a row of a statement, although anybody could have
-// posted it. Only then must the caller set Origin.ThirdParty.
+// posted it: it credits the account, which needs no authority, and it does not come from an import
+// of exactly that account. Only then must the caller set Origin.ThirdParty.
 func (b *Book) ClaimsRow(it *Item, o Origin) bool {
 	return b.looksLikeRow(it, o) && it.Amount.Sign() <= 0 && o.Account != b.Account
 }
@@ -291,6 +292,8 @@ func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
 // end of a day. An entry is left out once its reversal has cancelled it. An entry, its reversal and
 // its correction are left out while together they equal what the bank has.
 func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
+	// standing sums each reversed entry with its reversals so far. net is what the books have, less
+	// what the bank has, of each row's entry with its reversals and corrections.
 	standing := map[int64]juno.Amount{}
 	for _, it := range b.void {
 		if it.Date <= day {

@@ -81,6 +81,7 @@ type Item struct {
 // reversal.
 func (it *Item) HasRow() bool { return it.Status >= Posted || it.original == it.Index }
 
+// part is the amount of an item that the bank has on one day.
 type part struct {
 	day    journal.Date
 	amount juno.Amount
@@ -100,7 +101,8 @@ func (it *Item) ClearedOn(day journal.Date) (sum juno.Amount) {
 }
 
 // Reversals finds the entries that are wholly reversed, and their reversals. A refund of a part is
-// a payment like any other.
+// a payment like any other. Call AddReversal for every reversal, then AddTarget for their targets,
+// and then Of.
 type Reversals struct {
 	targets map[Place]Place
 	whole   map[Place]bool

@@ -49,8 +49,9 @@ func (w Words) Differ(other Words, inCodes bool) bool {
 }
 
 // Conflict reports whether two texts describe different payments of one kind, as "Rent January" and
-// "Rent February" do. Their first word names that kind. A shared later word, or a second one, is
-// rather the payee, whom a bank and a bookkeeper surround with different words.
+// "Rent February" do. They must begin with the same word, which names the kind, and each must have
+// a word or a code of its own. If they share two or more names (SharedNames), they do not conflict:
+// those are probably the payee, whom a bank and a bookkeeper surround with different words.
 func Conflict(a, b string) bool {
 	x := Words(strings.FieldsFunc(strings.ToLower(a), IsSeparator))
 	y := Words(strings.FieldsFunc(strings.ToLower(b), IsSeparator))

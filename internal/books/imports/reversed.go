@@ -27,6 +27,7 @@ func (l *Link) rowKey() datedAmount {
 // noteRow updates the tracking of reversed entries with a posted row. It keeps the entry of a row
 // that was reversed by hand in b.revoked, until a later import posts the row again.
 func (b *Book) noteRow(it *Item) {
+	// Nothing needs tracking before the first reversed entry.
 	if it.Reversed == 0 && len(b.void) == 0 {
 		return
 	}
@@ -35,6 +36,8 @@ func (b *Book) noteRow(it *Item) {
 	if rows, needed := b.returns[key.amount]; needed {
 		b.returns[key.amount] = append(rows, it)
 	}
+	// A later import of an equal row has posted the reversed row again. Imports without a record
+	// have By 0, and cannot be told apart.
 	if earlier := b.revoked[key]; len(earlier) > 0 && (earlier[0].By != it.By || it.By == 0) {
 		b.revoked[key] = earlier[1:]
 	}
@@ -43,6 +46,7 @@ func (b *Book) noteRow(it *Item) {
 	}
 }
 
+// noteImport records that an import has a row, if a link to a reversed entry has such a row too.
 func (b *Book) noteImport(row datedAmount, by int64) {
 	if last, needed := b.lastImport[row]; needed {
 		b.lastImport[row] = max(last, by)
@@ -83,6 +87,8 @@ func (b *Book) settleReversed() {
 			b.noteImport(links[i].rowKey(), links[i].By)
 		}
 	}
+	// rowless has the reversed entries that no import has posted or linked, and their reversals.
+	// uncorrected will have the entries that a row accounts for and that have no correction.
 	var rowless, uncorrected []*Item
 	for _, it := range b.void {
 		if n := len(it.Links); n == 0 && !it.imported && !c.isPosted(it) {
@@ -100,8 +106,10 @@ func (b *Book) settleReversed() {
 			// The reversed entry is too old to have been read. It is part of b.start, so its
 			// reversal must be cleared to cancel it there.
 			uncorrected = append(uncorrected, it)
-		// no row accounts for it, or a correction has replaced it
+		// Either no row accounts for the item, or replace finds and clears its correction.
 		case !posted && len(it.Links) == 0, c.replace(it):
+		// The row stays known, unless the file that is being imported may post it again, which ends
+		// its link.
 		case posted || it.Matched || b.Reimports == nil || !slices.ContainsFunc(it.Links, ends):
 			uncorrected = append(uncorrected, it)
 		}
@@ -157,6 +165,7 @@ func (c *correcting) isPosted(it *Item) bool {
 	return slices.Contains(c.revoked[datedAmount{it.Date, it.Amount.String()}], it)
 }
 
+// reversalOf returns the last reversal in the group of a void item.
 func (c *correcting) reversalOf(it *Item) *Item {
 	group := c.groups[it.Reversed]
 	return group[len(group)-1]
@@ -216,6 +225,7 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 	if !c.isPosted(row) {
 		day, linkedBy = max(day, row.Links[0].Date), row.Links[0].By
 	}
+	// A correction may be dated long before the row, but hardly before the first statement.
 	from := max(AddDays(row.Date, -correctionDaysBefore), AddDays(c.First, -correctionDaysAfter))
 	from = min(from, AddDays(row.Date, -correctionDaysAfter))
 	to := AddDays(day, correctionDaysAfter)
@@ -244,6 +254,8 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 	return cmp.Or(nearest(rebooked, inLog), nearest(near, inDays), nearest(void, inLog))
 }
 
+// withAmountOf returns the possible corrections with the amount of a row's entry: open items, and
+// reversed entries that never had a row.
 func (c *correcting) withAmountOf(row *Item) []*Item {
 	if c.byAmount == nil {
 		c.byAmount = map[string][]*Item{}

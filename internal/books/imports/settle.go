@@ -44,6 +44,7 @@ func (b *Book) Settle(before journal.Date) {
 				excess = b.plus(excess, b.cleared[days[i]])
 			}
 		}
+		// A statement that agrees, after one that agreed too, can show nothing new.
 		if excess.Sign() == 0 && last != nil && last.Sign() == 0 {
 			continue
 		}
@@ -74,6 +75,9 @@ func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount 
 // explainBy tries to explain the excess with the Presumed items and the open ones through a day.
 // Without guess, the bank's balance must include all of them. With guess, it searches for a subset.
 func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool {
+	// pool has the items that the bank's balance may or may not include, newest first, and open has
+	// the open ones among them. lacking is the excess if all of pool counted as cleared, so it is
+	// the sum of the items that the bank must lack.
 	var pool, open []*Item
 	lacking, oldest := excess, AddDays(b.First, -outstandingDaysMax)
 	for _, it := range slices.Backward(b.pending) {
@@ -91,12 +95,15 @@ func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool 
 		}
 	}
 	if !guess {
+		// After an earlier guess, agreement of the Presumed items alone proves nothing, because
+		// they were chosen to agree.
 		if lacking.Sign() == 0 && (!b.guessed || day != 0) {
 			set(pool, Included)
 		}
 		return lacking.Sign() == 0
 	}
 	amountOf := func(it *Item) juno.Amount { return it.Amount }
+	// Either a few open items have cleared, or all of pool has except a few.
 	if found := Subset(open, amountOf, excess.Neg(), 1); found != nil {
 		set(found, Presumed)
 	} else if found := Subset(pool, amountOf, lacking, 1); found != nil {

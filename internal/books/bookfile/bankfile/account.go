@@ -65,6 +65,8 @@ func (f *File) Select(name string) (*Account, error) {
 		}
 		return a, nil
 	}
+	// Reverse a file that lists its newest statement first, so that the stable sort also puts the
+	// statements of one day in order.
 	if chosen[0].end() > chosen[len(chosen)-1].end() {
 		slices.Reverse(chosen)
 	}
@@ -83,7 +85,8 @@ func (f *File) Select(name string) (*Account, error) {
 }
 
 // isProven reports whether every statement has an opening and a closing balance. Interim reports
-// after the last statement need none.
+// after the last statement need none, if their rows are in the currency of the first opening
+// balance.
 func isProven(all []*statement) bool {
 	n := len(all)
 	for n > 1 && all[n-1].interim && all[n-1].closing == nil && all[0].opening != nil &&
@@ -173,7 +176,7 @@ func (s *statement) check() error {
 }
 
 // checkSequence returns an error unless each statement opens with the balance with which the one
-// before it closed.
+// before it in that currency closed.
 func checkSequence(all []*statement) error {
 	last := map[string]*statement{}
 	for _, s := range all {
@@ -187,6 +190,8 @@ func checkSequence(all []*statement) error {
 		if s.closing != nil {
 			last[s.closing.Currency] = s
 		} else {
+			// Without a closing balance, the next statement cannot be compared with any earlier
+			// one.
 			clear(last)
 		}
 	}
@@ -196,6 +201,8 @@ func checkSequence(all []*statement) error {
 // gather fills in a.Rows, sorted by date, and a.Statements.
 func (a *Account) gather(all []*statement) {
 	for _, s := range all {
+		// Reverse a statement that lists its newest row first, so that the rows of one day keep
+		// their order in time.
 		if n := len(s.rows); n > 0 && s.rows[0].Date > s.rows[n-1].Date {
 			slices.Reverse(s.rows)
 			for i := range s.rows {
@@ -241,6 +248,7 @@ func (a *Account) addBalances(all []*statement) {
 		}
 		return
 	}
+	// Going backwards leaves the earliest opening balance of each currency.
 	running := map[string]juno.Amount{}
 	for _, s := range slices.Backward(all) {
 		if s.opening != nil {

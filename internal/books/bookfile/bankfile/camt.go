@@ -17,6 +17,8 @@ type camtReader struct {
 	entries, booked int
 }
 
+// readCamt reads a camt file. Each entry is read at its end tag and then dropped. The other fields
+// of a statement are read at the statement's end tag.
 func readCamt(f *File, text string) error {
 	c := &camtReader{File: f}
 	f.Batches = true
@@ -40,6 +42,7 @@ func (e *element) isStatement() bool {
 	return e.name == "Stmt" || e.name == "Rpt" || e.name == "Ntfctn"
 }
 
+// open begins a statement for the element e, unless an earlier entry has begun it.
 func (c *camtReader) open(e *element) (err error) {
 	if c.statement == nil {
 		c.statement, err = c.begin(e.line)
@@ -47,6 +50,7 @@ func (c *camtReader) open(e *element) (err error) {
 	return err
 }
 
+// endStatement reads the account, the number and the balances of the statement e.
 func (c *camtReader) endStatement(e *element) error {
 	s, entries, booked := c.statement, c.entries, c.booked
 	c.statement, c.entries, c.booked = nil, 0, 0
@@ -58,6 +62,9 @@ func (c *camtReader) endStatement(e *element) error {
 	if c.options.IgnoreBalances {
 		return nil
 	}
+	// The summary may count all entries or only the booked ones. It is not compared if the
+	// statement has pages (Pgntn) or subtypes of balances, since it may then count entries that are
+	// in another message.
 	stated := e.first("TxsSummry/TtlNtries/NbOfNtries")
 	if n, err := strconv.Atoi(stated.text()); err == nil && n != entries && n != booked &&
 		e.first("StmtPgntn", "RptPgntn", "NtfctnPgntn") == nil &&
@@ -99,6 +106,7 @@ func (s *statement) readBalances(e *element) error {
 			booked = append(booked, b)
 		}
 	}
+	// Without an opening balance, the first of several other balances takes its place.
 	if s.opening == nil && len(booked) > 1 {
 		s.opening, closed = booked[0], nil
 	}
@@ -130,6 +138,7 @@ func signed(owner, amount *element, inherited string) (juno.Amount, string, erro
 	return a, amount.currency, nil
 }
 
+// readEntry adds the rows of the entry e (Ntry) to the statement, whose element is parent.
 func (c *camtReader) readEntry(e, parent *element) (err error) {
 	r := Row{Line: e.line, ID: identifier(e.get("AcctSvcrRef"))}
 	if len(e.all("Amt")) > 1 {
@@ -147,6 +156,8 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 		return fault(e.line, "<Sts> of <Ntry> is %.20q: want BOOK, PDNG, FUTR or INFO", status)
 	}
 	c.entries++
+	// The date of a row is its booking date, or else its value date. A pending entry may have
+	// neither, and then gets the day on which the statement was created.
 	value := e.get("ValDt/Dt", "ValDt/DtTm")
 	written := cmp.Or(e.get("BookgDt/Dt", "BookgDt/DtTm"), value)
 	if r.Pending && written == "" {
@@ -212,6 +223,7 @@ func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 	// The texts of a large batch would not fit an entry.
 	const describedMax = 20
 	describe(&whole, e, details[:min(len(details), describedMax)])
+	// The charges of a single payment can be in the entry or in its details.
 	if len(details) == 1 && e.first("Chrgs") == nil {
 		e = details[0]
 	}

@@ -15,7 +15,8 @@ func describe(r *Row, entry *element, details []*element) {
 	if reversal {
 		r.tag("reversal", "true")
 	}
-	// The parties of a reversal keep the roles that they had in the payment.
+	// The other party is the creditor (Cdtr) if money goes out, and the debtor (Dbtr) if it comes
+	// in. The parties of a reversal keep the roles that they had in the payment.
 	party := "Cdtr"
 	if (r.Amount.Sign() > 0) != reversal {
 		party = "Dbtr"
@@ -90,6 +91,7 @@ func readCharges(r *Row, e *element) {
 	r.tag("charges", strings.Join(others, ", "))
 }
 
+// includedCharges returns the charges of e that are included in its amount.
 func includedCharges(e *element, currency string) juno.Amount {
 	r := Row{Currency: currency}
 	readCharges(&r, e)
@@ -110,6 +112,7 @@ func shareCharges(rows []Row, entry *element) {
 			places++
 		}
 	}
+	// Each share is taken from what is left, so that the rounded shares add up exactly.
 	for i := 0; i < len(rows) && rest.Sign() > 0 && weight.Sign() > 0; i++ {
 		size := rows[i].Amount.Abs()
 		exact := new(big.Rat).Mul(rest.Rat(), size.Rat())

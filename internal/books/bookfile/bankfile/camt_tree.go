@@ -21,7 +21,10 @@ type element struct {
 // true the element is dropped, so that only one entry at a time takes memory.
 func eachElement(text string, done func(e, parent *element) (bool, error)) error {
 	in := xml.NewDecoder(strings.NewReader(strings.TrimLeft(text, " \t")))
+	// The text is decoded already, whatever encoding it declares.
 	in.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
+	// open is the stack of unclosed elements. held counts the elements in memory, and before has
+	// that count at the start of each open element.
 	open, before, held := []*element{{}}, []int{0}, 0
 	for {
 		line, _ := in.InputPos()
@@ -65,6 +68,7 @@ func eachElement(text string, done func(e, parent *element) (bool, error)) error
 	}
 }
 
+// xmlFault returns the fault for an error of the decoder, or nil at the regular end of the text.
 func xmlFault(line int, err error) error {
 	syntax, ok := errors.AsType[*xml.SyntaxError](err)
 	switch {

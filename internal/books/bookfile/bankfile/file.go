@@ -159,6 +159,7 @@ func fault(line int, format string, args ...any) error {
 
 const causeCut = "the file is cut off: %s; download it again"
 
+// formats has each format with a pattern for the start of its files.
 var formats = []struct {
 	Format
 	start *regexp.Regexp
@@ -182,6 +183,8 @@ func Detect(head string) (Format, bool) {
 	return Format{}, false
 }
 
+// declaration matches the encoding in an XML declaration, or the character set in a header of OFX
+// 1. The latter is often only the number of a Windows code page.
 var declaration = regexp.MustCompile(
 	`\A\s*(?:<\?xml[^>]*encoding=["']([\w-]+)|OFXHEADER[^<]*CHARSET:[ \t]*([\w-]+))`)
 
@@ -206,6 +209,7 @@ func (format Format) Read(text string, options Options) (*File, error) {
 	return f, nil
 }
 
+// note adds a warning, unless the file has it already or has too many.
 func (f *File) note(format string, args ...any) {
 	if text := fmt.Sprintf(format, args...); len(f.Notes) <= unreadMax &&
 		!slices.Contains(f.Notes, text) {

@@ -36,6 +36,8 @@ func (f *File) itemize(all []*statement) {
 			} else if r.ID != "" {
 				parts = batches[key]
 			}
+			// Keep a row that is no batch's total, that is one payment of a batch already, or whose
+			// fee would be lost.
 			if parts == nil || r.Batch.Size > 0 || !hasFeeOf(parts, &r) {
 				rows = append(rows, r)
 				continue
@@ -47,6 +49,7 @@ func (f *File) itemize(all []*statement) {
 	}
 }
 
+// unnamed returns the key without its id or texts, so that only the day and the amount count.
 func (p payment) unnamed() payment {
 	p.name = ""
 	return p

@@ -23,6 +23,7 @@ func (f *File) Join(name string, other *File) error {
 	for _, field := range other.unread {
 		f.ignore(field)
 	}
+	// count adds the last 1, and checks the limit.
 	f.held += other.held - 1
 	return f.count(1)
 }
@@ -109,6 +110,7 @@ func (s *statement) currency() string {
 // dropSuperseded removes the rows of interim statements whose days a final statement covers. The
 // final statement lists every payment, even if with other texts and ids.
 func (f *File) dropSuperseded(all []*statement) []*statement {
+	// never sorts after every date, so that min replaces it.
 	const never = "9999"
 	final := map[string]*coverage{}
 	for _, s := range all {
@@ -156,21 +158,28 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	} else if !slices.ContainsFunc(all, func(s *statement) bool { return s.interim }) {
 		return all
 	}
+	// A listing is a payment in one file. Within a file, equal rows are separate payments, unless
+	// they have an id and are in different interim reports.
 	type listing struct {
 		payment
 		file   string
 		report int // the first line of the interim report
 	}
+	// kept counts the rows that are kept for each payment, and listed counts the rows of each
+	// listing so far. A row is a repetition while its listing has no more rows than were kept.
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
 	total, pages := 0, new(reportPages)
+	// again has the lines of equal rows that are kept because they are on a later page of a report.
 	var again []string
 	for _, s := range all {
 		currency, repeated := s.currency(), false
 		before := last[currency]
-		// A statement whose rows add up to zero also continues a copy of itself.
+		// further says that the balances show the rows to be new. A statement whose rows add up to
+		// zero also continues a copy of itself, which the equal number reveals.
 		further := s.continues(before) && (s.number != before.number || !before.continues(s))
 		isNextPage := pages.add(s)
 		dropped := s.drop(func(r *Row) bool {
+			// The later payments of a batch go or stay with its first one.
 			if r.Batch.Place > 0 {
 				return repeated
 			}
@@ -219,6 +228,7 @@ func orderWithinDays(all []*statement) {
 		}
 		sameDay := all[i : i+n]
 		next := slices.IndexFunc(sameDay, func(s *statement) bool { return s.continues(before) })
+		// If none continues the last statement, begin with one that continues no other of its day.
 		if next < 0 {
 			next = max(0, slices.IndexFunc(sameDay, func(s *statement) bool {
 				return !slices.ContainsFunc(sameDay, s.continues)

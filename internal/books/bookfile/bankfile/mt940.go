@@ -24,7 +24,8 @@ type mt940Reader struct {
 	statement *statement // the current statement; nil after its closing balance
 	details   []string   // the lines that describe its last row
 	currency  string
-	report    report
+	// report is used only while the message is an MT942 report.
+	report report
 }
 
 var (
@@ -42,6 +43,8 @@ const (
 	lineWidth = 65
 )
 
+// readMT940 splits a text into fields. A field begins at a line with a tag, and ends at the next
+// such line or at the line "-" that ends a message.
 func readMT940(f *File, text string) error {
 	m := &mt940Reader{File: f}
 	var open field
@@ -49,6 +52,8 @@ func readMT940(f *File, text string) error {
 	for line := range strings.Lines(text) {
 		n++
 		line = strings.Trim(line, "\n\x01\x03\x1a")
+		// A message may be in a SWIFT envelope, {1:...}{2:...}{4: fields -}. Skip the header up to
+		// "{4:". If nothing follows on that line, treat it as the end of the previous message.
 		if _, rest, found := strings.Cut(line, "{4:"); found && line[0] != ':' {
 			line = cmp.Or(rest, "-}")
 		}
@@ -93,7 +98,9 @@ func (m *mt940Reader) unclosed(line int) error {
 }
 
 // read handles one field. The main tags are 20 (start of a message), 25 (account), 28 (number), 60
-// (opening balance), 61 (row), 86 (description) and 62 (closing balance).
+// (opening balance), 61 (row), 86 (description) and 62 (closing balance). NS is a bank's own
+// description. An MT942 report has 34 (lowest amount listed), 13 (time of creation) and 90 (totals)
+// in place of balances.
 func (m *mt940Reader) read(f field) (err error) {
 	s := m.statement
 	switch tag := f.tag[:min(len(f.tag), 2)]; {
@@ -122,6 +129,7 @@ func (m *mt940Reader) read(f field) (err error) {
 		}
 	case tag == "28" && s != nil:
 		s.number = strings.TrimSpace(f.lines[0])
+	// The other tags, such as the available balances 64 and 65, are ignored.
 	case !slices.Contains([]string{"25", "60", "61", "62"}, tag):
 	case s == nil:
 		return fault(f.line, ":%s: is outside of a statement, which begins with :20:", f.tag)
@@ -149,6 +157,8 @@ func swiftAmount(text string) (juno.Amount, bool) {
 	return decimal(strings.Replace(text, ".", ",", 1), ",")
 }
 
+// readBalance reads an opening balance (:60F:, :60M:) or a closing one (:62F:, :62M:). currency
+// applies if the field names none.
 func readBalance(f field, currency string) (*Balance, error) {
 	text := strings.TrimSpace(f.lines[0])
 	parts := balanceField.FindStringSubmatch(text)
@@ -164,9 +174,11 @@ func readBalance(f field, currency string) (*Balance, error) {
 	if parts[1] == "D" {
 		amount = amount.Neg()
 	}
+	// The last field, Opening, is true for the tags 60F and 60M.
 	return &Balance{f.line, date, amount, currency, f.tag < "61"}, nil
 }
 
+// readLine adds the row of a field :61: to the statement.
 func (m *mt940Reader) readLine(f field) error {
 	parts := lineField.FindStringSubmatch(f.lines[0])
 	if parts == nil {
@@ -230,6 +242,7 @@ func bookingDay(value, booked string) (string, bool) {
 // been cut within a word.
 func unwrap(lines []string) string { return rejoin(lines, lineWidth) }
 
+// rejoin is unwrap for pieces of any full width.
 func rejoin(pieces []string, width int) string {
 	var b strings.Builder
 	for _, piece := range pieces {
@@ -255,6 +268,9 @@ func (m *mt940Reader) describeLast() {
 		r.Memo = unwrap(lines)
 		return
 	}
+	// Subfield 00 is the kind of booking, 20 to 29 and 60 to 69 are the purpose, 32 and 33 the
+	// other party's name, and 31 and 38 its account. A separator is text unless two digits follow
+	// it.
 	var subfields, purpose, name, account, others []string
 	for _, piece := range strings.Split(text, start[1])[1:] {
 		if len(piece) >= 2 && isDigits(piece[:2]) {

@@ -62,6 +62,7 @@ func (m *mt940Reader) readTotal(f field) error {
 		return fault(f.line, ":%s: is %.60q: want a count and a sum such as 2EUR12,50%s", f.tag,
 			f.lines[0], hintBalances)
 	}
+	// unlisted is how many more rows the total counts than the report lists.
 	var all, booked juno.Amount
 	unlisted, _ := strconv.Atoi(parts[1])
 	for _, r := range m.statement.rows {
@@ -73,6 +74,7 @@ func (m *mt940Reader) readTotal(f field) error {
 			booked = plus(booked, r.Amount.Abs())
 		}
 	}
+	// plain is the sum of the rows that the bank itself has marked as booked.
 	plain := plus(booked, m.report.announced[f.tag == "90D"])
 	switch stated, _ := swiftAmount(parts[2]); {
 	case stated.Equal(all), stated.Equal(booked), stated.Equal(plain):

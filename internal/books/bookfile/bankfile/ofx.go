@@ -30,6 +30,8 @@ var ofxStatements = map[string]string{
 	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "", "LOANSTMTRS": "a loan",
 }
 
+// ofxRecords are the elements whose values are collected and read together: transactions, the
+// balance, the bank's status and the account. ofxGroups are the elements that can nest in them.
 var (
 	ofxRecords = []string{
 		"STMTTRN", "STMTTRNP", "LEDGERBAL", "STATUS", "BANKACCTFROM", "CCACCTFROM", "INVACCTFROM",
@@ -52,10 +54,13 @@ func readOFX(f *File, text string) error {
 	return nil
 }
 
+// step handles one tag.
 func (o *ofxReader) step(t ofxTag) (err error) {
 	kind, isStatement := ofxStatements[t.name]
 	isRecord := slices.Contains(ofxRecords, t.name)
 	switch {
+	// Skip the rest of a refused statement, but keep its account, so that the user can choose
+	// another.
 	case o.statement != nil && o.statement.refusal != nil && !isStatement:
 		if t.name == "ACCTID" && !t.end && o.statement.account == "" {
 			o.statement.account = t.text
@@ -71,6 +76,7 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 		return fault(t.line, "</%s> closes nothing", t.name)
 	case isRecord:
 		o.record, o.group, o.values = t, "", map[string]string{}
+	// An end tag needs an open statement, and a start tag needs none to be open.
 	case isStatement && t.end == (o.statement == nil):
 		return fault(t.line, "the tags <%s> and </%[1]s> do not match", t.name)
 	case isStatement && t.end:
@@ -109,6 +115,7 @@ func (o *ofxReader) refuseSecurities(line int) {
 		"cash movements as CSV"))
 }
 
+// collect adds the value of a tag to the open record.
 func (o *ofxReader) collect(t ofxTag) error {
 	switch name := o.group + t.name; {
 	case slices.Contains(ofxGroups, t.name) && t.text == "" && !t.end:
@@ -136,6 +143,7 @@ func (o *ofxReader) take(name string) string {
 	return value
 }
 
+// endRecord reads the values of the record that has just ended.
 func (o *ofxReader) endRecord() error {
 	line, s := o.record.line, o.statement
 	switch name := o.record.name; {
@@ -163,6 +171,7 @@ func (o *ofxReader) endRecord() error {
 		s.closing = &Balance{Line: line, Date: date, Amount: amount, Currency: o.currency}
 		return err
 	default:
+		// The remaining records all name the account.
 		s.account = o.values["ACCTID"]
 		s.card = s.card || o.values["ACCTTYPE"] == "CREDITLINE"
 	}
@@ -226,8 +235,12 @@ func (o *ofxReader) endTransaction() (err error) {
 var ofxNumber = regexp.MustCompile(`^([+-]?) *(?:(\d*\.?\d*)|(\d*,\d*)|` +
 	`(\d{1,3}(?:,\d{3})+\.\d+)|(\d{1,3}(?:\.\d{3})+,\d+))$`)
 
+// thousands matches an amount such as 1,234, whose comma can be a decimal mark or separate
+// thousands.
 var thousands = regexp.MustCompile(`^[1-9]\d{0,2},\d{3}$`)
 
+// amount takes a value of the record as an amount. The groups 2 to 5 of ofxNumber are the forms
+// 1234.5, 1234,5, 1,234.5 and 1.234,5, of which at most one is not empty.
 func (o *ofxReader) amount(name string) (juno.Amount, error) {
 	text := o.take(name)
 	m := ofxNumber.FindStringSubmatch(text)
@@ -266,6 +279,7 @@ func (o *ofxReader) endStatement() {
 	s.sameDay = s.late && s.closing.Date <= lastDay
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
+	// first is the first debit without a minus. Without one, the signs are right.
 	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })
 	if o.options.Unmarked == "out" { // the user expects debits, whichever types they have
 		first = slices.IndexFunc(s.rows, func(r Row) bool {
@@ -273,6 +287,8 @@ func (o *ofxReader) endStatement() {
 			return r.Amount.Sign() > 0 && kind != "INT" && !slices.Contains(ofxCredits, kind)
 		})
 	}
+	// A minus on a row of the type CREDIT does not show that the bank writes signs: they may all be
+	// reversed.
 	signed := func(r Row) bool { return r.Amount.Sign() < 0 && !isCredit(r) }
 	if first < 0 || o.options.Unmarked == "in" || slices.ContainsFunc(s.rows, signed) {
 		return

@@ -20,6 +20,8 @@ type qifReader struct {
 	statement *statement // nil in a list that has no transactions
 }
 
+// qifAccounts are the types of account that are read. qifLists are the sections that hold no
+// transactions, and are ignored.
 var (
 	qifAccounts = []string{"bank", "cash", "ccard", "oth a", "oth l"}
 	qifLists    = []string{"cat", "class", "tag", "memorized", "security", "prices", "invitem"}
@@ -127,6 +129,9 @@ func (q *qifReader) readRecord(record []field) error {
 	return nil
 }
 
+// readTransaction reads a record. Its fields are D (date), T and U (amount), P (payee), M (memo), N
+// (number), L (category), A (address) and C (cleared). The parts of a split have S (category), E
+// (memo) and $ (amount).
 func (q *qifReader) readTransaction(record []field) error {
 	r, values := Row{Line: record[0].line}, map[string]string{}
 	var address []string
@@ -142,7 +147,8 @@ func (q *qifReader) readTransaction(record []field) error {
 		case "A":
 			address = append(address, value)
 		case "S", "E", "$":
-			// A part need not have a category.
+			// A part usually begins with S, but need not have a category. So a repeated $ or E
+			// begins one too.
 			if last < 0 || f.tag == "S" || f.tag == "$" && r.Parts[last].Written != "" ||
 				f.tag == "E" && r.Parts[last].Memo != "" {
 				r.Parts, last = append(r.Parts, Row{Line: f.line}), last+1
@@ -177,6 +183,7 @@ func (q *qifReader) readTransaction(record []field) error {
 	return q.add(q.statement, r)
 }
 
+// setPart sets the amount ($), the memo (E) or the category (S) of a row or of one of its parts.
 func (r *Row) setPart(tag, value string) {
 	switch {
 	case tag == "$":

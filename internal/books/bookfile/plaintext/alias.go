@@ -19,6 +19,7 @@ var (
 	backreference = regexp.MustCompile(`\\(\d)`)
 )
 
+// readAlias reads "OLD = NEW" or "/PATTERN/ = NEW".
 func (p *parser) readAlias(at Place, text string) (alias, error) {
 	if p.aliases++; p.aliases > aliasesMax || len(text) > nameBytesMax {
 		return alias{}, at.fault("a journal has at most %d aliases, of %d bytes each", aliasesMax,
@@ -40,6 +41,7 @@ func (p *parser) readAlias(at Place, text string) (alias, error) {
 		return alias{}, at.unsupported(fmt.Sprintf("the pattern %.60q", m[1]), "")
 	}
 	pattern.Longest()
+	// Write the groups \1 and so on as Go does, ${1}, and keep a literal $.
 	replacement := backreference.ReplaceAllString(strings.ReplaceAll(m[2], "$", "$$"), "$${$1}")
 	return alias{replacement: replacement, pattern: pattern}, nil
 }
@@ -67,7 +69,8 @@ func (s *scope) rename(at Place, name string) (string, error) {
 	return name, nil
 }
 
-// account returns the account that a posting names.
+// account returns the account that a posting names. It refuses a name that an alias would rename in
+// Ledger but not in hledger (parser.disputed).
 func (p *parser) account(at Place, written string, s *scope) (string, error) {
 	if name, ok := s.names[written]; ok {
 		return name, nil

@@ -10,6 +10,8 @@ import (
 	"juno"
 )
 
+// symbol matches an optional commodity: a quoted text, or characters that cannot belong to a number
+// or to the syntax around it.
 const symbol = `("[^"]+"|[^-+\d\s.,@*;"{}=]+)?`
 
 // amountText matches a sign, a commodity, a sign, digits, an exponent and a commodity.
@@ -22,6 +24,8 @@ type written struct {
 	commodity, digits, exponent string
 }
 
+// lexAmount splits an amount into its parts. It may have one sign and one commodity, in either of
+// their places.
 func lexAmount(at Place, text string) (written, error) {
 	text = strings.TrimSpace(text)
 	var m []string
@@ -42,6 +46,7 @@ func (w written) ownMark() (mark string, ambiguous bool) {
 		return "", false
 	}
 	mark = w.digits[at : at+1]
+	// A mark that occurs twice separates thousands.
 	if strings.Count(w.digits, mark) > 1 {
 		return otherMark(mark), false
 	}
@@ -56,6 +61,8 @@ func otherMark(mark string) string {
 	return "."
 }
 
+// amount reads an amount. Its decimal mark comes from a directive, else from the option, and else
+// from its own digits.
 func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 	w, err := lexAmount(at, text)
 	if err != nil {
@@ -77,6 +84,8 @@ func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 	}
 	whole, fraction, _ := strings.Cut(w.digits, mark)
 	groups := strings.FieldsFunc(whole, func(r rune) bool { return r < '0' || r > '9' })
+	// Refuse a mark in the fraction, a last group of fewer than three digits, and a separator at
+	// either end of the whole part.
 	if strings.ContainsAny(fraction, "., ") || len(groups) > 1 && len(groups[len(groups)-1]) < 3 ||
 		whole != "" && (whole[0] < '0' || whole[len(whole)-1] < '0') {
 		return Amount{}, at.fault("%s is no number with the decimal mark %q", w.digits, mark)

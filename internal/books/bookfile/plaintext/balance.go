@@ -292,8 +292,10 @@ func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 		}
 	}
 	open := missing.list()
+	// Without costs, two commodities with opposite signs balance at the rate that they imply.
 	exchange := len(open) == 2 && open[0].Quantity.Sign() != open[1].Quantity.Sign()
-	// Postings to a conversion account can repeat what a cost says.
+	// Postings to a conversion account can repeat what a cost says. The amounts then add up to zero
+	// without their costs, which is plain.
 	if len(open) == 0 || len(plain) == 0 || exchange && !costs {
 		return nil
 	}

@@ -24,6 +24,7 @@ func withoutComment(text string) string {
 
 var yearDirective = regexp.MustCompile(`^(?:Y|year|apply year)\s*(\d{4})$`)
 
+// readDirective reads a block that is no transaction. Ledger allows ! or @ before a directive.
 func (p *parser) readDirective(b *block, s *scope) (err error) {
 	head := strings.TrimLeft(b.head, "!@")
 	word, rest := cutWord(head)
@@ -52,6 +53,7 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 		}
 	case word == "P":
 		p.addPrice(b.Place, value, s)
+	// N only tells Ledger to ignore a commodity's prices.
 	case word == "N":
 	case word == "D":
 		s.commodity, err = p.declare(b.Place, value)
@@ -73,6 +75,7 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 	return err
 }
 
+// apply opens a directive "apply account" or "apply tag".
 func (s *scope) apply(at Place, text string) error {
 	kind, value := cutWord(text)
 	switch {
@@ -90,6 +93,7 @@ func (s *scope) apply(at Place, text string) error {
 	return nil
 }
 
+// end handles "end aliases", or closes the innermost apply directive.
 func (s *scope) end(at Place, text string) error {
 	if text == "aliases" {
 		s.aliases = nil
@@ -114,6 +118,7 @@ var (
 	scaleTag = regexp.MustCompile(`^; scale: (\w+)$`)
 )
 
+// readAccount reads the declaration of an account: its type, and the subdirectives below it.
 func (p *parser) readAccount(b *block, text string, s *scope) error {
 	name, comment := cutName(text)
 	name, err := s.rename(b.Place, name)
@@ -126,6 +131,7 @@ func (p *parser) readAccount(b *block, text string, s *scope) error {
 		}
 		switch word, rest := cutWord(line); word {
 		case "alias":
+			// Only Ledger applies an alias that is a subdirective.
 			a, err := p.readAlias(b.at(i-1), rest+"="+name)
 			if p.disputed = append(p.disputed, a); err != nil {
 				return err
@@ -137,9 +143,11 @@ func (p *parser) readAccount(b *block, text string, s *scope) error {
 	return nil
 }
 
+// readCommodity reads the declaration of a commodity: its decimal mark and its scale.
 func (p *parser) readCommodity(b *block, text string) (err error) {
 	text = withoutComment(text)
 	name := strings.Trim(text, `"`)
+	// A text with digits is a sample amount, such as 1,000.00 USD, unless it is one quoted name.
 	if strings.ContainsAny(text, "0123456789") && len(name) != len(text)-2 {
 		name, err = p.declare(b.Place, text)
 	}
@@ -190,6 +198,7 @@ func (p *parser) include(at Place, pattern string, s *scope) error {
 
 var otherFormats = []string{".csv", ".tsv", ".ssv", ".timeclock", ".timedot"}
 
+// includeFile reads an included file with a copy of the scope, so that its directives end with it.
 func (p *parser) includeFile(at Place, name string, s scope) error {
 	switch p.files++; {
 	case slices.Contains(s.path, name):

@@ -167,6 +167,8 @@ func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
 // directives, none of which could be a row of a table. A Beancount file counts too, so that Read
 // can refuse it by name.
 func Detect(head string) bool {
+	// dated says that the last unindented line has a date, and tabbed that a tab follows that date.
+	// declared says that there was a directive, and tabular that one looks like a row of a table.
 	dated, tabbed, declared, tabular := false, false, false, false
 	for line := range strings.Lines(head) {
 		text := strings.TrimSpace(line)
@@ -195,6 +197,8 @@ func Detect(head string) bool {
 	return declared && !dated && !tabular
 }
 
+// tableRow matches a line that begins like a directive but has two separators of columns, such as
+// "account name,date,amount".
 var tableRow = regexp.MustCompile(`^[a-z]+ (?:(?:[^\s,;|=]+ ?)+[,;|\t] ?){2}`)
 
 // Read reads a text whose lines end with LF. A fault of the text is an [*Error].

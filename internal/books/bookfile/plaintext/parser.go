@@ -16,7 +16,8 @@ type parser struct {
 
 	marks  map[string]string // the declared decimal mark of each commodity
 	commas map[string]bool   // the commodities that were written with a decimal comma
-	// disputed has the aliases that Ledger applies and hledger does not.
+	// disputed has the aliases that Ledger applies and hledger does not: the subdirectives of
+	// accounts, and the aliases of included files that have ended.
 	disputed []alias
 	skipped  map[string]int // counts what is not imported, by its description
 
@@ -43,8 +44,11 @@ type block struct {
 	lines []string
 }
 
+// at returns the place of b.lines[i]. For -1 it returns the place of the head.
 func (b *block) at(i int) Place { return Place{b.File, b.Line + 1 + i} }
 
+// readFile splits a file into blocks, and reads each when the next unindented line ends it. The
+// empty lines that are appended to the text end the last block.
 func (p *parser) readFile(text string, s scope) error {
 	var b block
 	if len(s.path) > 1 {
@@ -78,6 +82,7 @@ func (p *parser) readFile(text string, s scope) error {
 			b.head = ""
 		}
 	}
+	// hledger ends an alias with its file, and Ledger keeps it.
 	p.disputed = append(p.disputed, s.aliases[min(inherited, len(s.aliases)):]...)
 	return nil
 }
@@ -141,6 +146,8 @@ func (p *parser) readTransaction(b *block, s *scope) error {
 // postingDate matches the comments that give a posting a date of its own.
 var postingDate = regexp.MustCompile(`(?:^|[\s,])date:|\[\d+[-/.]\d[-/.\d]*[]=]`)
 
+// readPostings reads the indented lines of a transaction. A line of comment belongs to the posting
+// above it, or to the transaction if there is none.
 func (p *parser) readPostings(t *Transaction, b *block, s *scope) error {
 	var comments []string // of the last posting
 	finish := func() error {
@@ -184,6 +191,7 @@ func cutName(line string) (name, rest string) {
 	return strings.TrimSpace(line[:end]), strings.TrimSpace(line[end:])
 }
 
+// readPosting reads "[STATUS] ACCOUNT  AMOUNTS ; COMMENT", where the status is * or !.
 func (p *parser) readPosting(at Place, line string, s *scope) (posting Posting, err error) {
 	if line[0] == '*' || line[0] == '!' {
 		line = strings.TrimSpace(line[1:])
@@ -247,6 +255,7 @@ func (p *parser) readAmounts(at Place, text string, posting *Posting, s *scope) 
 	if posting.Amount, err = p.amount(at, text, s); err != nil || !priced {
 		return err
 	}
+	// A price after @ is per unit. After @@ it is the total, and takes the sign of the amount.
 	price, total := strings.CutPrefix(price, "@")
 	cost, err := p.amount(at, price, s)
 	switch {
