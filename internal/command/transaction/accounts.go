@@ -8,7 +8,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// AccountsOf returns the accounts that a command expects to exist.
+// AccountsOf returns the accounts that a command names and does not open itself. It does not look
+// into programs.
 func AccountsOf(text string) (names []string) {
 	c, err := journal.Parse(text)
 	if err != nil {

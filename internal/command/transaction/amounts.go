@@ -10,8 +10,10 @@ import (
 	"juno/internal/query"
 )
 
-// amounts replaces the tried items of a buffer by their sums in a query of balances, as summary
-// does in a trial. Such a query needs only the sums, even of a capture, a refund or a program.
+// amounts sums up, by account, what the tried items of a buffer have moved. A query that reads only
+// balances gets these sums instead of the items, so the nodes need not execute a long block again
+// for each query. Unlike the net changes in summary, which serve trials, the sums also cover items
+// that are not plain, such as a capture, a refund or a program.
 type amounts struct {
 	upto int // the number of items that it covers
 	// exact is the index after the last item that sums cannot replace. Queries execute the items
@@ -20,13 +22,15 @@ type amounts struct {
 	// The following fields describe the items from exact on.
 	sums   map[string][]query.Sum // by account
 	opened map[string]*item       // the items that open accounts, by account
-	// pending has the pending entries that those items change, each with the log entry after which
-	// it was first tried. No other command has changed any of them up to the log entry checked.
+	// pending has the keys of the pending entries that those items change. The value is the log
+	// entry after which the first such item was tried.
 	pending map[statekey.Key]juno.Index
+	// checked is the log entry up to which no other command is known to have changed one of those
+	// pending entries; see outdated.
 	checked juno.Index
 }
 
-// restart makes queries execute the first n items.
+// restart discards the sums, so that queries execute the first n items as commands.
 func (a *amounts) restart(n int) {
 	*a = amounts{
 		upto: n, exact: n, sums: map[string][]query.Sum{}, opened: map[string]*item{},
@@ -34,7 +38,8 @@ func (a *amounts) restart(n int) {
 	}
 }
 
-// sumUp brings the amounts up to the tried items.
+// sumUp adds the items that were tried since the last call to the buffer's amounts, and returns
+// them.
 func (b *buffer) sumUp() *amounts {
 	a := &b.summarize().amounts
 	if a.sums == nil {
@@ -79,8 +84,9 @@ func (a *amounts) add(it *item) bool {
 	return true
 }
 
-// addKeys notes the pending entries of an item. It reports false if the item can change more of an
-// account's row than its amounts.
+// addKeys notes the pending entries that an item changes. It reports false if the item changes
+// something that a query of balances may show and that is not an amount, such as the settings of an
+// account.
 func (a *amounts) addKeys(it *item) bool {
 	for _, k := range slices.Concat(it.keys.Created, it.keys.Written) {
 		switch kind := k.Kind(); {
@@ -93,7 +99,8 @@ func (a *amounts) addKeys(it *item) bool {
 	return true
 }
 
-// attachSums returns a query of some accounts' amounts with the buffered writes.
+// attachSums attaches the buffered writes to a query that reads only the balances of the given
+// accounts. It sends sums in place of the items where it can.
 func (s *Session) attachSums(ctx context.Context, q juno.Query, accounts []string) juno.Query {
 	b := &s.buffer
 	a := b.sumUp()

@@ -17,8 +17,10 @@ const (
 	attemptsDistant = 3
 )
 
-// attempts records the failed attempts of one commit.
+// attempts records the attempts of one commit that the ledger refused because another write had
+// defeated their preconditions.
 type attempts struct {
+	// The queries of the commit set hint.Distant if the nodes are far away.
 	hint      nearby.Hint
 	began     time.Time
 	count     int
@@ -40,7 +42,7 @@ func (a *attempts) hopeless() bool {
 }
 
 // overtaken returns the error of a commit whose attempts have all failed. It names the first query
-// that makes it depend on the whole ledger.
+// that makes the commit depend on the whole ledger, if there is one.
 func (r *readSet) overtaken() error {
 	e := serializationFailure("other writes were committed while its reads were checked")
 	for _, read := range r.queries {

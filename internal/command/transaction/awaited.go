@@ -1,6 +1,8 @@
 package transaction
 
-// awaited is a buffered statement whose rows the commit completes; see Statement.Awaited.
+// awaited is a buffered statement whose RETURNING rows the caller holds back until the commit has
+// supplied their positions in the log; see Statement.Awaited. items are the commands that the
+// statement added to the buffer, and replays are its rows that needed no command.
 type awaited struct {
 	result  *Result
 	items   []*item
@@ -9,6 +11,7 @@ type awaited struct {
 
 // completeAwaited replaces the trial outcomes in the awaited results by the outcomes of the commit.
 func (s *Session) completeAwaited(v *verdict) {
+	// places has the outcome of each committed item, and byText finds an item by its command.
 	places, byText := make(map[*item]place), make(map[string]*item)
 	for it, p := range v.places {
 		for ; it != nil; it = it.replaces { // a later statement may have added postings

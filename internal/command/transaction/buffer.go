@@ -26,8 +26,8 @@ type buffer struct {
 	// is nil, join rebuilds it.
 	entries map[string]*item
 	summary summary
-	// independent says that the application has not asked for the items to be one transaction, so
-	// each of them may be a replay; see reference.go.
+	// independent says that the application has not asked for the items to be one transaction, as
+	// in an implicit block. Each of them may then be a replay; see reference.go.
 	independent bool
 }
 
@@ -57,6 +57,8 @@ func (b *buffer) restore(m mark) {
 			b.entries = nil
 		}
 	}
+	// The summary cannot subtract items, so it is rebuilt if it covers any that are no longer
+	// tried.
 	if b.summary.upto > m.tried {
 		b.summary = summary{}
 	}
@@ -73,7 +75,8 @@ func (b *buffer) account(it *item, sign int) {
 	}
 }
 
-// pinBytes is about what "expect moves" adds to a command.
+// pinBytes is about the number of bytes that the clause "expect moves", which pins a program, adds
+// to a command.
 const pinBytes = 128
 
 // drop takes an item out of the transaction.
@@ -166,7 +169,9 @@ func (it *item) joinedBy() string {
 	return it.entry.Reference
 }
 
-// addStatement calls add, and generates the dates and references that RETURNING asks for.
+// addStatement adds the rows of a statement. If RETURNING names the date or the reference, a row
+// that has none gets one now, so that the returned value is the one that is committed. A date of 0
+// leaves the date to the ledger.
 func (b *buffer) addStatement(st *Statement, date journal.Date) error {
 	var d defaults
 	if returns(st.Write, "date") {
@@ -198,8 +203,8 @@ func complete(items []*item) []*item {
 	return slices.DeleteFunc(liveOf(items), (*item).incomplete)
 }
 
-// checkBatch refuses that many commands and bytes unless they fit into an atomic batch together
-// with one precondition.
+// checkBatch returns an error unless count commands with bytes of text fit into an atomic batch,
+// together with one more command for a precondition.
 func checkBatch(count, bytes int) error {
 	if submit.CheckAtomic(count+1, bytes+pinBytes) == nil {
 		return nil
@@ -212,6 +217,8 @@ func checkBatch(count, bytes int) error {
 // see an id, and no earlier, because the ledger keeps each id for ever. A block that is sent again
 // takes the ids from its first commit.
 func (b *buffer) identify() {
+	// In a resend, logged has the statements of the first commit that correspond to the items
+	// without ids. next takes the id from each of them in turn.
 	var logged []journal.Statement
 	if first, err := journal.Parse(b.logged); b.logged != "" && err == nil {
 		before, _, _ := group(liveOf(b.items[:b.identified]))
@@ -235,7 +242,7 @@ func (b *buffer) identify() {
 		it.identify(next)
 		b.account(it, 1)
 	}
-	// the kept writes lack the ids, which a later command may name
+	// The writes that the nodes keep lack the new ids, which a later command may name.
 	if b.identified < b.summary.kept.upto {
 		b.summary.kept = kept{}
 	}

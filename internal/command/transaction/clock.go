@@ -14,14 +14,16 @@ type clock struct {
 	began juno.Millis // when the transaction began, by this machine's clock
 	seen  juno.Head   // the head that the last query found
 	now   juno.Millis // 0 until a statement asks
-	// before is the newest entry that is known to be earlier than now.
+	// before is the entry that the transaction was reading when now was chosen. Its commit time is
+	// earlier than now.
 	before juno.Index
 }
 
 func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 
-// Timed returns the context for a query. It has the time of the statement and, in a block, the time
-// of the transaction. implicit says that statements outside a block are one transaction, too.
+// Timed returns the context for a query, with the time of the statement and, in a block, the time
+// of the transaction. It returns ctx unchanged if the query needs neither. implicit says that the
+// statement is part of a larger transaction although no block is open.
 func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
 	if !query.MayReadClock(q) && s.buffer.count == 0 { // buffered writes show the time too
 		return ctx

@@ -13,7 +13,7 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// expectationsAtOnce is how many preconditions one command of an atomic batch has.
+// expectationsAtOnce is the largest number of preconditions in one command of an atomic batch.
 const expectationsAtOnce = 150
 
 // Commit ends a block, and sends its buffered writes atomically. It returns the outcome of their
@@ -48,6 +48,8 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		err = insertedRowConflict()
 	case isRefused(o):
 		err = refusedItem(v.culprit, o)
+	// A write of an explicit block repeated a reference. The block may have run before, so its
+	// other writes must not be reported as new; see reference.go.
 	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
 		err = repeatedWithOtherWrites(o.Index)
 	case len(s.awaited) > 0:
@@ -81,9 +83,13 @@ func (v *verdict) isRace() bool {
 	})
 }
 
-// commit sends the items of a buffer. separate says that each has a request number of its own.
+// commit sends the live items of a buffer, with the locks and preconditions that the block needs.
+// separate says that each item is to be a command with a request number of its own, rather than a
+// statement of one group. A refusal by the ledger is in the verdict, and not in the error.
 func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdict, err error) {
 	items := b.live()
+	// The log has the request number already. Send the logged text, with its nonce and
+	// preconditions, so that the ledger returns the first outcome.
 	if b.logged != "" && !separate {
 		if !sameWrites(b.logged, items) {
 			return v, s.errReused(b)
@@ -108,6 +114,8 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		v, err = s.sendItems(ctx, b, items, nil, separate)
 		release()
 	}
+	// The ledger reports a repeated reference with the same content as a success. For a unique item
+	// it is a duplicate key, unless the application has only resent its own numbered request.
 	if i := slices.IndexFunc(items, func(it *item) bool { return it.unique }); i >= 0 &&
 		v.Replayed && !isRefused(v.Outcome) &&
 		(b.request == 0 || !s.isRequest(ctx, v.outcomeOf(i))) {
@@ -172,6 +180,8 @@ func (s *Session) sendChecked(
 		if err == nil && v.Replayed && v.Index > at && !s.isRequest(ctx, v.Outcome) {
 			_, _, err = s.check(ctx, d) // the ledger checks no preconditions of a replay
 		}
+		// Retry only if a precondition of the transaction failed. In an atomic batch, a conflict
+		// with a culprit is the failure of that item's own condition.
 		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
 			return v, err
 		}
@@ -199,6 +209,8 @@ func (s *Session) sendItems(
 		v.items, v.culprit = items, items[0]
 		return v, err
 	}
+	// A request number, cosigners and a gas limit each apply to one command, so they rule out a
+	// batch.
 	oneCommand := !separate && (!s.batches() || b.request != 0 || b.untried)
 	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
 		return s.sendBatch(ctx, b.request, items, expect)
@@ -222,8 +234,9 @@ func (s *Session) sendItems(
 	return v.located(items), err
 }
 
-// fitsGroup reports whether items fit into one command, by size, gas and the length of their
-// values.
+// fitsGroup reports whether items fit into one command, by size, by gas and by the length of the
+// values that they return. Gas and values are known only from trials, so their limits have a
+// margin.
 func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 	if b.bytes > bytesMax {
 		return false

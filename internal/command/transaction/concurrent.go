@@ -6,17 +6,19 @@ import (
 	"sync/atomic"
 )
 
-// checkersMax bounds the additional queries of all commits of a server, because a node serves few
-// requests of one client at a time.
+// checkersMax limits the goroutines that check reads for all commits of a server, because a node
+// serves few requests of one client at a time.
 const checkersMax = 8
 
 // Concurrent is a Ledger that may allow several calls of Query at a time.
 type Concurrent interface {
-	// QueriesConcurrently reports whether the ledger allows that, and whether it saves round trips.
+	// QueriesConcurrently reports whether concurrent calls of Query are both allowed and
+	// worthwhile, which they are if each takes a round trip.
 	QueriesConcurrently() bool
 }
 
-// eachRead checks the recorded reads, and returns the error of the first that fails.
+// eachRead calls check for the recorded reads, concurrently if the ledger allows it. It starts no
+// further check after a failure, and returns the error of the earliest read that failed.
 func (s *Session) eachRead(check func(*recorded) error) error {
 	ledger, ok := s.ledger.(Concurrent)
 	concurrent := ok && ledger.QueriesConcurrently()

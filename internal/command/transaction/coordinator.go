@@ -37,8 +37,9 @@ type writers struct {
 	done  chan struct{} // not nil if a commit waits for them
 }
 
-// Admit precedes an ordinary write: it waits for the exclusive commits that came earlier. Sessions
-// call it themselves; so should whatever else writes through the same server.
+// Admit must be called before an ordinary write, and release after it. It waits for the exclusive
+// commits that came earlier. Sessions call it themselves; so should whatever else writes through
+// the same server.
 func (c *Coordinator) Admit(ctx context.Context) (release func(), err error) {
 	c.mu.Lock()
 	if c.writing == nil {
@@ -61,7 +62,8 @@ func (c *Coordinator) Admit(ctx context.Context) (release func(), err error) {
 	return release, nil
 }
 
-// exclusive waits for all writes that came earlier, and holds back later ones until release.
+// exclusive waits for the writes and exclusive commits that came earlier, and holds back later ones
+// until release is called. holdMax limits both the wait for ordinary writes and the hold.
 func (c *Coordinator) exclusive(ctx context.Context) (release func(), err error) {
 	mine := make(chan struct{})
 	release = sync.OnceFunc(func() { close(mine) })

@@ -22,7 +22,8 @@ type dependence struct {
 	// read has all keys that the recorded reads depend on, unless whole is set.
 	read  []statekey.Key
 	whole bool // the commit depends on the whole ledger
-	// valued has the keys that the values of commands depend on, if those values count as reads.
+	// valued has the keys from which commands computed the values that they returned. It is filled
+	// only at SERIALIZABLE, where such a value counts as the result of a read.
 	valued []statekey.Key
 }
 

@@ -5,21 +5,33 @@
 //
 // # Terms
 //
-// A block is the statements between BEGIN and COMMIT. An item is one command that a statement
+// A block is the statements between BEGIN and COMMIT. An implicit block is one that the front end
+// has opened around statements that a driver sent together. An item is one command that a statement
 // produces: a CALL, a row, or the postings of one journal entry. A plain item is one whose whole
-// effect follows from its text, such as an ordinary payment. A trial executes items on the nodes
-// without logging them, and reports a finding for each item that needs attention. A replay is a
-// command that repeats a used reference with the same content, and gets the first outcome. An
-// entry, where it is a juno.Index, is an entry of the log. A key is a statekey.Key. To pin a
-// program is to require that it moves the same money at COMMIT as in its trial.
+// effect follows from its text, such as an ordinary payment. An item is incomplete while its
+// postings do not balance, and live until it is dropped from the block.
+//
+// A trial executes items on the nodes without logging them, and reports a finding for each item
+// that needs attention. Its input is a list of steps (query.Step), each of which is a command or a
+// list of net changes of balances. An entry, where it is a juno.Index, is an entry of the log. A
+// key is a statekey.Key, which names a part of the ledger's state, such as one balance. A query is
+// confined if package reach can list the keys that its result depends on. To pin a program is to
+// require that it moves the same money at COMMIT as in its trial.
+//
+// Three things keep a retry from paying twice. A reference is a name that the application gives to
+// a journal entry, such as an invoice number. A payment id also names a payment, and can be used
+// once. A request number identifies a signed command of one client; the application may choose it,
+// and can then send the same command again. A replay is a command that repeats a used reference or
+// request number with the same content, and gets the first outcome.
 //
 // # Blocks
 //
-// The writes of a block are buffered. Each is normally tried first, after the writes before it: a
-// payment needs only their net changes of its own accounts, and for other commands the nodes keep
-// the writes of a long block. Queries read a snapshot plus the buffered writes (package query).
-// COMMIT sends them as one Group if they fit, and otherwise as an atomic batch. [Mode] says which
-// writes are not buffered. Each rules version has a protocol for these steps; rules.go chooses it.
+// The writes of a block are buffered. Each is normally tried first, after the writes before it. A
+// payment needs only their net changes of its own accounts (summary.go). For other commands in a
+// long block, the nodes keep the earlier writes in memory between trials (rules5.go). Queries read
+// a snapshot plus the buffered writes (package query). COMMIT sends them as one command, a Group,
+// if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are not
+// buffered. The rules version of the ledger decides the protocol for these steps; see rules.go.
 //
 // # Isolation
 //
@@ -29,7 +41,7 @@
 //
 //   - A command applies only if it moves the money that its trial moved.
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
-//     as in its snapshot.
+//     as in its snapshot. Such keys are called guarded.
 //   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
 //     again at the newest entry, and fails if a result differs. Otherwise it expects their keys to
 //     be as they are at that entry, or the whole ledger if package reach cannot name them. If

@@ -19,7 +19,8 @@ type effect struct {
 	// changes come from the text of a plain item, and from the trial of any other.
 	changes []query.Change
 
-	// The remaining fields come from the item's trial.
+	// The remaining fields come from the item's trial: the value that it returned, the gas that it
+	// used, and the entry after which it was tried. For sums, see amounts.
 	value   string
 	gas     uint64
 	moves   string         // the digest of what its programs moved
@@ -38,6 +39,7 @@ func effectOf(it *item) effect {
 	case it.Language == juno.LanguageJournal || it.Language == juno.LanguageHopper:
 		return effect{}
 	}
+	// The remaining languages have commands with fixed verbs, such as a transfer.
 	st, refusal := state.Parse(it.Language, it.Text)
 	switch {
 	case refusal != nil:
@@ -56,7 +58,8 @@ func effectOfStatement(st *journal.Statement) (e effect) {
 	case st.Verb == journal.Open && !st.Account.IfNotExists:
 		e.plain, e.opens = true, st.Account.Name
 	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
-		// not if forced: the sum of plain payments must stay within the floor
+		// A forced payment is not plain: it may take a balance below its floor, and the net change
+		// of plain payments must stay above the floor.
 		e.plain = !st.Entry.Force
 		for i := range st.Entry.Postings {
 			e.changes = append(e.changes, changeOf(&st.Entry.Postings[i]))
@@ -69,6 +72,8 @@ func changeOf(p *journal.Posting) query.Change {
 	return query.Change{Account: p.Account, Currency: p.Currency, Amount: p.Change()}
 }
 
+// changesOfRoute returns the changes of a statement that passes an amount along a list of accounts,
+// from each to the next. An adjustment changes only its one account.
 func changesOfRoute(st *state.Statement) (all []query.Change) {
 	change := func(account string, a juno.Amount) query.Change {
 		return query.Change{Account: account, Currency: st.Currency, Amount: a}

@@ -20,10 +20,13 @@ type item struct {
 	// entry is set if the item comes from an INSERT and is a Post. Code that changes it must clear
 	// Text, which finish then regenerates.
 	entry *journal.Entry
-	// postings says that further rows of postings may join the entry, and unnamed that they do so
-	// without giving a reference.
+	// postings says that the item comes from INSERT INTO postings, so that further rows may join
+	// its entry. unnamed says that the application gave the entry no reference; it stays set if one
+	// is generated later.
 	postings, unnamed bool
-	// unique says that a repeated reference is a duplicate, even with the same content.
+	// unique says that a repeated reference is a duplicate key, even with the same content. It is
+	// set for an inserted entry with a reference, unless RETURNING names the column replayed and
+	// the statement has no ON CONFLICT.
 	unique bool
 	// optional is set by ON CONFLICT DO NOTHING, and conflict is the column that the clause names,
 	// if any.
@@ -62,8 +65,8 @@ func (it *item) isAmbiguous() bool {
 	return it.replaces != nil && !it.replaces.incomplete() || it.isPeriodic()
 }
 
-// isPeriodic reports whether the postings of a reference are one balanced entry repeated several
-// times.
+// isPeriodic reports whether the item has a reference and balances, and its postings are one
+// sequence repeated several times, such as A, B, A, B.
 func (it *item) isPeriodic() bool {
 	if !it.postings || it.unnamed || it.incomplete() {
 		return false
@@ -102,12 +105,14 @@ func samePosting(p, q journal.Posting) bool {
 // continued reports whether the item has postings of an earlier statement.
 func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
 
-// defaults are the values of columns that RETURNING names and a row leaves out.
+// defaults are the values for columns that RETURNING names and a row leaves out.
 type defaults struct {
 	reference func() string // nil: none
 	date      journal.Date
 }
 
+// newItem returns the item for one row of a statement. statement is the statement's number in the
+// buffer, from 1.
 func newItem(w *juno.Write, row, statement int) (*item, error) {
 	c, entry, err := command.At(w, row)
 	it := &item{
@@ -123,8 +128,8 @@ func newItem(w *juno.Write, row, statement int) (*item, error) {
 	return it, nil
 }
 
-// join returns the entry to with the posting of a row added. It copies an entry of an earlier
-// statement, which a savepoint may need, and extends an entry of the same statement in place.
+// join adds the posting of row to the entry of the item to, and returns the resulting item. If to
+// belongs to an earlier statement, it is copied first, because a savepoint may need it unchanged.
 func join(to, row *item) (*item, error) {
 	if to.statement != row.statement {
 		entry, copied := *to.entry, *to

@@ -10,9 +10,9 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// writerWaitMax is how long a write waits for the locks of others, unless the session has a lock
-// timeout. Then it goes ahead, and their COMMIT fails: a program that has not asked for a lock
-// never hangs.
+// writerWaitMax is how long a write waits for the locks of others if the session has no lock
+// timeout. Then it goes ahead, and their COMMIT may fail. So an application that has not asked for
+// a lock never hangs.
 const writerWaitMax = 10 * time.Second
 
 var (
@@ -43,9 +43,9 @@ func (s *Session) acquire(
 // unlock releases the locks after the first n.
 func (s *Session) unlock(n int) { s.coordinator.locks.release(&s.locker, n) }
 
-// lockWritten locks the written keys in the given mode, the read keys in share mode, and keys that
-// are both exclusively. It goes on without a lock that would deadlock, or that it does not get in
-// time (writerWaitMax). The session's own lock timeout is an error.
+// lockWritten locks the written keys in the given mode and the read keys in share mode. A key that
+// is in both lists is locked exclusively. It goes on without a lock that would deadlock, or that it
+// does not get in time (writerWaitMax). It fails if the session's own lock timeout expires.
 func (s *Session) lockWritten(
 	ctx context.Context, written, read []statekey.Key, mode lockMode,
 ) error {
@@ -81,7 +81,8 @@ func (s *Session) lockWritten(
 	return nil
 }
 
-// locksOf returns the locks of some keys, in order.
+// locksOf returns the keys under which the given keys are locked, sorted. For example, a balance is
+// locked through its account.
 func locksOf(keys []statekey.Key) []statekey.Key {
 	locks := make([]statekey.Key, len(keys))
 	for i, k := range keys {

@@ -13,7 +13,7 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// lockedRowsMax is how many rows of one query are locked.
+// lockedRowsMax is the largest number of result rows of one query that are locked.
 const lockedRowsMax = 100_000
 
 // The warnings for a lock that is not taken.
@@ -24,8 +24,8 @@ const (
 		"for those rows nor skip them: COMMIT fails instead if the result has changed"
 )
 
-// Lock is LOCK TABLE, or a locking read of the catalog: COMMIT checks the reads that follow.
-// Outside a block it does nothing.
+// Lock implements LOCK TABLE and the start of a locking read. It takes no lock, but makes COMMIT
+// check the reads that follow. Outside a block it does nothing.
 func (s *Session) Lock() { s.locked = s.state != Idle }
 
 // LeftUnlocked reports whether the last Read has asked for locks that it could not take.
@@ -52,6 +52,8 @@ func (s *Session) lockRows(
 	// name, and all says that there is nothing else to lock.
 	skips := clause.Skip != [2]int{}
 	named, all := namedWithin(scope.From(ctx), rows)
+	// SKIP LOCKED has to leave busy rows out of the result, which only the loop below does. Listed
+	// says that the query can be rewritten to return the keys of its rows.
 	if skips && rows.Listed() {
 		named, all = nil, false
 	}
@@ -64,7 +66,10 @@ func (s *Session) lockRows(
 		q, err = s.inBlock(ctx, rows.Without(nil), rows.Query)
 		return q, "", err
 	}
-	// The rows are known only by reading them, and others may change them until they are locked.
+	// The rows are known only by reading them, and others may change them until they are locked. So
+	// read the keys and lock them, and repeat until a read finds only rows that are locked already.
+	// rows.Naming is the query for the keys, and rows.Without the user's query; both leave out the
+	// skipped rows.
 	for skipped := []reach.Row(nil); ; skipped = append(skipped, busy...) {
 		var found []reach.Row
 		var complete, fresh bool
@@ -83,6 +88,7 @@ func (s *Session) lockRows(
 		if err == nil && (fresh || len(busy) > 0) {
 			continue
 		}
+		// Warn unless some rows were locked by name or every row of the result had a key.
 		s.leftUnlocked = len(named) == 0 && (rows.Keyless || !complete)
 		// With SKIP LOCKED, a worker depends only on the rows that it took, and not on the rest of
 		// its queue.

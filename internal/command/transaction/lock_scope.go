@@ -13,7 +13,8 @@ import (
 // ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
 func (s *Session) ForbidLocks() { s.locksForbidden = true }
 
-// lockByName returns the lock that a session takes for a key that it has only named, if any.
+// lockByName returns the lock that a session takes for a key that it has named, for example in a
+// WHERE clause, and not read. ok is false if the session may not lock the key.
 //
 // The name of a reference does not say whose entry it is, so a limited session may not be allowed
 // to see it. Its lock is therefore qualified by the scope. Sessions of the same scope still wait
@@ -33,7 +34,8 @@ func lockByName(within scope.Scope, key statekey.Key) (_ statekey.Key, ok bool) 
 	return key, false
 }
 
-// namedWithin is Rows.Named for a session with a scope.
+// namedWithin returns the rows that a query's conditions name, with the locks that a session of the
+// given scope may take for them. all says that these locks cover every row of the query.
 func namedWithin(within scope.Scope, rows *reach.Rows) (visible []reach.Row, all bool) {
 	named, all := rows.Named()
 	for _, row := range named {
@@ -46,8 +48,9 @@ func namedWithin(within scope.Scope, rows *reach.Rows) (visible []reach.Row, all
 	return visible, all
 }
 
-// locksWithin returns the locks of a scope for some sorted keys, in order. A session can see the
-// references that it has written.
+// locksWithin returns the locks that a session of the given scope takes for some sorted keys, in
+// order. written says that the session writes the keys. It may then see a reference, and so takes
+// its unqualified lock too.
 func locksWithin(within scope.Scope, keys []statekey.Key, written bool) (locks []statekey.Key) {
 	if !within.Limited() {
 		return keys

@@ -6,7 +6,8 @@ import (
 )
 
 // observed is the set of accounts that a block at REPEATABLE READ may have shown to the
-// application. Only an update of those can be lost; other payments commute.
+// application. The application may have computed a payment from such a balance, so a concurrent
+// change of it would be a lost update. Payments of other accounts commute.
 type observed struct {
 	accounts map[statekey.Key]bool
 	all      bool

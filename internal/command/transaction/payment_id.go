@@ -19,7 +19,8 @@ func (it *item) skips(o juno.Outcome, repeats bool) bool {
 	case o.Result.Code == juno.CodeID:
 		return it.conflict != "reference"
 	}
-	// The ledger answers a repeated payment before it looks at the id.
+	// The reference is taken. ON CONFLICT (payment_id) covers that only for an exact repetition of
+	// a payment with an id: the ledger reports the repeated reference before it looks at the id.
 	return it.conflict != idColumn || repeats && it.id != ""
 }
 
@@ -35,9 +36,9 @@ func (b *buffer) repeatsEarlier(it *item) bool {
 	return false
 }
 
-// copies finds the rows under ON CONFLICT (payment_id) that equal an earlier row of the same trial.
-// The trial would report a conflict of their reference, and not of their id. It is keyed by the
-// item's text.
+// copies is a set of item texts. It finds the rows under ON CONFLICT (payment_id) that equal an
+// earlier row of the same trial. The trial would report a conflict of their reference, and not of
+// their id.
 type copies map[string]bool
 
 // add notes an item, and reports whether it is such a row.
@@ -69,8 +70,8 @@ func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer
 	return err
 }
 
-// nameReplays makes RETURNING give the id of the payment that a row repeats. The row's own id was
-// not used then.
+// nameReplays corrects the column payment_id of RETURNING for the rows that are replays. Such a row
+// made no payment, so it gets the id of the original payment instead of its own.
 func (s *Session) nameReplays(ctx context.Context, r *Result) error {
 	if !returns(r.write, idColumn) {
 		return nil

@@ -14,12 +14,13 @@ import (
 type protocol interface {
 	// try asks what the next items of a buffer would do after an entry, 0 for the newest.
 	try(ctx context.Context, b *buffer, at juno.Index) (report, error)
-	// see records that the application is about to be shown the first items items of the buffer, as
-	// they apply after the entry at.
+	// see records that the application is about to be shown the effects of b.items[:items], as they
+	// apply after the entry at.
 	see(ctx context.Context, b *buffer, at juno.Index, items int) error
 	// learn finds the keys of items that have had no trial.
 	learn(ctx context.Context, items []*item) error
-	// attach returns a query with the buffered writes.
+	// attach returns q with the buffered writes attached, so that it reads their effects. of is the
+	// parsed form of q.
 	attach(ctx context.Context, q juno.Query, of *reach.Query) (juno.Query, error)
 	// guards reports whether a key that is written at REPEATABLE READ must be as in the snapshot.
 	guards(k statekey.Key) bool

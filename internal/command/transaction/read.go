@@ -14,8 +14,8 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// Limits of the recorded reads of a block. One that exceeds them commits only if nothing at all
-// has changed since its first read.
+// These constants limit the recorded reads of a block. A block that exceeds them commits only if
+// nothing at all has changed since its first recorded read.
 const (
 	readsMax     = 1000
 	readBytesMax = 16 << 20
@@ -147,8 +147,8 @@ func (r *readSet) add(read *recorded) {
 // argBytes is about the size of a juno.Arg.
 const argBytes = 96
 
-// keys returns the sorted keys that the results depend on: no result changes unless one of them
-// does. whole says that there is no such list.
+// keys returns the sorted keys that the results depend on: no result changes unless one of the keys
+// does. whole says that there is no such list, because a query is not confined or was discarded.
 func (r *readSet) keys() (all []statekey.Key, whole bool) {
 	for _, read := range r.queries {
 		if !read.confined {
@@ -232,6 +232,7 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	if err == nil {
 		defer rows.Close()
 		var b []byte
+		// provisional is the log index that the rows of the buffered writes show in a result.
 		provisional := q.At + 1
 		if s.batches() {
 			provisional = math.MaxInt64
@@ -249,9 +250,9 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	return (*[sha256.Size]byte)(h.Sum(nil)), err
 }
 
-// appendRow encodes a row for a digest. On released nodes, a row that the buffered writes made or
-// changed shows the index after the snapshot. That index, its time and its transfer ids are
-// provisional, and are left out.
+// appendRow encodes a row for a digest. A row that the buffered writes made or changed has the log
+// index provisional. Its index, times and transfer id can differ between two runs of the query
+// without any conflict, so they are left out.
 func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
 	isProvisional := func(i int) bool {
 		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)

@@ -10,9 +10,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A command that repeats a reference is replayed only if it is the only write of its block.
-// Otherwise a block that is run twice would skip that command and apply the other writes again. In
-// a driver's batch it is also replayed beside payments that have a reference or an id of their own.
+// This file keeps a transaction that is run twice from paying twice. A command that repeats a
+// reference is accepted as a replay only if it is the only write of its block. Otherwise the second
+// run would skip that command and apply the other writes again. In an implicit block, such as a
+// driver's batch, a replay is also accepted beside payments that have a reference or an id of their
+// own.
 
 // repetition records that the ledger already had one of the writes, so the writes that were sent
 // with it may be repetitions too. Like the access mode, it outlasts an implicit block.
@@ -42,8 +44,9 @@ func (r *repetition) note(kind repetition, outcomes ...juno.Outcome) {
 	}
 }
 
-// checkRepeated refuses, after a repetition, items that have no protection against paying twice. A
-// request number protects only the command that it is given to.
+// checkRepeated refuses items that would pay twice if they were sent twice, once another write that
+// was sent with them has turned out to be a replay. The items of a buffer with a request number
+// pass, because the number protects them.
 func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
 	entry := cmp.Or(s.repeated.entry, st.Resent)
 	if entry == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
@@ -53,7 +56,8 @@ func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
 		entry).advise("Give each payment a reference, a payment_id or a request number.")
 }
 
-// paysUnnamed reports whether the item would pay again if it were sent again.
+// paysUnnamed reports whether the item is live, may move money, and has neither a reference nor an
+// id. Such an item would pay again if it were sent again.
 func (it *item) paysUnnamed() bool {
 	pays := it.entry != nil || len(it.changes) > 0
 	if !pays && it.moves == "" { // no trial has listed its changes
@@ -66,7 +70,8 @@ func (it *item) paysUnnamed() bool {
 	return pays && it.dropped == 0 && len(it.names()) == 0
 }
 
-// hasSeveralWrites reports whether the block, with a buffer, has more than one write.
+// hasSeveralWrites reports whether the items of b and the statements that the block has sent at
+// once are more than one write.
 func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }
 
 // mayReplay reports whether an item that repeats an entry is skipped, with the first outcome.
@@ -96,8 +101,10 @@ func repeatedWithOtherWrites(first juno.Index) error {
 const skipUsed = "To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING, or " +
 	"look it up in entry_references before a CALL."
 
-// refuseAfterReplay refuses a statement of a block whose first write was a replay. If the statement
-// is known to be new, the block must not commit as if it had been a duplicate.
+// refuseAfterReplay returns the error for a write that follows a replay in the same block. After
+// ROLLBACK TO, the application could mistake that error for a duplicate of this write, and commit
+// without it. So if there is a savepoint and a trial shows that the write is no duplicate, COMMIT
+// is made to fail too.
 func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
 	var b buffer
 	unnamed := func(it *item) bool { return len(it.names()) == 0 }
@@ -119,7 +126,7 @@ func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, other
 	for i := range r.Rows {
 		o := r.Rows[i].Outcome
 		switch {
-		// no replay of a reference
+		// The row is no replay of a reference; at most it is a resend of its own request number.
 		case !o.Replayed || isRefused(o) || st.Request != 0 && s.isRequest(ctx, o):
 		case others:
 			return repeatedWithOtherWrites(o.Index)

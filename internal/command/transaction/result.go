@@ -176,8 +176,8 @@ func (r *Result) sorted() *Result {
 	return r
 }
 
-// placedBy reports whether an outcome says where the item is in the log. After a replay, the first
-// use of a reference may be anywhere in its command.
+// placedBy reports whether the outcome o gives the item's position in the log. It does not for the
+// replay of a reference: the outcome names the first command, but the entry may be anywhere in it.
 func (it *item) placedBy(o *juno.Outcome) bool {
 	return o.Err == nil && !isRefused(*o) && o.Index != 0 &&
 		(!o.Replayed || it.entry == nil || it.unnamed)

@@ -29,7 +29,8 @@ func (s *Session) batches() bool { return s.rules >= juno.RulesAtomic }
 // returnsIDs reports whether RETURNING gives a payment an id also outside a transaction.
 func (s *Session) returnsIDs() bool { return s.rules >= juno.RulesParties }
 
-// reportsSums reports whether all nodes know query.Sum.
+// reportsSums reports whether the rules version guarantees that all nodes can report the sums of a
+// trial (query.Sum).
 func (s *Session) reportsSums() bool { return s.rules >= juno.RulesParties }
 
 // learnRules finds out the rules version of the ledger, once for each transaction.

@@ -12,8 +12,9 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// groupProtocol is the frozen protocol of rules version 3. A transaction is one group, and the
-// table trial executes all of it. Balances have versions, as in batchProtocol.
+// groupProtocol is the frozen protocol of rules version 3. A transaction is one group, and each
+// trial executes all of it, by a query of the table trial. Preconditions on the versions of
+// balances work as in batchProtocol.
 type groupProtocol struct{ batchProtocol }
 
 func (s groupProtocol) attach(
@@ -28,10 +29,14 @@ func (s groupProtocol) attach(
 	return query.Writes{Client: s.ledger.Client(), Time: s.time, Command: c.Text}.Attach(q), err
 }
 
+// widen implements protocol. No precondition of this version can name a read or the payments of a
+// program, so a commit that depends on either expects the whole ledger to be unchanged.
 func (s groupProtocol) widen(d *dependence, b *buffer) {
 	d.whole = s.reads.any() || s.seenItems(b) != nil
 }
 
+// sender implements protocol. If the application has seen the effects of a program, widen has made
+// the only precondition one on the whole ledger, and the commit gets a postcondition.
 func (s groupProtocol) sender(ctx context.Context, b *buffer, items []*item) (sendFunc, error) {
 	seen, err := s.pinOf(ctx, b)
 	if seen == nil {
@@ -72,6 +77,7 @@ func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r rep
 			f = alone
 		}
 	}
+	// The value of a successful trial belongs to the newest item.
 	if !isRefused(f.Outcome) && !f.Replayed {
 		f.item = items[len(items)-1]
 	}
@@ -112,7 +118,8 @@ func (s groupProtocol) tryAsRetry(ctx context.Context, it *item, m moment) (find
 // readsClock reports whether what an item does may depend on the commit time.
 func readsClock(it *item) bool { return !it.plain }
 
-// tryTogether asks what items would do as one command.
+// tryTogether asks what items would do as one command at the moment m. It stores the entry after
+// which they were tried in head.
 func (s groupProtocol) tryTogether(
 	ctx context.Context, items []*item, m moment, head *juno.Head,
 ) (f finding, err error) {
@@ -139,7 +146,8 @@ func (s groupProtocol) tryTogether(
 		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: m.at,
 	}
 	if slices.ContainsFunc(items, readsClock) {
-		// A trial has the time of the entry before it, which is old on an idle ledger.
+		// A trial has the time of the entry before it, which is old on an idle ledger. So attach a
+		// command without effect that has the wanted time.
 		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: m.time}.Attach(q)
 	}
 	rows, read, err := s.ask(ctx, q)

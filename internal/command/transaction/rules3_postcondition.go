@@ -25,12 +25,12 @@ const (
 	testsMax = 64
 )
 
-// deadlines are the candidates for how long a commit may take, in milliseconds. The first one after
-// which the programs still pay the same is used.
+// deadlines are the candidates for how long a commit may take, in milliseconds. The longest one
+// after which a trial of the programs still makes the same payments is used.
 var deadlines = []juno.Millis{30_000, 3000, 300}
 
-// sendSeen sends items with a postcondition for the first ones, which the application has seen. The
-// command expects the ledger to be unchanged after the entry at.
+// sendSeen sends items as one group, with a postcondition after the items of seen, whose effects
+// the application has seen. The command expects the ledger to be unchanged after the entry at.
 func (s groupProtocol) sendSeen(
 	ctx context.Context, b *buffer, items []*item, seen *pin, at juno.Index,
 ) (v verdict, err error) {
@@ -66,7 +66,8 @@ func (s groupProtocol) sendSeen(
 	return v.located(items), err
 }
 
-// deadline returns a time after a moment at which a pin still holds.
+// deadline returns a time after m.time at which the items of a pin still make the same payments. It
+// returns a serialization failure if none of the deadlines qualifies.
 func (s groupProtocol) deadline(ctx context.Context, p *pin, m moment) (juno.Millis, error) {
 	for _, delay := range deadlines {
 		later := moment{m.at, m.time + delay}
@@ -78,7 +79,9 @@ func (s groupProtocol) deadline(ctx context.Context, p *pin, m moment) (juno.Mil
 	return 0, movesOtherMoney()
 }
 
-// balanceTests returns an expression for each balance that rows of the table trial change.
+// balanceTests takes the rows (what, item, after) of the table trial. For each changed balance,
+// except in the system's accounts, it returns an expression that compares the balance with its
+// value after the trial.
 func balanceTests(rows [][]juno.Value) (all []string) {
 	for _, row := range rows {
 		name, isBalance := strings.CutPrefix(row[1].Text, "bal/")
@@ -132,7 +135,8 @@ func withoutPostcondition(all []journal.Statement) []journal.Statement {
 	})
 }
 
-// renumber makes the result of a group count only the application's statements.
+// renumber corrects the statement numbers in the message and the value of a group's result, so that
+// they do not count the postcondition. postcondition is its index in the group.
 func renumber(r *juno.Result, postcondition int) {
 	own := func(statement int) int {
 		if statement < postcondition {

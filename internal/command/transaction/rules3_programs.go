@@ -10,10 +10,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Below juno.RulesAtomic no precondition can name the money that a program moves. So its trial is
-// repeated when the block goes on at a later entry, and the commit expects the ledger to be
-// unchanged after the last such entry. A busy ledger can defeat that, so it is only done if the
-// application has seen something that the amounts could contradict.
+// This file pins programs for groupProtocol. Below juno.RulesAtomic no precondition can name the
+// money that a program moves. So its trial is repeated whenever the block goes on at a later entry,
+// and the commit expects the ledger to be unchanged after the last such entry. On a busy ledger
+// that can fail, so it is only done if the block has run a query or has been shown the value of a
+// command.
 
 // moment is the entry after which a trial runs, 0 for the newest, and its commit time.
 type moment struct {
@@ -21,7 +22,8 @@ type moment struct {
 	time juno.Millis
 }
 
-// sight records that the first items items of a buffer have passed a trial at a moment.
+// sight records that buffer.items[:items] have passed a trial at a moment, whose results the
+// application may have seen.
 type sight struct {
 	moment
 	items int

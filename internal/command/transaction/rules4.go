@@ -57,6 +57,7 @@ func (s batchProtocol) stepsToRead(
 	if accounts, ok := of.Balances(); ok && !b.untried {
 		return b.stepsFor(accounts), nil
 	}
+	// A payment must have its id before the application can see it.
 	if showsPayments(q.Text) {
 		b.identify()
 	}
@@ -86,6 +87,8 @@ func showsPayments(text string) bool {
 
 func (s batchProtocol) guards(k statekey.Key) bool { return s.observed.has(k) }
 
+// widen implements protocol. A precondition of this version can name only accounts, so a read of
+// any other key makes the commit depend on the whole ledger.
 func (batchProtocol) widen(d *dependence, _ *buffer) {
 	d.whole = d.whole || !statekey.AreAccounts(d.read)
 }
@@ -96,6 +99,9 @@ func (s batchProtocol) sender(ctx context.Context, b *buffer, items []*item) (se
 	}, nil
 }
 
+// preconditions implements protocol. It expects the versions of the guarded balances and a digest
+// of each account that was read. An account for which the client gets no digest makes the commit
+// depend on the whole ledger.
 func (s batchProtocol) preconditions(
 	ctx context.Context, d *dependence, at juno.Index,
 ) ([]journal.Expectation, error) {

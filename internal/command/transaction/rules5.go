@@ -16,8 +16,8 @@ import (
 type keyProtocol struct{ batchProtocol }
 
 // repeatedMax is how many earlier commands the trial of a statement may execute again. Beyond that,
-// the nodes are asked to keep the writes. Most transactions are shorter, and so leave nothing on a
-// node.
+// the nodes are asked to keep the writes of the block in memory, so that the next trial can
+// continue from them. Most transactions are shorter, and so leave nothing on a node.
 const repeatedMax = 16
 
 // kept identifies the writes that the nodes hold for the first upto items of a buffer. The zero
@@ -31,13 +31,16 @@ func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report,
 	return b.tryNext(func(items []*item) ([]finding, juno.Head, error) {
 		keys := slices.ContainsFunc(items, func(it *item) bool { return !it.plain })
 		m := b.summarize()
+		// A trial executes the first m.exact items again, or all tried items if a new one is not
+		// plain.
 		if len(items) == 0 || m.exact <= repeatedMax && (!keys || b.tried <= repeatedMax) {
 			r := query.Report{Keys: keys, Sums: keys && p.reportsSums()}
 			return p.trySteps(ctx, r, b.stepsBefore(items), items, at)
 		}
 		resumed := m.kept.upto > 0
 		found, head, err := p.tryAfterKept(ctx, b, items, at)
-		// the kept writes may be lost or outdated, so start afresh
+		// The nodes may have lost the kept writes, or those may be outdated. The failure has reset
+		// m.kept, so the second call sends all items.
 		if err != nil && resumed && ctx.Err() == nil {
 			return p.tryAfterKept(ctx, b, items, at)
 		}
@@ -45,7 +48,9 @@ func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report,
 	})
 }
 
-// tryAfterKept tries items after the kept writes, and adds the tried items to those.
+// tryAfterKept tries items after the writes that the nodes keep, and asks the nodes to keep the
+// result. It also sends the tried items that the kept writes do not cover yet. After an error the
+// buffer has no kept writes.
 func (p keyProtocol) tryAfterKept(
 	ctx context.Context, b *buffer, items []*item, at juno.Index,
 ) ([]finding, juno.Head, error) {
@@ -62,7 +67,7 @@ func (p keyProtocol) tryAfterKept(
 	return found, head, err
 }
 
-// learn tries the items that are sent without a trial. The ledger reports a refusal.
+// learn implements protocol by a trial. It ignores a refusal, which the commit will report.
 func (p keyProtocol) learn(ctx context.Context, items []*item) error {
 	found, _, err := p.trySteps(ctx, query.Report{Keys: true}, nil, items, 0)
 	for _, f := range found {
@@ -73,6 +78,8 @@ func (p keyProtocol) learn(ctx context.Context, items []*item) error {
 	return err
 }
 
+// attach implements protocol. In a long block it saves the nodes from executing every item again: a
+// query that no item can affect gets no writes, and a query of balances gets sums.
 func (p keyProtocol) attach(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (juno.Query, error) {
@@ -87,11 +94,14 @@ func (p keyProtocol) attach(
 	return p.batchProtocol.attach(ctx, q, of)
 }
 
-// guards reports whether a concurrent change of a written key could be lost.
+// guards reports whether a concurrent change of a written key could be lost: the block overwrites
+// the key, or the application may have read it.
 func (p keyProtocol) guards(k statekey.Key) bool {
 	return k.Overwritten() || p.observed.has(k) && k != statekey.Labels
 }
 
+// widen implements protocol. At SERIALIZABLE, the value that a command has returned counts as a
+// read of the keys that the command read.
 func (p keyProtocol) widen(d *dependence, _ *buffer) {
 	for _, it := range d.items {
 		if p.level == Serializable && it.keys != nil && it.value != "" {
@@ -136,7 +146,8 @@ func (p keyProtocol) preconditions(
 	return expect, err
 }
 
-// states returns the digests of the keys that the client may read.
+// states returns a digest of the state of each key at an entry. It omits the keys that the client
+// may not read.
 func (p keyProtocol) states(
 	ctx context.Context, keys []statekey.Key, at juno.Index,
 ) (map[statekey.Key]string, error) {

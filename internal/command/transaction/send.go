@@ -107,7 +107,8 @@ func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, j
 	return rows[0][0].Text, juno.Index(rows[0][1].Integer), nil
 }
 
-// errReused refuses a block under the number of a logged command with other writes.
+// errReused returns the error for a block whose request number belongs to a logged command with
+// other writes. Number has set the snapshot to the entry before that command.
 func (s *Session) errReused(b *buffer) error {
 	return fail("23505", "request number %d was used by entry %d, for other writes", b.request,
 		s.snapshot+1).advise("If this is a retry, the table commands has the outcome of the " +

@@ -46,10 +46,11 @@ const savepointsMax = 1000
 // Session is the transaction state of one connection or shell. It is not safe for concurrent use.
 // Rollback releases its locks.
 type Session struct {
-	ledger       Ledger
-	coordinator  *Coordinator
-	locker       locker
-	lockTimeout  time.Duration
+	ledger      Ledger
+	coordinator *Coordinator
+	locker      locker
+	lockTimeout time.Duration
+	// leftUnlocked is the result of LeftUnlocked.
 	leftUnlocked bool
 	repeated     repetition
 	access
@@ -73,7 +74,7 @@ type block struct {
 	read     bool       // a statement has read
 	snapshot juno.Index // the entry that statements read at; 0 until it is taken
 	buffer   buffer
-	// the time of the newest write, which trials and reads take as the commit time
+	// time is the wall clock at the newest write. Trials and reads take it as the commit time.
 	time       juno.Millis
 	savepoints []savepoint
 	locked     bool // set by LOCK TABLE or a locking read
@@ -81,11 +82,12 @@ type block struct {
 	observed   observed
 	applied    []span // writes that were sent at once
 	awaited    []awaited
-	// blamed is the error that COMMIT returns after a write has failed because of an earlier one.
-	// Without it, ROLLBACK TO would let the application skip a valid write, as if that had been
-	// refused.
+	// blamed, if it is set, is the error that COMMIT returns. It is set when a statement fails
+	// because of an earlier write of the block. Without it, ROLLBACK TO would let the application
+	// skip a valid write, as if that had been refused.
 	blamed error
-	// triedAhead says that one node has tried a write, perhaps at an entry after the snapshot.
+	// triedAhead says that a single node has tried a write, perhaps at an entry after the snapshot;
+	// see trial_nearby.go.
 	triedAhead bool
 }
 

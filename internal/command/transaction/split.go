@@ -32,6 +32,8 @@ func Split(w *juno.Write) (c Commands, err error) {
 // CheckGrowing refuses a statement that cannot become one atomic batch, before all of its rows are
 // in memory. textBytes is the size of its Texts.
 func CheckGrowing(w *juno.Write, textBytes int) error {
+	// The rows of one entry each repeat its reference and its memo, and the command has them once.
+	// So the size is a low estimate, and the number of commands is not known yet.
 	if w.Into == "postings" { // the rows of an entry repeat its reference and its memo
 		return submit.CheckAtomic(0, max(16*len(w.Texts), textBytes/4))
 	}

@@ -18,10 +18,14 @@ type summary struct {
 	// it.
 	exact int
 	used  map[uniqueName]*item // the item that has used each reference and id
-	// changes and opened describe the items from exact on.
+	// changes has the net changes of the items from exact on. opened has the items among them that
+	// open accounts, by lookalike.Skeleton of the name, so that a trial also finds a name that only
+	// looks the same.
 	changes map[string][]query.Change // by account
 	opened  map[string]*item          // by the skeleton of the name
 
+	// kept identifies the writes that the nodes hold for the next trial, and amounts is the
+	// corresponding summary for queries.
 	kept    kept
 	amounts amounts
 	// written has the locks of all keys that the first writtenItems items write or create.
@@ -114,7 +118,8 @@ func (b *buffer) stepsFor(accounts []string) []query.Step {
 	return steps
 }
 
-// writesAny reports whether the tried items can change the result of a query of some keys.
+// writesAny reports whether the tried items may change the result of a query that is confined to
+// the given keys.
 func (b *buffer) writesAny(keys []statekey.Key) bool {
 	m := b.summarize()
 	if m.written == nil {

@@ -42,8 +42,9 @@ type finding struct {
 	payments, balances []string
 }
 
-// admit tries the items that were not tried yet, and drops the ones that are to be skipped. It
-// returns the findings of the replays among those.
+// admit tries the items of a buffer that were not tried yet. It drops the rows that ON CONFLICT
+// skips and the permitted replays, and returns the findings of those replays. Any other refusal is
+// an error.
 func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err error) {
 	for b.tried < len(b.items) {
 		at, err := s.trialEntry(ctx, b)
@@ -57,6 +58,8 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		if err := s.protocol().see(ctx, b, r.at.Index, r.upto); err != nil {
 			return nil, err
 		}
+		// If a write that had passed before is refused at the newer entry, keep the old snapshot,
+		// at which it still applies.
 		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
 			return isRefused(f.Outcome) && (f.earlier || f.item == nil)
 		})
@@ -106,6 +109,8 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 				it.entry.Reference)
 		}
 		return s.refuse(ctx, b, f, at)
+	// ON CONFLICT cannot skip the entry, because an earlier statement has reported some of its
+	// postings as inserted.
 	case it.continued():
 		return insertedRowConflict()
 	default:
@@ -125,7 +130,8 @@ func (s *Session) trialEntry(ctx context.Context, b *buffer) (juno.Index, error)
 	return s.Snapshot(ctx)
 }
 
-// moves reports whether each statement takes a new snapshot.
+// moves reports whether the snapshot moves forward with each statement, as at READ COMMITTED. It
+// does not in a resend, which reads just before its logged command.
 func (s *Session) moves(b *buffer) bool {
 	return s.state != Idle && !s.level.fixed() && b.logged == ""
 }
@@ -152,7 +158,9 @@ func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Inde
 	return e
 }
 
-// tryNext passes the next items of a buffer to a trial.
+// tryNext calls try with the next untried items, as many as fit into one trial. It does not pass on
+// an item that is known to repeat the reference or the id of an earlier one, but makes its finding
+// itself.
 func (b *buffer) tryNext(try func([]*item) ([]finding, juno.Head, error)) (r report, err error) {
 	copies := copies{}
 	var items []*item
@@ -261,7 +269,8 @@ func probing(items []*item) (all []*item) {
 	return all
 }
 
-// probed returns the item that a probe stands for, and any other item as it is.
+// probed returns the item that a probe stands for, and any other item as it is. A probe is
+// recognized by having no statement number.
 func (it *item) probed() *item {
 	if it != nil && it.statement == 0 {
 		return it.replaces

@@ -28,8 +28,10 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, er
 	return report{upto: r.upto}, nil
 }
 
-// commitDecides reports whether the trial of the next items can only pass them as they are, or fail
-// the whole transaction. A savepoint, ON CONFLICT or a replay would let it go on without them.
+// commitDecides reports whether it is safe to leave a refusal of the untried items to COMMIT. That
+// is so if they are inserted entries whose trial can only pass them as they are, or fail the whole
+// transaction. With a savepoint, ON CONFLICT or a possible replay, the transaction could go on
+// without them.
 func (s *Session) commitDecides(b *buffer) bool {
 	if s.state != Open || b != &s.buffer || !s.batches() || len(s.savepoints) > 0 ||
 		b.independent || b.request != 0 || b.summarize().exact > 0 {

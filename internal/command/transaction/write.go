@@ -91,6 +91,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
+	// A write may not follow a replay, except in an implicit block; see reference.go.
 	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
 		return nil, s.refuseAfterReplay(ctx, &st)
 	case buffered:
@@ -111,7 +112,8 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	return r, err
 }
 
-// chooseMode puts the mode that is in force into a statement, and reports whether it is buffered.
+// chooseMode sets st.Mode to the mode that is in force and sets st.returnsStatus. It reports
+// whether the statement is buffered until COMMIT, rather than sent at once.
 func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
 	// One row outside a block is the same in all modes, so it does not wait for a query.
 	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || ReturnsAll(st.Write) {
@@ -122,12 +124,13 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 	// Drivers add RETURNING * by themselves, and do not look at the status.
 	st.returnsStatus = returns(st.Write, "status", "error_code") &&
 		(!s.batches() || !ReturnsAll(st.Write))
+	// column is a column of RETURNING that forces the statement to commit now, or "".
 	column := needsCommit(st.Write)
 	if st.Awaited || st.Mode == Strict && !st.Implicit && ReturnsAll(st.Write) {
 		column = "" // it is NULL until the commit
 	}
 	hint := returnID
-	// without batches, a payment's id is its log position
+	// Without batches, a payment's id is its log position.
 	if !s.batches() && returns(st.Write, idColumn) {
 		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
 	}
@@ -220,6 +223,8 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 
 // writeBuffered adds a statement to the block.
 func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
+	// A deferred statement is not tried now. That requires that its result does not depend on the
+	// trial: it is an INSERT, and ON CONFLICT cannot skip any of its rows.
 	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
 		!st.Awaited && s.batches()
 	if !deferred {
@@ -287,7 +292,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 		return err
 	}
 	date, identifies := journal.DateOf(s.time), returns(st.Write, idColumn) || b.logged != ""
-	// the commit supplies both, and a retry must be the same command
+	// The commit supplies the date and the id of an awaited row. Generating them here would make a
+	// retry a different command.
 	if st.Awaited && b.independent {
 		date, identifies = 0, false
 	}
@@ -313,7 +319,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	return s.lockGuarded(ctx, b.items[first:])
 }
 
-// lockGuarded locks the keys of new items if any other write of them would fail the transaction.
+// lockGuarded locks the guarded keys of new items at REPEATABLE READ, where a concurrent write of
+// them would fail the transaction. If the block has no snapshot yet, it takes one after the wait.
 func (s *Session) lockGuarded(ctx context.Context, items []*item) error {
 	if s.level != RepeatableRead {
 		return nil
@@ -339,7 +346,8 @@ func (s *Session) admitStatement(ctx context.Context, st *Statement) ([]finding,
 	return replays, s.checkRepeated(st, b, b.items)
 }
 
-// Settle tries the writes that were deferred. An error that is about one of them has its number.
+// Settle tries the writes whose trial was deferred; see Statement.Deferred. If one is refused,
+// Error.Write has the number of its statement.
 func (s *Session) Settle(ctx context.Context) error {
 	_, err := s.admit(ctx, &s.buffer)
 	return err

@@ -26,12 +26,13 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := s.checkWords(ctx, b.items); err != nil {
 		return nil, err
 	}
+	// byRows says that the mode lets the rows apply one by one, and checked that the write depends
+	// on what the block has read.
 	byRows := b.count == 1 || st.Mode == Immediate ||
 		st.Mode == Atomic && (!s.batches() || st.returnsStatus)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
-	// byRows says that the mode lets the rows apply one by one, and checked that the write depends
-	// on what the block has read. separate says that each row has its own request number. In the
-	// mode Atomic it does, as it would if it were sent by itself.
+	// separate says that each row has its own request number. In the mode Atomic that normally
+	// holds even if the rows apply atomically, as it would if each were sent by itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
 	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
 		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).
@@ -100,7 +101,8 @@ func (s *Session) writeWhole(
 		case err != nil:
 			return nil, err
 		case v.isRace() && st.Request == 0 && attempt < attemptsMax:
-			// try again: the application has not been told that the row is new
+			// Try again, so that ON CONFLICT skips the row. The application has not been told yet
+			// that the row is new.
 			b.tried, b.summary = 0, summary{}
 			continue
 		case v.isRace():
@@ -129,6 +131,8 @@ func (s *Session) filterRows(
 	mayReplay := separate && slices.ContainsFunc(b.items, func(it *item) bool {
 		return it.entry != nil && !it.unnamed && !it.unique
 	})
+	// A statement that needs several batches is tried too, so that a refusal is normally found
+	// before any part is committed.
 	tries := st.SkipConflicts || mayReplay || separate && checkBatch(b.count, b.bytes) != nil
 	if st.Request != 0 && (tries || !separate) {
 		var index juno.Index
