@@ -22,6 +22,8 @@ func (p *Program) Complete(line string) []Candidate {
 	value := false // the next word is the value of a flag
 	for i, word := range words {
 		switch {
+		// Skip the program's name, the value of a flag, and "help", which takes the same
+		// subcommands.
 		case i == 0, value, i == 1 && word == "help":
 			value = false
 		case strings.HasPrefix(word, "-"):

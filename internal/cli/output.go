@@ -46,8 +46,9 @@ func File(stream io.Writer) *os.File {
 	return file
 }
 
-// verdict returns the error that a subcommand ends with, given the one that it returned. A failed
-// write turns success into failure, and leaves every other exit code as it is.
+// verdict returns the error that a subcommand ends with, given the one that it returned. After a
+// failed write, it prints a message unless the pipe was closed. It then replaces success, or an
+// error that has no other cause than that write, by an exit code. Any other error stays as it is.
 func (o *checkedOutput) verdict(returned error, path string, messages io.Writer) error {
 	o.mu.Lock()
 	failed := o.err

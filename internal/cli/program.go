@@ -36,6 +36,8 @@ func (p *Program) Run(ctx context.Context, c Console, args []string) ExitCode {
 	path, err := p.call(ctx, c, args)
 	err = out.verdict(err, path, c.Err)
 	switch {
+	// There is nothing to print: a subcommand that returns an ExitCode has printed its own
+	// messages.
 	case err == nil, errors.As(err, new(ExitCode)):
 	case isUsage(err):
 		fmt.Fprintf(c.Err, "%s: %v\nsee: %s help%s\n", path, err, p.Name, path[len(p.Name):])

@@ -21,7 +21,7 @@ var errTwoReadings = &juno.RefusalError{
 //
 // In the language Hoplite, a text may begin with a memo, which juno.CodeMark separates from the
 // code. The mark can also occur in a comment or a string of a program. So Language returns a
-// *juno.RefusalError if the text can be read both as a memo with a command and as a program or a
+// *juno.RefusalError if the text has two readings: as a memo with a command, and as a program or a
 // journal command (docs/RECEIPTS.md). That never happens for a text from juno.TransferText, or for
 // a canonical text without a program.
 func Language(text string) (juno.Language, error) {
@@ -50,14 +50,16 @@ func SignedLanguage(text string) (juno.Language, error) {
 	return language, nil
 }
 
-// breaksLine reports whether what follows a memo is a transfer with one of the line breaks by which
-// juno.TransferText says that the memo is no program.
+// breaksLine reports whether the text after a memo is a transfer that has a line break before its
+// verb or before its last parenthesis. juno.TransferText adds such a break after a memo that
+// resembles a program, to show that the transfer is meant.
 func breaksLine(rest string) bool {
 	return strings.HasPrefix(rest, "\n"+juno.VerbTransfer) ||
 		strings.HasPrefix(rest, juno.VerbTransfer) && strings.HasSuffix(rest, "\n)")
 }
 
-// afterMemo matches a transfer, an AdjustAccount, or, in its group, the beginning of a program.
+// afterMemo matches a whole transfer, a whole AdjustAccount, or the beginning of a program. Its
+// only subexpression is the program's opening parenthesis.
 var afterMemo = sync.OnceValue(func() *regexp.Regexp {
 	const blank, quoted = `[ \t\r\n]`, `"(?:[^"\\]|\\.)*"`
 	return regexp.MustCompile(`(?s)^` + blank + `*(?:` +

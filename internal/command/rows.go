@@ -16,10 +16,13 @@ func Call(w *juno.Write, c Parsed) *juno.Write {
 	return w
 }
 
-// At returns the command of row i of a write, from 0. If the row is a Post that an INSERT into
-// transfers or postings has made, At returns its journal entry instead, and c.Journal is nil. The
-// caller may change the entry, for example to add a date, and then makes the command with [Of]. If
-// it changes nothing and c.Text is not empty, it can use that text.
+// At returns row i of a write, from 0, in one of two forms.
+//
+// If the row is a Post that an INSERT into transfers or postings has made, entry is its journal
+// entry, and c.Journal is nil. The caller may change the entry, for example to add a date, and then
+// makes the command with [Of]. If it changes nothing and c.Text is not empty, it can use that text.
+//
+// For any other row, c is the command and entry is nil.
 func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	var r *Row
 	if rows := *written.Of[juno.Amount](w); i < len(rows) && rows[i].Text == w.Texts[i] {
@@ -41,7 +44,10 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
 		return Parsed{}, &c.Journal.Statements[0].Entry, nil
 	}
-	if r != nil && r.Tagged { // the Post is invalid if its tags exceed a limit
+	// Read keeps a syntax error in c.Invalid, for the ledger to refuse. But the text of this row
+	// was generated, and is invalid if its tags exceed a limit, so report that as an error of the
+	// INSERT.
+	if r != nil && r.Tagged {
 		if _, invalid := journal.Parse(r.Text); invalid != nil {
 			err = &juno.QueryError{Message: "tags: " + invalid.Cause, Code: "22023", Offset: -1}
 		}

@@ -68,8 +68,8 @@ func (l *Log) logger(w io.Writer, o *slog.HandlerOptions) *slog.Logger {
 	return slog.New(slog.NewTextHandler(w, o))
 }
 
-// Write takes whole lines of plain text, and never blocks or fails. In JSON they become the events
-// "warning", if they begin with "warning: ", and "message".
+// Write takes whole lines of plain text, and never blocks or fails. In JSON, the text of each call
+// becomes one event: "warning" if it begins with "warning: ", and otherwise "message".
 func (l *Log) Write(b []byte) (int, error) {
 	if text, warns := strings.CutPrefix(string(b), "warning: "); warns {
 		l.print(slog.LevelWarn, "warning", text, b)

@@ -35,10 +35,13 @@ func Chosen(session uint64) uint64 { return chosen | session&sessionMask }
 // IsAutomatic reports whether a command has the tag of an automatic number.
 func IsAutomatic(expires uint64) bool { return automatic <= expires && expires < end }
 
-// Repeats reports whether a command with the tag again can be a retry of one with the tag first. A
-// session never picks a number that its caller has chosen. So if first is a session's chosen tag
-// and again is its automatic tag, the caller's retry of a call has overtaken the call itself. That
-// counts as a repeat, or the session would mistake the refusal for the outcome of its retry.
+// Repeats reports whether a command with the tag again can be a retry of the command with the tag
+// first, given that both have the same request number and text. A command with an automatic number
+// repeats only a command of its own session; any other command repeats every one.
+//
+// The first command of that session may have the chosen tag. A session never picks a number that
+// its caller has chosen, so the caller's retry of a call must then have overtaken the call itself.
+// That counts as a repeat, or the session would mistake the refusal for the outcome of its retry.
 func Repeats(first, again uint64) bool {
 	return !IsAutomatic(again) || again == first || Chosen(again) == first
 }
@@ -60,7 +63,8 @@ func (a Audience) Includes(session uint64) bool {
 	return a == 0 || a == Audience(Chosen(session))
 }
 
-// DeadlineMax is the latest deadline of a deal, in milliseconds: the end of the year 9999.
+// DeadlineMax is the latest deadline of a deal (see package deal), in milliseconds: the end of the
+// year 9999.
 const DeadlineMax = 253_402_300_799_999
 
 const deal = 5 << 48

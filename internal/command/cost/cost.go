@@ -32,8 +32,9 @@ const (
 	GuardsFirst, GuardsPerByte = 4_000, 16
 	// guardSpeed is how many times faster the gas of guards is spent than the slowest kind of gas.
 	guardSpeed = 4
-	// densePerByte is the cost of a byte of text in a list of statements, postings or accounts. The
-	// first shortBytes of a command are covered by the allowance of its guards, or by likelyFirst.
+	// densePerByte is the cost of a byte of text in a list of statements, postings or accounts.
+	// Estimate counts the first shortBytes of a command at 1 each, because the allowance for its
+	// guards covers them. likelyFirst is the fixed cost of a command in Likely.
 	densePerByte, shortBytes, likelyFirst = 8, 128, 150
 	// signature is the cost of verifying a cosigner.
 	signature = 1_000
@@ -109,8 +110,9 @@ func nextCandidate(text string, i int) int {
 
 var firstBytes, secondBytes = wordsAt(0), wordsAt(1)
 
-// wordsAt returns a table with a bit set for each byte value. A bit stands for a quote, "Do" or one
-// of variableWords, and is set if that word allows the byte at position i.
+// wordsAt returns a table that maps each byte value to a set of words, as a bit mask. The words are
+// a quote, "Do" and variableWords. A word is in the set if it has that byte at position i, or is
+// too short to have any.
 func wordsAt(i int) (words [256]uint16) {
 	for n, word := range append([]string{`"`, "Do"}, variableWords...) {
 		for c := range words {
@@ -183,8 +185,9 @@ func Amendments(c *juno.Command) (n int) {
 	return n
 }
 
-// Likely returns what a command that is not Variable costs at most, unless it tests large guards,
-// creates an element with every few bytes, or amends a large entry.
+// Likely returns an upper bound for the cost of an ordinary command that is not Variable. A command
+// can exceed it if it tests large guards, creates an element of the state with every few bytes of
+// its text, or amends a large entry.
 func Likely(c *juno.Command) int {
 	return likelyFirst + densePerByte*len(c.Text) + amendLikely*Amendments(c)
 }
@@ -230,5 +233,6 @@ const (
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
 )
 
-// IsStep reports whether entries of a type end the pending entries that are due.
+// IsStep reports whether log entries of a type are steps, which expire or capture the pending
+// entries whose deadline has passed.
 func IsStep(t juno.EntryType) bool { return t == juno.EntryNoop || t == juno.EntryTermStart }

@@ -11,8 +11,8 @@ const (
 	roundTime = 20 * time.Millisecond
 )
 
-// NextSteps returns the size of the next round, given the size and the duration of a round that
-// left a backlog.
+// NextSteps returns the number of steps in the next round, given the size and the duration of a
+// round that left a backlog. It aims at roundTime, and at most doubles the size.
 func NextSteps(steps int, took time.Duration) int {
 	fit := int64(steps) * int64(roundTime) / int64(max(took, 1))
 	return int(max(1, min(fit, 2*int64(steps), StepsMax)))

@@ -17,11 +17,12 @@ import (
 // Never is the deadline of a deal that has none: the last millisecond of the year 9999.
 const Never juno.Millis = calltag.DeadlineMax
 
-// expired is the expiry index of a proposal. It keeps its cosignatures from being of any use for an
-// ordinary command.
+// expired is the value of Expires in a proposal: log index 1, which has always passed. So nobody
+// can use the cosignatures of a proposal for an ordinary command.
 const expired = 1
 
-// Proposal is a deal as its parties pass it on. Its Request holds the deadline.
+// Proposal is a deal as its parties pass it on. It has no request number yet; its field Request
+// holds the deadline, as a calltag.Deal. Numbered moves that to Expires, and Of moves it back.
 type Proposal struct{ juno.Command }
 
 // New returns the proposal of a command that names its cosigners.

@@ -10,12 +10,14 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
-// result. It also precedes the facts of Resolved. All else follows from the text, so a command
-// without any of these has no effects.
+// OpStatement is the kind of a heading in the effects of a result: the operations after it belong
+// to one statement. A Reverse, a Capture and a program get a heading, and so does a statement with
+// facts in Resolved. What other statements did follows from their text, so a command that has only
+// those has no effects.
 //
-// Its Version is the place of the statement in the command. Its Name and Value are the reference
-// and the client of Applied.Refunded, if that is set. For a Capture, its Name is Resolved.Stored.
+// The heading reuses the fields of hopper.Op. Its Version is the place of the statement in the
+// command. Its Name and Value are the reference and the client of Applied.Refunded, if that is set.
+// For a Capture, its Name is Resolved.Stored.
 const OpStatement hopper.OpKind = "statement"
 
 // These operations can follow an OpStatement since juno.RulesParties. They record Resolved.Found
@@ -91,7 +93,7 @@ func (a *Applied) AppendHeading(ops []hopper.Op, place int) []hopper.Op {
 }
 
 // VerbReader returns the memo and the operations of a command that was applied and is neither a
-// journal command nor a program. Package db/state knows those languages.
+// journal command nor a program, such as a plain transfer. Package db/state knows those languages.
 type VerbReader func(text string) (memo string, ops []hopper.Op)
 
 // Executed returns what a command of juno.LanguageJournal did, given its result as it is stored,
@@ -119,6 +121,7 @@ func (p *parser) executed(text string, r *juno.Result, read VerbReader) ([]Appli
 	for i := range all {
 		all[i].Statement = c.Statements[i]
 	}
+	// Only a result with gas has effects; they are encoded in r.Program.
 	if r.Gas != 0 {
 		if err := distribute(all, r.Program); err != nil {
 			return nil, err
@@ -175,10 +178,9 @@ func distribute(all []Applied, effects string) error {
 	return nil
 }
 
-// RefundsWithin reports whether a statement refunds an earlier statement of its own group. Such a
-// refund has already lowered what is left of the earlier one, so a reversal of the group leaves it
-// out. Before juno.RulesHold, reversing such a refund restored nothing, so that reversal counts as
-// an ordinary statement again.
+// RefundsWithin reports whether the statement at a place refunds an earlier statement of its own
+// group. Such a refund has already lowered what is left of the earlier one, so a reversal of the
+// whole group leaves it out.
 func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
 	if of := all[place].Refunded; of.Client != "" {
 		for i := 0; i < place && of.Client == sender && !refunds; i++ {
@@ -186,6 +188,9 @@ func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
 		}
 		return refunds
 	}
+	// Before juno.RulesHold, the result did not name the refunded entry, so follow the references.
+	// Under those rules, reversing a refund restored nothing, so that reversal counts as an
+	// ordinary statement again. Each link of the chain therefore flips the result.
 	name := all[place].Entry.Reverses
 	for i := place - 1; i >= 0 && name != ""; i-- {
 		if e := &all[i].Entry; e.Reference == name {

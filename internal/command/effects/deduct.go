@@ -20,6 +20,7 @@ func Deduct(whole, part []journal.Posting) (left []journal.Posting, ok bool) {
 	for i := range whole {
 		places[whole[i].Side()] = append(places[whole[i].Side()], i)
 	}
+	// Matching by payments matters only if some side has several lines.
 	if len(places) < len(whole) {
 		d.takePayments()
 	}
@@ -54,7 +55,8 @@ func (d *deduction) lower(amounts ...*juno.Amount) {
 	}
 }
 
-// takePayments deducts the payments of the part that the entry has too.
+// takePayments deducts each payment of the part from the payments that the entry makes between the
+// same two sides, as far as their amounts go.
 func (d *deduction) takePayments() {
 	payments := make(map[[2]journal.Side][]share)
 	for _, s := range sharesOf(d.left) {

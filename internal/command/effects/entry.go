@@ -101,7 +101,7 @@ type Payment struct {
 	Source, Target string
 	Amount         juno.Amount
 	Currency       string
-	// the label of a prototype transfer; serves as the reference if the entry has none
+	// Label is the label of a Hoplite transfer. It serves as the reference if the entry has none.
 	Label string
 	ID    string // empty if its statement has none
 
@@ -120,10 +120,10 @@ func kindOf(source, target string) uint8 {
 	return 0
 }
 
-// AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
-// if the account is hopper.Issuance, or if all payments that the entry makes on that side of the
-// account are. Matched payments do not count, because their kind would reveal the order and the
-// amounts of other postings.
+// AsPayment returns a posting as one payment without a counterparty. The payment is an issue or a
+// redemption if the account is hopper.Issuance, or if all payments on that side of the account in
+// the entry are of such kinds and none is Matched. The kind of a Matched payment would reveal the
+// order and the amounts of other postings.
 func (e *Entry) AsPayment(l *Line) Payment {
 	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
 	if l.Debit {

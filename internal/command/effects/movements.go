@@ -14,7 +14,7 @@ import (
 
 // Movements computes the journal entries of commands, and reuses its memory for each.
 type Movements struct {
-	// Transit leaves the payments of several accounts to several others as release eb8a9c4 showed
+	// Transit leaves the payments of several accounts to several others as release 0.3.0 showed
 	// them: one for each posting, to or from journal.Transit.
 	Transit bool
 
@@ -143,8 +143,9 @@ type held struct {
 	debit, credit bool
 }
 
-// addProgram adds the operations of a program. A transfer is a payment as it stands. The other
-// postings are paired whenever the program has paid out all that it took in a currency.
+// addProgram adds the operations of a program, which are numbered from first on. A transfer is a
+// payment as it stands. The other postings are paired whenever the program has paid out all that it
+// took in a currency.
 func (m *Movements) addProgram(first int, ops []hopper.Op) {
 	var open map[string]*held
 	for i := range ops {
@@ -204,9 +205,9 @@ func (m *Movements) gather(places []int) []journal.Posting {
 	return m.postings
 }
 
-// pair makes the payments of the balanced lines at some places. The only payment in a currency has
-// the number of its first posting, and all those postings belong to it. Any other payment has the
-// number of the posting that it stands for, or that it completes.
+// pair makes the payments of the balanced lines at some places, and numbers them. If a currency has
+// only one payment, that gets the number of its first posting, and all its postings belong to it.
+// Any other payment has the number of the posting whose amount it has; but see match.
 func (m *Movements) pair(places []int) {
 	m.transfers = journal.AppendTransfers(m.transfers[:0], m.gather(places))
 	for i, t := range m.transfers {

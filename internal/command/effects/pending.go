@@ -21,7 +21,8 @@ const (
 	opDue    hopper.OpKind = "due"
 )
 
-// Recorded returns the operations from which a reader of a result completes a Reverse or a Capture.
+// Recorded returns the operations that a result stores for a Reverse or a Capture. Its text lacks
+// the postings, and for a Capture perhaps the memo and the tags, so a reader takes them from these.
 func (a *Applied) Recorded() (ops []hopper.Op) {
 	if a.Verb == journal.Capture {
 		if a.Entry.Memo != "" {
@@ -47,17 +48,17 @@ func (a *Applied) takeCaptured(o *hopper.Op) {
 	}
 }
 
-// foundVersion is the Version of an operation whose client the ledger has found, rather than the
-// sender named.
+// foundVersion is a flag in the field Version of an operation. It says that the ledger has looked
+// up the client of the reference, which the sender did not name.
 const foundVersion = 1
 
 // HasFoundClient reports whether an operation names a client that its sender has not named, and so
 // may not know.
 func HasFoundClient(o *hopper.Op) bool { return o.Kind == opVoid && o.Version == foundVersion }
 
-// targetOp returns the operation of a statement about another entry that moves no money. Its Name
-// is the reference of that entry. Its Value is the client of the reference if the statement names
-// or has found one, after the key and the value of a tag.
+// targetOp returns the operation of an Adjust, a Void, an Expire or a Tag. Its Name is the
+// reference of the target entry. Its Value is the client of that reference, if the statement has
+// named or found one. For a Tag, the Value is a list of the key, the value, and then that client.
 func (a *Applied) targetOp() hopper.Op {
 	o := hopper.Op{Name: a.Target.Reference}
 	if client := a.TargetName("").Client; client != "" {
@@ -95,7 +96,8 @@ func Ended(verb journal.Verb, q journal.Name) Applied {
 	return a
 }
 
-// RecordDue returns the operations from which Due reads statements of Ended.
+// RecordDue returns the operations that a result stores for statements that Ended has made. Due
+// reads them back.
 func RecordDue(all []Applied) (ops []hopper.Op) {
 	for i := range all {
 		a := &all[i]

@@ -9,14 +9,16 @@ const (
 )
 
 // AssertionPrefix begins the keys of assertions: YYYY-MM-DD, account, 0 and currency follow. The
-// value is a Signed with the stored balance, so a new kind does not change what was asserted.
+// value is a Signed with the stored balance. So a later change of the account's kind, which may
+// flip the sign of the book balance, does not change what was asserted.
 const AssertionPrefix = string(BooksKind) + "e"
 
 // Assertion says what an account holds in one currency at the end of an accounting date.
 type Assertion struct {
 	BalanceDay
 	Amount juno.Amount // as Kind.Book gives it
-	// Cleared says that Amount leaves out the open items, as the bank's balance does.
+	// Cleared says that Amount leaves out the postings that the bank has not booked yet, as the
+	// bank's balance does.
 	Cleared bool
 }
 

@@ -7,7 +7,9 @@ import (
 	"juno"
 )
 
-// The names by which the state machine finds the records of juno import (ADR 0057, ADR 0090).
+// juno import, which posts the rows of a bank's file, also writes records about each of its runs
+// into the ledger, each under a reference of its own. These are the names by which the state
+// machine finds them (ADR 0057, ADR 0090).
 const (
 	// ImportPrefix begins the reference of a record. The import's id, a colon and a part follow.
 	ImportPrefix = "import:run:"
@@ -32,11 +34,12 @@ type BankStatement struct {
 	BankAccount, FirstNumber, LastNumber string
 	From, Through                        Date
 
+	// HasBalance says that the bank's balances are known.
 	HasBalance bool
 	// Assumed says that the import posted an opening balance which it derived from Closing.
 	Assumed bool
 	// NewReviewed says that no posted row was left as a suspected duplicate. AllReviewed says the
-	// same of the known rows.
+	// same of the rows that the ledger had before.
 	NewReviewed, AllReviewed bool
 	// UnmarkedOut says that amounts without a sign or a mark were read as payments out of the
 	// account.

@@ -13,7 +13,8 @@ const Placeholder = '$'
 // the command, and is never read as syntax: it can be neither a verb nor the name of a clause.
 type Template struct {
 	Text string
-	// Source has the offsets of Text, and is what errors quote.
+	// Source is the command as the user wrote it, which errors quote. Each token has the same
+	// offset in Source as in Text.
 	Source string
 }
 
@@ -78,8 +79,8 @@ func (s *scanner) shown() string {
 // atValue reports whether a placeholder comes next.
 func (s *scanner) atValue() bool { return s.binding != nil && s.peek() == Placeholder }
 
-// value takes the placeholder that comes next. While uses are collected it returns the sample,
-// which is valid in this place.
+// value takes the placeholder that comes next, and returns its value. If the scanner only collects
+// uses, there are no values; it then returns sample, which must be valid in this place.
 func (s *scanner) value(as Use, sample string) string {
 	s.at++
 	if s.binding.values == nil {
@@ -89,7 +90,8 @@ func (s *scanner) value(as Use, sample string) string {
 	return s.binding.values.Text(s.token, as)
 }
 
-// distinctValue is value for texts and currencies, which some clauses must not repeat.
+// distinctValue is value for texts and currencies. Its sample differs for each placeholder, because
+// the parser refuses a tag key or a currency that is given twice.
 func (s *scanner) distinctValue(as Use) string {
 	return s.value(as, "SAMPLE"+strconv.Itoa(s.token))
 }

@@ -3,7 +3,7 @@ package journal
 import "juno"
 
 // clause is a part of a statement that came after juno.RulesAtomic, such as "if not exists". Its
-// name is in the ledger's refusals, and so in released evidence.
+// name must not change: it is in the ledger's refusals, which must replay to the same bytes.
 type clause struct {
 	rules uint8
 	name  string

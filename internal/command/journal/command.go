@@ -37,9 +37,12 @@ type Command struct {
 	Moves string
 }
 
-// Expectation is a precondition of a group. With an Account, its balance in Currency has changed
-// exactly Version times, or State is set and is the digest of the account and all its balances.
-// Without an Account, no command has changed anything after the entry Since.
+// Expectation is a precondition of a group, in one of three forms:
+//
+//   - With Account and Currency, that balance has changed exactly Version times.
+//   - With Account and State, State is the digest of the account and all its balances. Package
+//     statekey uses the same form for other parts of the state.
+//   - Without an Account, no command has changed anything after the entry Since.
 type Expectation struct {
 	Account  string
 	Currency string
@@ -69,7 +72,7 @@ type Statement struct {
 // Verb says what a statement does.
 type Verb uint8
 
-// The verbs.
+// The verbs. The parser relies on Do and Expire being last, in this order.
 const (
 	Open Verb = iota + 1
 	Post

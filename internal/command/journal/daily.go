@@ -62,8 +62,8 @@ func ParseDaily(value []byte) (juno.Amount, error) {
 	return sum, named(d.Done(), "daily sum")
 }
 
-// Undated sums up the postings to a balance that are in no daily sum. The zero value means that
-// there are none.
+// Undated sums up the postings to a balance that are in no daily sum, such as those from before the
+// account had daily sums. The zero value means that there are none.
 type Undated struct {
 	First, Last Date // bounds of their dates; First is 0 if nothing bounds it
 	Sum         juno.Amount
@@ -98,9 +98,9 @@ func optionalDate(d *juno.Decoder) Date {
 // returns false.
 type Scan func(prefix, from []byte, yield func(key, value []byte) bool) error
 
-// BalanceOn returns the stored balance at the end of a day for which u.Hides is false. It works
-// back from the present balance. It calls read for each later day with postings, and stops at the
-// first error.
+// BalanceOn returns the stored balance at the end of the day of.Date, for which u.Hides must be
+// false. It subtracts the sums of all later days from the present balance. It calls read for each
+// of those sums, so that the caller can limit the work, and stops at the first error.
 func (u *Undated) BalanceOn(
 	of BalanceDay, present juno.Amount, scan Scan, read func() error,
 ) (balance juno.Amount, failed error) {
@@ -121,8 +121,8 @@ func (u *Undated) BalanceOn(
 	return balance, cmp.Or(err, failed)
 }
 
-// Raised records when a ledger went from juno.RulesJournal to later rules. Under juno.RulesJournal
-// entries had their own dates, but the state kept no daily sums.
+// Raised records when a ledger was upgraded from juno.RulesJournal to later rules. Under
+// juno.RulesJournal entries had their own dates, but the state kept no daily sums.
 type Raised struct {
 	Index juno.Index
 	Day   Date

@@ -5,7 +5,8 @@ import (
 	"fmt"
 )
 
-// DealNeedsReference explains the refusal of a deal that could be executed more than once.
+// DealNeedsReference explains the refusal of a deal (see package deal) that has no reference, and
+// so could be executed more than once.
 const DealNeedsReference = `a deal needs a reference: write Post ref "NAME" …, or ` +
 	`Group ref "NAME" { … } around other commands`
 
@@ -18,7 +19,8 @@ func (c *Command) Lead() string {
 	return lead
 }
 
-// Withdrawal returns the command that only uses up a reference, such as Group ref "swap-7" { }.
+// Withdrawal returns the command that only uses up a reference, such as Group ref "swap-7" { }. A
+// deal with that reference can then no longer be executed.
 func Withdrawal(reference string) *Command { return &Command{Group: true, Reference: reference} }
 
 // Withdraws reports whether the command is a Withdrawal.

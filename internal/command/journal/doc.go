@@ -7,10 +7,16 @@
 // The state is a sorted map, and an element is one of its keys with its value. In the description
 // of an encoding, a number in parentheses is a size in bytes. The content of a statement is its
 // canonical text without ids and nonces; it decides whether the reuse of a reference is a retry. A
-// stored balance is credits less debits. A part is an amount or a list of postings that selects
-// some of another entry. A method of scanner "takes" a piece of syntax: it parses it and advances.
-// The rules versions 3 to 6 are named juno.RulesJournal, juno.RulesAtomic, juno.RulesHold and
-// juno.RulesParties.
+// stored balance is credits less debits. A pending entry reserves money until it is captured
+// (posted), voided or expires. A part is an amount or a list of postings that selects some of
+// another entry. The stored name of an entry is the name under which the state keeps it: its
+// reference, or else a name made from its id (id.go). The rules versions 3 to 6 are named
+// juno.RulesJournal, juno.RulesAtomic, juno.RulesHold and juno.RulesParties.
+//
+// A method of scanner "takes" a piece of syntax: it parses it and advances. Besides the syntax
+// below, the scanner has two modes that the ledger never uses. In a [Template], placeholders stand
+// for values, and an optional clause whose value is null is skipped (bind.go). The relaxed spelling
+// of the shell has keywords in any case, bare names and single quotes (relaxed.go).
 //
 // # Syntax
 //

@@ -119,8 +119,8 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	if e.Amount != nil {
 		b = appendAmount(append(b, " amount"...), e.Amount.Amount, e.Amount.Currency)
 	}
-	// Content has sorted postings, except that a plain Post keeps the order of its text under all
-	// rules.
+	// In the content, the postings are sorted, so that a retry may list them in another order. The
+	// exception is a Post that is not pending, whose content keeps the order of its text.
 	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil {
 		b = appendPostingsText(b, postings)
 	} else {

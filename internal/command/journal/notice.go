@@ -6,8 +6,9 @@ import (
 	"juno"
 )
 
-// Unclaimed begins the notice of a program that paid into a vault instead of an account. A colon
-// and the shares follow, unless the result has no space for them.
+// Unclaimed begins the notice of a program that paid into a contract's vault instead of an account.
+// A notice is a line in the result of an applied command that is meant for the user. A colon and
+// the shares follow, unless the result has no space for them.
 const Unclaimed = "unclaimed"
 
 // Warning and a colon begin a notice about something that was applied, but is likely a mistake.
@@ -25,7 +26,9 @@ func Notices(r *juno.Result) (all []string) {
 	values := append(Values(r.Value), StatementValue{Value: r.Value + "\n" + r.Message})
 	for _, v := range values {
 		for line := range strings.SplitSeq(v.Value, "\n") {
-			// Skip lines with tabs. They are observations, which may begin with any name.
+			// Skip lines with tabs. They are either the numbered lines of a group, which Values has
+			// split already, or the output of a command that lists accounts, which may begin with
+			// any name.
 			switch word, text, found := strings.Cut(line, ": "); {
 			case strings.Contains(line, "\t"):
 			case word == Unclaimed:

@@ -126,6 +126,8 @@ func (s *scanner) expectation() (e Expectation) {
 func (s *scanner) statement(st *Statement, inGroup bool) {
 	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, Price, Assert, " +
 		"SetAccount, CloseBooks, SetQuota or SetScope"
+	// A lone statement has a verb before Do in verbNames. A group also allows Do, and no command
+	// allows Expire.
 	verbs, what := verbNames[:Do], alone
 	if inGroup {
 		verbs, what = verbNames[:Expire], "Do, "+alone

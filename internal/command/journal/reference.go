@@ -37,9 +37,9 @@ type Reference struct {
 	// capture of a scheduled payment.
 	Posted juno.Index
 	// Left is what Reverse can still take back, if that differs from Postings. It is set after a
-	// partial reversal, and for a group, whose statements without a reference of their own it
-	// covers. A reversal under juno.RulesHold leaves an amount for each of Lines, and an earlier
-	// one leaves a sum for each side.
+	// partial reversal. It is also set for a group, where it covers the statements that have no
+	// reference of their own. Since juno.RulesHold, a reversal leaves one element for each of
+	// Lines; under earlier rules it leaves a sum for each side.
 	Left []Posting
 	// Members are the stored names of the statements of a group that moved money.
 	Members []string
@@ -51,10 +51,11 @@ type Reference struct {
 	// date.
 	Date Date
 
-	// Refunds name the entries from which its postings took money back, since juno.RulesHold.
-	Refunds []Refund
-	// Unnamed is the value that Left of a group had before the group's first reversal under
+	// Refunds name the earlier entries from which this entry's postings took money back, since
 	// juno.RulesHold.
+	Refunds []Refund
+	// Unnamed has the original postings of a group's statements that are not in Members. It is
+	// copied from Left at the group's first reversal since juno.RulesHold.
 	Unnamed []Posting
 }
 
@@ -76,7 +77,7 @@ func (r *Reference) Lines() []Posting {
 	return r.Left
 }
 
-// Entry returns the entry of the log that has the postings.
+// Entry returns the index of the log entry that has the postings.
 func (r *Reference) Entry() juno.Index { return max(r.Index, r.Posted) }
 
 // Reversible returns the postings that no reversal has taken back, not counting the postings of

@@ -43,8 +43,11 @@ func Respell(source string) (string, *Error) {
 	return c.String(), nil
 }
 
-// BeginsRelaxed reports whether a line begins a command in the relaxed spelling. A memo before a
-// juno.CodeMark does not, as in "post office##CODEtransfer(a->b, 1 USD)".
+// BeginsRelaxed reports whether a line begins a command in the relaxed spelling. The difficult case
+// is a line with a juno.CodeMark. It is such a command if the mark is inside one of its strings or
+// comments. It is not if the mark ends a memo, as in
+//
+//	post office##CODEtransfer(a->b, 1 USD)
 func BeginsRelaxed(line string) bool {
 	before, _, marked := strings.Cut(line, juno.CodeMark)
 	verb := syntax.RelaxedVerb(line)
@@ -66,6 +69,8 @@ func BeginsRelaxed(line string) bool {
 	if unclosed.Offset >= len(before) {
 		return false
 	}
+	// The error is at a quote or a parenthesis if that is what the mark interrupts. closer is a
+	// text that would close it.
 	closer, opens := map[byte]string{'"': `x"`, '(': "\n)"}[before[unclosed.Offset]]
 	if _, err := Respell(line); !opens || err == nil {
 		return opens
@@ -81,6 +86,8 @@ func BeginsRelaxed(line string) bool {
 func Continues(command, line string) bool {
 	_, joined := Respell(command + "\n" + line)
 	switch {
+	// The line begins with a verb in its exact spelling. It is a clause only if it fits the
+	// preceding command, and by itself has an error before its end.
 	case syntax.Verb(line) != "":
 		cut, _ := syntax.CutRelaxed(line)
 		_, alone := Parse(cut.Text)
@@ -91,6 +98,7 @@ func Continues(command, line string) bool {
 		_, alone := Respell(line)
 		return alone != nil // a mistake in a clause must keep the command from being sent
 	}
+	// The line has a mistake. It still continues the command if the parser got past its beginning.
 	return joined.Offset > len(command)+1
 }
 

@@ -88,7 +88,7 @@ func (s *scanner) take(c byte) bool {
 	return true
 }
 
-// word is exactWord for a keyword, whose case the relaxed spelling ignores.
+// word takes a keyword. It is exactWord, but in the relaxed spelling it returns lower case.
 func (s *scanner) word() string {
 	if s.relaxed() {
 		return strings.ToLower(s.exactWord())
@@ -96,7 +96,7 @@ func (s *scanner) word() string {
 	return s.exactWord()
 }
 
-// spells reports whether a word is a keyword.
+// spells reports whether word is the given keyword, in any case if the spelling is relaxed.
 func (s *scanner) spells(word, keyword string) bool {
 	return word == keyword || s.relaxed() && strings.EqualFold(word, keyword)
 }

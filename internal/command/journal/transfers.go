@@ -76,7 +76,9 @@ func (c *parties) add(p *Posting) {
 	}
 }
 
-// ends returns the source and the target of the payment that a posting stands for, if any.
+// ends returns the source and the target of the payment that a posting stands for, or two empty
+// strings. Normally each credit stands for a payment. If several accounts pay, each debit does
+// instead, and if several also receive, both do.
 func (c *parties) ends(p *Posting) (source, target string) {
 	switch {
 	case c.moves && p.Amount.Sign() == 0, c.payer == "", c.payee == "":

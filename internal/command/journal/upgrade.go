@@ -3,8 +3,8 @@ package journal
 import "juno"
 
 // UpgradeKey is the key of the element that records how far an upgrade of the rules has scanned the
-// state. It sorts among the claims of package db/state. The element exists only if the scan takes
-// several steps.
+// state. The element exists only if the scan takes several steps. The key sorts among the elements
+// that package db/state calls claims.
 const UpgradeKey = "su"
 
 const upgradeVersion = 1

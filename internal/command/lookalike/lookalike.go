@@ -88,6 +88,7 @@ func Skeleton(name string) string {
 		switch {
 		case !invisible(r):
 			return r
+		// These invisible characters are drawn as a gap.
 		case r == 0xa0 || r >= 0x2000 && r <= 0x200a || r == 0x202f || r == 0x2800 || r == 0x3000:
 			return ' '
 		}

@@ -26,8 +26,8 @@ const (
 	Unknown Kind = "unknown" // it may have been executed, or be executed later
 )
 
-// Of returns the kind of a write that has ended with an error, or else with a result that is ok or
-// not.
+// Of returns the kind of a write that has ended with err. If err is nil, ok says whether the ledger
+// applied the write.
 func Of(err error, ok bool) Kind {
 	switch {
 	case errors.Is(err, ErrUnknown):

@@ -31,8 +31,8 @@ func Refusal(index juno.Index, at juno.Millis, code juno.Code) juno.Result {
 }
 
 // First decodes a result that Result or Refusal made, and returns the outcome of the first use. No
-// other result can be mistaken for one: the value of a program comes with gas, and each line of an
-// observation has tabs.
+// other result can be mistaken for one: the value of a program comes with gas, and the output of a
+// command that lists accounts has tabs in each line.
 func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	rest, ok := strings.CutPrefix(r.Value, prefix)
 	if !ok || r.Gas != 0 {

@@ -45,6 +45,7 @@ func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 	if err := command.NameCosigners(c.Key.Public().ID(), ids...); err != nil {
 		return err
 	}
+	// The tag keeps an equal command of another program from counting as a retry of this one.
 	command.Expires = juno.Index(calltag.Automatic(rand.Uint64()))
 	for _, key := range c.keys {
 		if err := AddCosignature(ctx, command, key, c.Cluster); err != nil {
@@ -54,7 +55,7 @@ func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 	return nil
 }
 
-// numbering returns a command that has a request number, and all its cosignatures.
+// numbering returns the command to send under a request number, with all its cosignatures.
 type numbering func(juno.RequestID) (*juno.Command, error)
 
 // sendCosigned signs and submits a command. It tries again under a new request number if the number

@@ -184,9 +184,10 @@ func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, erro
 	}))
 }
 
-// Withdrawal returns the command by which the client withdraws a deal. A cosigner, or a sender who
-// cancels, uses up the deal's payment id. A sender who merely withdraws uses up only the reference,
-// because released programs may propose that id again.
+// Withdrawal returns the command by which the client withdraws a deal. For a cosigner, or a sender
+// who sets cancel, it uses up the deal's payment id, which ends every proposal with that id. For
+// any other sender it uses up only the reference, because applications written for earlier releases
+// may propose the same id again.
 func (c Client) Withdrawal(ctx context.Context, file []byte, cancel bool) (string, error) {
 	_, terms, err := c.readDeal(ctx, file)
 	isOwn := func(p api.Party) bool { return p.Key == c.Key.Public().ID() }

@@ -15,10 +15,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// DealIsLate is the warning for a deal whose deadline has passed.
+// DealIsLate is the warning for a deal whose deadline has passed. The administrators can hold all
+// deadlines, which stops them from taking effect.
 const DealIsLate = "the deal's deadline has passed, but it can execute while deadlines are held"
 
-// dealWarnings returns what a party cannot see in the text of a deal.
+// dealWarnings returns warnings about the consequences of a deal that its text does not state.
 func dealWarnings(c *journal.Command, until time.Time) (all []string) {
 	warn := func(format, name string) {
 		all = append(all, fmt.Sprintf(format, journal.Quote(name)))
@@ -95,7 +96,8 @@ func (c Client) readState(ctx context.Context, d *api.Deal) (err error) {
 	return err
 }
 
-// cellReader returns the first value of a query, or "".
+// cellReader runs a query, given without the word SELECT, and returns the first value of its first
+// row. It returns "" if there is no row, or after an error.
 type cellReader func(query string, args ...string) string
 
 // cells returns a cellReader that keeps its first error in err.
@@ -115,11 +117,14 @@ func (c Client) cells(ctx context.Context, err *error) cellReader {
 }
 
 const (
+	// usedSQL finds a use of a reference. refusalSQL tries a command for a signer without logging
+	// it, and returns the code of its refusal; it has no row if the command would apply.
 	usedSQL    = "1 FROM entry_references WHERE reference = ?"
 	refusalSQL = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
 )
 
-// stateOfID returns the state that a payment id alone gives to every deal with it.
+// stateOfID returns the state that a payment id alone gives to every deal with it. It finds out
+// whether the id is used by trying, as any client, a command that only uses the id.
 func stateOfID(id string, cell cellReader) string {
 	const anybody = "min(subject) FROM keys " +
 		"WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"
@@ -160,8 +165,10 @@ func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 	} else if idState != "open" {
 		state = idState
 	}
-	switch { // under a used reference, only a trial of the same content succeeds
-	// the sender has not used the reference
+	// If the sender has used the reference, find out for what. Under a used reference, only a trial
+	// of the same content succeeds.
+	switch {
+	// The sender is hidden, or has not used the reference.
 	case sender == "" || cell(usedSQL+" AND actor = ?", d.Reference, sender) == "":
 	case cell(refusalSQL, d.Text, sender) == "":
 		state = "executed"

@@ -73,7 +73,8 @@ func postingOf(account string, cells []juno.Value, err *error) juno.Posting {
 	return p
 }
 
-// items yields the rows of a list, all of one state. An error is the last item.
+// items yields the rows of a list, converted by read. All pages are read at the same log index.
+// After an error it yields that error, and stops.
 func items[T any](
 	ctx context.Context, c Client, l list, account string, from juno.Index,
 	read func(row []juno.Value, err *error) T,

@@ -116,9 +116,9 @@ func (k Key) Lock() Key {
 // concurrent writes can undo the earlier one. Payments and programs compute from the newest value.
 func (k Key) Overwritten() bool { return k.Kind() == Settings || k.Kind() == Pending }
 
-// OtherScope begins a digest that was computed for a reader whose scope differs from the sender's.
-// It can be compared with another such digest, but cannot be used in a precondition, because the
-// sender's precondition covers other entries.
+// OtherScope begins a digest that was computed for a reader whose scope, the set of accounts that
+// it may see, differs from the sender's. It can be compared with another such digest. It cannot be
+// used in a precondition, because the ledger checks that over the entries that the sender sees.
 const OtherScope = "~"
 
 // Expect returns the operands of the precondition `expect NAME state STATE` for a digest, and

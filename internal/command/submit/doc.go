@@ -1,10 +1,16 @@
 // Package submit has the code for sending writes that two clients share: the client of package
 // embedded, where the ledger runs in this process, and the client of a cluster. Both parse texts as
 // commands, cut them into parts, and number and sign them ([Each]). Both change keys in the same
-// steps ([Keys]). Each supplies its own way to deliver the signed bytes. Read submit.go first.
+// steps ([Keys]). Each supplies its own way to deliver the signed bytes, which is called launching
+// them. Read submit.go first.
+//
+// Every command has a request number, under which the ledger executes at most one command of its
+// client. The number is automatic if the client picks it, and chosen if the caller does. The cost
+// of a command is variable if its text does not bound it, as for a program; see package cost.
 //
 // A client's key file holds its present key. During a change, its new key is stored beside that as
-// the next key. To settle a change is to finish or undo it after an unknown outcome.
+// the next key. To settle a change is to finish or undo it after an unknown outcome. A key has
+// ended, by rotation or revocation, if its record's Until is not 0.
 //
 // # Guarantees
 //

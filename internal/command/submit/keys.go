@@ -325,6 +325,8 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.
 	case o.Result.Status == juno.StatusOK:
 		k.step(ctx, KeyAcknowledged)
 		return o, k.adopt(name, next)
+	// The change is in the log, but was refused. fresh says that this call has created the next
+	// key.
 	case fresh:
 		return o, k.Dir.DropKey(name) // no other call has ever submitted it
 	}

@@ -27,6 +27,9 @@ func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 		return run(s, progress)
 	}
 	outcomes := make([]juno.Outcome, 0, len(s.Commands))
+	// most is how many commands of variable cost the next batch may have. ceiling limits most: it
+	// is lowered to half of what applied when the end of a batch is refused, and otherwise grows
+	// slowly.
 	most, ceiling := variableFirst, s.BatchMax
 	for len(outcomes) < len(s.Commands) {
 		part := *s
@@ -62,7 +65,7 @@ func within(commands []juno.Command, most int) int {
 }
 
 // affordable returns how many commands as expensive as the most expensive of these fit into half a
-// budget.
+// budget, but at least variableFirst.
 func affordable(outcomes []juno.Outcome) int {
 	dearest := 1
 	for i := range outcomes {

@@ -45,8 +45,8 @@ const (
 )
 
 // Commands converts texts to unsigned commands. It refuses a text that no node could read, a text
-// with two readings, and a new account whose name people could confuse with another: see
-// juno.CheckNewName.
+// that could be read in two languages (command.Language), and a CreateAccount whose name people
+// could confuse with another (juno.CheckNewName).
 func Commands(texts []string) ([]juno.Command, error) {
 	commands := make([]juno.Command, len(texts))
 	for i, t := range texts {
@@ -89,10 +89,16 @@ type Submission struct {
 	Mode     juno.Mode
 	First    juno.RequestID // the first request number; 0 picks unused numbers
 	BatchMax int            // the most commands in one batch
-	Tag      juno.Index     // Expires of every command: see package calltag
-	Turns    *Turns         // the client's turns; nil if it makes one call at a time
+	// Tag identifies the client's session, so that nodes can tell a retry from an equal command of
+	// another program. It is signed in the field Expires of every command; see package calltag.
+	Tag juno.Index
+	// Turns is the lock that lets a long atomic batch take its numbers while no other call of the
+	// client does. It is nil if the client makes one call at a time.
+	Turns *Turns
 
-	repeated bool // Numbered has been called for these numbers already
+	// repeated says that the commands are signed again under their earlier numbers, which the
+	// callback of WithNumbered has been given already.
+	repeated bool
 }
 
 // Unit is what one signature covers: one command, or the head of a batch with its commands.
@@ -199,7 +205,9 @@ func (s *Submission) cut(at int) []juno.Command {
 		n++
 	}
 	if s.First != 0 {
-		n = within(rest[:n], variableFirst) // see Paced
+		// A chosen number cannot be used again if its command is refused for the budget of the
+		// batch, so keep the batch small; see Paced.
+		n = within(rest[:n], variableFirst)
 	}
 	return rest[:n]
 }

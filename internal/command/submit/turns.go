@@ -10,10 +10,11 @@ import (
 	"juno/internal/command/cost"
 )
 
-// A ledger remembers a window of request numbers, and an atomic batch may be longer than that. If a
-// command with a higher number gets into the log first, the batch is too old, and the other way
-// round. So within a program, such a long batch is numbered and launched while no other call is. It
-// also takes numbers far ahead of the ones that other programs use while it is signed and sent.
+// A ledger remembers a window of a client's newest request numbers, and refuses older ones. An
+// atomic batch may be longer than that window. If a command with a higher number gets into the log
+// first, the batch is too old; if the batch gets there first, a command with a lower number is. So
+// within a program, such a long batch is numbered and launched while no other call is. It also
+// takes numbers far ahead of the ones that other programs use while it is signed and sent.
 
 const (
 	// longFrom is how many commands make a batch long: more than fit beside others in the window.

@@ -66,6 +66,8 @@ func Cut(source string) (c Command, ok bool) {
 	return s.cut(Verb(source))
 }
 
+// cut implements Cut and CutRelaxed. It also reports false if a Mark is inside a quote or a comment
+// that is never closed, because the text before the Mark is then taken for a memo.
 func (s *cutter) cut(verb string) (c Command, ok bool) {
 	if verb == "" {
 		return c, false

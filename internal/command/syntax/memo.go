@@ -25,7 +25,8 @@ type Scanned struct {
 // Closed reports whether all parentheses and strings are closed.
 func (s Scanned) Closed() bool { return s.Depth == 0 && !s.Quoted }
 
-// Scan reads a text in which a semicolon begins a comment inside at least comments parentheses.
+// Scan reports what is open at the end of a text. A semicolon begins a comment if the depth of
+// parentheses there is at least comments.
 func Scan(text string, comments int) (s Scanned) {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {

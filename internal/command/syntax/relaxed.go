@@ -34,8 +34,8 @@ func CutString(source string) (value, rest string, closed bool) {
 	return "", "", false
 }
 
-// relaxedWordLength keeps bare names whole, so that credit-note is no keyword, and O'Brien opens no
-// string.
+// relaxedWordLength returns the length of the keyword or bare name that a text begins with. It
+// keeps names whole, so that credit-note is no keyword, and O'Brien opens no string.
 func relaxedWordLength(text string) (n int) {
 	for ; n < len(text); n++ {
 		c, rest := text[n], text[n:]

@@ -60,7 +60,8 @@ func BeginsSQL(text string) bool {
 
 // MarkIsText reports whether the first Mark of a text is in a string, and so ends no memo, and
 // whether that string is closed. A quote at the start of a token opens a string. If nothing closes
-// it and the text resembles no statement, it is an apostrophe, as in "Rent Jan '26".
+// it and the text resembles no statement, it is an apostrophe, as in "Rent Jan '26". A quote that a
+// word follows directly does not count as closing it.
 func MarkIsText(text string) (is, closed bool) {
 	start, end := stringAround(text, strings.Index(text, Mark))
 	switch {
@@ -74,8 +75,10 @@ func MarkIsText(text string) (is, closed bool) {
 		RelaxedVerb(word) != "" || codeBeforeQuote().MatchString(text[:start]), false
 }
 
-// MarkIsTextBefore is MarkIsText for a line whose string a following line may close, as in
-// "mmeo 'x##CODE…" before "thanks';". If following is nil, any line may follow.
+// MarkIsTextBefore is MarkIsText for a line that other lines follow. The Mark is also text if one
+// of them closes the string, as when "mmeo 'x##CODE…", with its mistyped keyword, precedes
+// "thanks';". If following is nil, the lines are not known yet, and one of them is assumed to close
+// the string.
 func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
 	if is, _ := MarkIsText(line); is {
 		return true
@@ -88,7 +91,9 @@ func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
 		return true
 	}
 	rest, found := afterNextQuote(line, start, following)
-	// The quote may also be that line's own: an apostrophe, or the start of a string.
+	// The quote closes the string only if it cannot be that line's own. It may be an apostrophe or
+	// open a string if a word follows it or another quote pairs with it, and a line with a Mark is
+	// a memo itself.
 	return found && firstWord(rest) == "" && strings.Count(rest, line[start:start+1])%2 == 0 &&
 		!strings.Contains(rest, Mark)
 }

@@ -209,8 +209,8 @@ func (s *Session) sendItems(
 		v.items, v.culprit = items, items[0]
 		return v, err
 	}
-	// A request number, cosigners and a gas limit each apply to one command, so they rule out a
-	// batch.
+	// A request number, cosigners and a gas limit each apply to one command. Unless the items are
+	// sent separately, any of them rules out a batch.
 	oneCommand := !separate && (!s.batches() || b.request != 0 || b.untried)
 	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
 		return s.sendBatch(ctx, b.request, items, expect)

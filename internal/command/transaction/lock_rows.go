@@ -52,8 +52,8 @@ func (s *Session) lockRows(
 	// name, and all says that there is nothing else to lock.
 	skips := clause.Skip != [2]int{}
 	named, all := namedWithin(scope.From(ctx), rows)
-	// SKIP LOCKED has to leave busy rows out of the result, which only the loop below does. Listed
-	// says that the query can be rewritten to return the keys of its rows.
+	// SKIP LOCKED has to leave busy rows out of the result, which only the loop below does. That
+	// needs a table with a key column, which Listed reports.
 	if skips && rows.Listed() {
 		named, all = nil, false
 	}

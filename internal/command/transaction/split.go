@@ -34,7 +34,7 @@ func Split(w *juno.Write) (c Commands, err error) {
 func CheckGrowing(w *juno.Write, textBytes int) error {
 	// The rows of one entry each repeat its reference and its memo, and the command has them once.
 	// So the size is a low estimate, and the number of commands is not known yet.
-	if w.Into == "postings" { // the rows of an entry repeat its reference and its memo
+	if w.Into == "postings" {
 		return submit.CheckAtomic(0, max(16*len(w.Texts), textBytes/4))
 	}
 	return submit.CheckAtomic(len(w.Texts), textBytes)

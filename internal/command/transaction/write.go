@@ -91,7 +91,8 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
-	// A write may not follow a replay, except in an implicit block; see reference.go.
+	// A write may not follow a replay, except in an implicit block of the mode Atomic; see
+	// reference.go.
 	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
 		return nil, s.refuseAfterReplay(ctx, &st)
 	case buffered:

@@ -45,7 +45,8 @@ func (b *Batch) Add(w Write) error {
 // Size returns the bytes of all texts.
 func (b *Batch) Size() int { return b.size }
 
-// RequireWords returns a *juno.RefusalError unless the ledger's rules have all the commands.
+// RequireWords returns a *juno.RefusalError unless the ledger's rules version has journal commands,
+// and every verb and clause that the batch uses.
 func (b *Batch) RequireWords(ctx context.Context, query Query, rules *Rules) error {
 	if err := rules.Require(ctx, query); err != nil {
 		return err

@@ -95,8 +95,8 @@ func (w Write) Expect(conditions []Condition) Write {
 	return Write{command: command.Format(group), called: w.called}
 }
 
-// unusedIDs returns the preconditions that hold while the payment ids of statements are unused.
-// docs/FORMATS.md defines their digest.
+// unusedIDs returns the preconditions that hold while the payment ids of statements are unused. It
+// computes the digest of an unused id as the ledger does; docs/FORMATS.md defines it.
 func unusedIDs(statements []journal.Statement) (all []journal.Expectation) {
 	for i := range statements {
 		if id := statements[i].Entry.ID; id != "" {

@@ -78,6 +78,8 @@ func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string
 		rows, page.Index, err = query.All(ctx, q.At,
 			fmt.Sprint(text, order, " LIMIT ", PageBalances+1), after)
 	}
+	// The query has asked for one row more than a page, so there is a next page. If the page would
+	// end in the middle of an account, read all balances of that account.
 	if err == nil && q.Account == "" && len(rows) > PageBalances {
 		page.Next = rows[PageBalances-1][0].Text
 		split := rows[PageBalances][0].Text == page.Next

@@ -11,10 +11,12 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// place is the position of a statement: the columns log_index and entry.
+// place is the position of a statement: the log index of its command, and its number within the
+// command. The tables call these log_index and entry.
 type place struct{ index, entry int64 }
 
-// wholeGroup is the value of place.entry that stands for all statements of a command.
+// wholeGroup is the value of place.entry that names no single statement. In lifeEvent.reverses it
+// means that the event reverses a whole group, or nothing if the index is 0.
 const wholeGroup = -1
 
 // lifeEvent is an event with its position, and the position of the entry that it reverses.
@@ -24,7 +26,8 @@ type lifeEvent struct {
 	reverses place
 }
 
-// life collects the events of one payment. After an error it runs no further query.
+// life collects the events of one payment. All its queries read the ledger as of the log index at.
+// After an error it runs no further query.
 type life struct {
 	ctx    context.Context
 	query  Query
@@ -33,7 +36,8 @@ type life struct {
 	err    error
 }
 
-// LifeOfEntry returns juno.PostedEntry.Life of the journal entry at a place in a command.
+// LifeOfEntry returns juno.PostedEntry.Life of the journal entry with the number entry in the
+// command at index. It reads the ledger as of the log index at.
 func LifeOfEntry(
 	ctx context.Context, query Query, index juno.Index, entry int64, at juno.Index,
 ) ([]juno.PaymentEvent, error) {
@@ -50,7 +54,8 @@ func lifeOfReference(
 		juno.IndexValue(index), juno.TextValue(reference)))
 }
 
-// LifeOfPending returns juno.PendingEntry.Life of the entry that a command placed.
+// LifeOfPending returns juno.PendingEntry.Life of the pending entry that the command at the log
+// index placed has made under a reference.
 func LifeOfPending(
 	ctx context.Context, query Query, reference string, placed, at juno.Index,
 ) ([]juno.PaymentEvent, error) {
@@ -59,9 +64,12 @@ func LifeOfPending(
 	return l.result()
 }
 
-// around returns the life of the journal entry in first, if there is one. It follows reversals back
-// to the original entry, and a capture back to its pending entry.
+// around returns the life of the payment that a journal entry belongs to. first holds that entry,
+// or is empty if it was not found. around first goes back to where the payment began: from a
+// reversal to the original entry, and from a capture to its pending entry. From there it collects
+// the later events.
 func (l *life) around(first []lifeEvent) ([]juno.PaymentEvent, error) {
+	// Stop at an entry that does not reverse one single entry, or whose original cannot be read.
 	for len(first) > 0 && first[0].reverses.entry != wholeGroup {
 		earlier := l.entryAt(first[0].reverses)
 		if len(earlier) == 0 {
@@ -77,12 +85,14 @@ func (l *life) around(first []lifeEvent) ([]juno.PaymentEvent, error) {
 	} else {
 		l.addWithReversals(first)
 	}
+	// A payment that was only posted has an empty life; see juno.PostedEntry.Life.
 	if len(l.events) == 1 && l.events[0].Event == "posted" {
 		l.events = nil
 	}
 	return l.result()
 }
 
+// result returns the collected events in the order of the log.
 func (l *life) result() (all []juno.PaymentEvent, _ error) {
 	if sqlquery.IsUndefined(l.err) {
 		return nil, nil // nodes of earlier releases lack the columns
@@ -116,7 +126,8 @@ func (l *life) entryAt(p place) []lifeEvent {
 		juno.IntegerValue(p.entry))
 }
 
-// entries returns the journal entries from a log index on that meet a condition.
+// entries returns an event for each journal entry from a log index on that meets a condition. In
+// where, j is the table journal, and args are the parameters from ?2 on.
 func (l *life) entries(from int64, where string, args ...juno.Value) (all []lifeEvent) {
 	for _, row := range l.rows(from, "SELECT j.log_index, j.entry, j.committed_at, j.actor, "+
 		"j.reference, p.account, p.side, p.currency, p.amount, j.forced, j.captures_reference, "+
@@ -126,6 +137,8 @@ func (l *life) entries(from int64, where string, args ...juno.Value) (all []life
 		" ORDER BY j.log_index, j.entry, p.op, p.side DESC", args...) {
 		all = l.appendPosting(all, row)
 		e := &all[len(all)-1]
+		// Columns 9 to 13 are forced, captures_reference, reverses_reference, reverses and
+		// reverses_entry. At most one of the two references is set.
 		e.Event, e.Force, e.Of = "posted", row[9].Integer != 0, row[10].Text+row[11].Text
 		e.reverses = place{row[12].Integer, row[13].Integer}
 		if row[10].Text != "" {
@@ -137,7 +150,9 @@ func (l *life) entries(from int64, where string, args ...juno.Value) (all []life
 	return all
 }
 
-// appendPosting adds the posting of a row to the last event, or to a new one.
+// appendPosting adds the posting of a row to the last event if that has the same place, and
+// otherwise to a new one. The row begins with the columns log_index, entry, committed_at, actor,
+// reference, account, side, currency and amount.
 func (l *life) appendPosting(all []lifeEvent, row []juno.Value) []lifeEvent {
 	if at := (place{row[0].Integer, row[1].Integer}); len(all) == 0 || all[len(all)-1].place != at {
 		all = append(all, lifeEvent{place: at, PaymentEvent: juno.PaymentEvent{
@@ -160,6 +175,8 @@ func (l *life) addPending(reference string, placed int64) {
 		"AND reference = ?2 AND placed_index = ?3 ORDER BY log_index, entry",
 		name, juno.IntegerValue(placed)) {
 		event := row[9].Text
+		// A capture becomes an event through its journal entry, below. Its row here only adds the
+		// amount that the capture has released instead of paying (column 8), if there is any.
 		if event == "captured" {
 			captured[place{row[0].Integer, row[1].Integer}], event = true, "released"
 			if AmountOf(row[8], &l.err).Sign() == 0 {
@@ -180,7 +197,8 @@ func (l *life) addPending(reference string, placed int64) {
 // reversedPerQuery bounds the entries whose reversals one query asks for.
 const reversedPerQuery = 500
 
-// addWithReversals adds journal entries, their reversals, and so on.
+// addWithReversals adds the journal entries in rest, the entries that reverse them, the entries
+// that reverse those, and so on.
 func (l *life) addWithReversals(rest []lifeEvent) {
 	seen := map[place]bool{}
 	for len(rest) > 0 {

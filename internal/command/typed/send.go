@@ -58,8 +58,9 @@ func (r *Rules) ask(ctx context.Context, query Query, at juno.Index) (uint8, err
 	return uint8(version), nil
 }
 
-// RequireAtomic returns a *juno.RefusalError unless the ledger has atomic batches. Nodes of earlier
-// releases cannot read the head of one, so they would not even refuse it by its numbers.
+// RequireAtomic returns a *juno.RefusalError unless the ledger has atomic batches. The client has
+// to check that, because nodes of earlier releases cannot parse such a batch, and so could not say
+// which requests they refuse.
 func (r *Rules) RequireAtomic(ctx context.Context, query Query) error {
 	return r.requireAtomic(ctx, query, "an atomic batch")
 }
@@ -77,8 +78,8 @@ func (r *Rules) require(ctx context.Context, query Query, version int64, what st
 		"%s needs rules version %d: run juno upgrade", what, version)}
 }
 
-// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 or later and
-// the ledger has earlier rules, under which it would be logged as a syntax error.
+// RequireWords returns a *juno.RefusalError if a command has verbs or clauses of rules version 4 or
+// later that the ledger's rules lack. The ledger would log the command as a syntax error.
 func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
 	version, what := needsRules(c)
 	if version == 0 {
@@ -141,7 +142,9 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	return Verdict(outcomes[0])
 }
 
-// Restate applies query.Restate to the results of outcomes.
+// Restate corrects the refusals among outcomes for the caller. If the precondition that
+// Write.Expect adds has found a payment id in use, the conflict becomes juno.CodeID; see
+// query.Restate.
 func Restate(outcomes []juno.Outcome) {
 	for i := range outcomes {
 		r := &outcomes[i].Result

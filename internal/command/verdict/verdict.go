@@ -17,8 +17,9 @@ import (
 
 // Code returns what a verdict means. Released nodes mark two cases only by their words:
 //
-//   - A number is also reported as reused while the other command is only in the node's queue. The
-//     leader may still commit ours, so that decides nothing.
+//   - A request number is also reported as reused while the other command with that number is only
+//     in the node's queue. The leader may still commit the caller's command, so that decides
+//     nothing.
 //   - Up to release 0.6.0, a halted node gives the code of a refusal for a copy that it has
 //     forwarded.
 func Code(v *rpc.Verdict) rpc.Code {
@@ -39,7 +40,8 @@ func Error(v *rpc.Verdict) error {
 	return &rpc.Error{Code: v.Code, Text: v.Text, Offset: -1}
 }
 
-// Refusal returns the error that enough equal verdicts make.
+// Refusal returns the error of a submission that enough nodes have rejected with the same verdict
+// for the rejection to be final.
 func Refusal(v *rpc.Verdict) error {
 	err, kind := Error(v), juno.ErrRefused
 	switch v.Code {
