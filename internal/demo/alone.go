@@ -31,7 +31,8 @@ type aloneRun struct {
 	middle  juno.Index
 }
 
-// runAlone is the demo without a cluster: one directory, no server.
+// runAlone is the demo without a cluster: one directory, no server. If ends is false, it opens the
+// shell after the last step.
 func runAlone(ctx context.Context, s stage, dir string, ends bool) (err error) {
 	d := &aloneRun{stage: s}
 	if d.path, err = placeFor(dir, "ledger"); err != nil {

@@ -29,7 +29,7 @@ func (d *aloneRun) carry(ctx context.Context) error {
 	return d.exportAndImport(ctx, d.path)
 }
 
-// carry exports a node that has stopped.
+// carry exports a node that has stopped, and imports it elsewhere.
 func (d *clusterRun) carry(ctx context.Context) error {
 	n := d.nodes[0]
 	d.say("Restart from the newest snapshot of %s; then copy its whole history", n.id)
@@ -56,7 +56,8 @@ func (s *stage) exportAndImport(ctx context.Context, path string) error {
 	return nil
 }
 
-// quietly is call without the output of a success, which would repeat hashes and assumptions.
+// quietly is like call, but prints the subcommand's output only if it fails. The output of a
+// success would only repeat what earlier steps have shown.
 func (s *stage) quietly(ctx context.Context, dir string, words ...string) error {
 	var output, messages bytes.Buffer
 	c := s.Console

@@ -47,7 +47,8 @@ type clusterRun struct {
 	middle juno.Index
 }
 
-// runCluster is the demo with four processes. They end with it, whatever happens.
+// runCluster is the demo with four processes, which it kills before it returns. If ends is false,
+// it opens the shell after the last step.
 func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error) {
 	d := &clusterRun{stage: s}
 	if d.path, err = placeFor(dir, "cluster"); err != nil {

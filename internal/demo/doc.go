@@ -5,7 +5,9 @@
 //
 // By default the ledger is a cluster of four processes of juno server on this machine, with one
 // client in this process. With --alone it is one directory without a server, and the process that
-// is killed is a writer in that directory. All processes end with the demo.
+// is killed is a writer in that directory. The demo stops these processes when it ends.
 //
-// The demo shows the command line: it runs the subcommands that it prints, through [Tools].
+// The demo shows the command line: it runs the subcommands that it prints, through [Tools]. Its
+// first payments repeat the demo of Juno's prototype of 2016, with that version's commands, in
+// which 1%1 is the ratio 1/1.
 package demo

@@ -13,13 +13,14 @@ import (
 )
 
 const (
-	// loadFor is how long the demo watches payments before and after it breaks something.
+	// cutFor is how long a node is cut off. It is long enough for several elections.
 	loadFor = time.Second
 	// cutFor is how long a node is cut off: several elections, if it were needed.
 	cutFor = 2 * time.Second
 )
 
-// crash kills the leader under load, and counts what is there afterwards.
+// crash kills the leader under load, and checks afterwards that every acknowledged payment is in
+// the ledger.
 func (d *clusterRun) crash(ctx context.Context) error {
 	d.say("kill -9 of the leader, under load")
 	err := d.show(ctx, d.shell, "CreateCurrency USD 2", `Group { Open "customer"; Open "shop" }`,
@@ -95,7 +96,7 @@ func (d *clusterRun) awaitPaid(ctx context.Context) (time.Duration, error) {
 	return d.load.awaitFresh(ctx)
 }
 
-// rate watches the load for a while.
+// rate watches the load for loadFor, and prints the payments per second.
 func (d *clusterRun) rate(ctx context.Context) error {
 	begun, before := time.Now(), d.load.count()
 	if err := pause(ctx, loadFor); err != nil {
@@ -116,8 +117,8 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// count ends the load and compares what was acknowledged with what is in the ledger: each payment
-// where its answer said, and as many dollars as payments.
+// count ends the load and compares the acknowledged payments with the ledger. Each must be at the
+// entry that its acknowledgement named, and the shop must have one dollar for each.
 func (d *clusterRun) count(ctx context.Context) error {
 	if err := d.load.stop(); err != nil {
 		return err
@@ -144,8 +145,8 @@ func (d *clusterRun) count(ctx context.Context) error {
 	return nil
 }
 
-// stillThere asks f+1 nodes for payments that were acknowledged. Nodes that have much to do may
-// need more than one question.
+// stillThere checks that f+1 nodes confirm each acknowledged payment at the same entry. Busy nodes
+// may leave some outcomes unknown, so it asks again for those as long as it makes progress.
 func (d *clusterRun) stillThere(ctx context.Context, all []paid) error {
 	for open := all; len(open) > 0; {
 		requests := make([]juno.RequestID, len(open))
@@ -220,7 +221,7 @@ func (d *clusterRun) caughtUp(ctx context.Context, id juno.NodeID, since time.Ti
 	return nil
 }
 
-// cutOff stops a node that does not lead for a while: its connections stay, and it is silent.
+// cutOff pauses the process of a follower for cutFor. Its connections stay open, but it is silent.
 func (d *clusterRun) cutOff(ctx context.Context) error {
 	leader, err := d.leader(ctx)
 	if err != nil {

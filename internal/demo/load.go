@@ -68,7 +68,7 @@ func (l *load) fail(err error) {
 	}
 }
 
-// pay is one till.
+// pay sends the payments of one till until the load is stopped.
 func (l *load) pay(ctx context.Context) error {
 	texts := make([]string, loadBatch)
 	for i := range texts {
@@ -182,7 +182,7 @@ func (l *load) last() (p paid) {
 	return p
 }
 
-// longest returns how long a till waited at most, of what was acknowledged since the mark.
+// longest returns the longest wait for a batch that was acknowledged since the mark.
 func (l *load) longest() time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -4,7 +4,7 @@ package demo
 
 import "syscall"
 
-// What stops a process, and lets it go on.
+// These signals pause a process and resume it.
 const (
 	signalPause  = syscall.SIGSTOP
 	signalResume = syscall.SIGCONT

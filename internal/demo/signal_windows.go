@@ -2,7 +2,7 @@ package demo
 
 import "syscall"
 
-// A process cannot be stopped for a while here: sending these is an error.
+// Windows has no signals that pause and resume a process. Sending these placeholders is an error.
 const (
 	signalPause  = syscall.SIGTERM
 	signalResume = syscall.SIGTERM

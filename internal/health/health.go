@@ -43,7 +43,7 @@ func HaltedByOrder(r *juno.NodeReport) bool { return r.Halted && r.Stalled != Ha
 // Works reports whether a node completes writes, or would but for a halt.
 func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
 
-// faults returns the obstacles other than a halt, which is deliberate.
+// faults returns the obstacles other than a halt by the administrators, which is deliberate.
 func faults(r *juno.NodeReport) []string {
 	if r.Stalled == Removed || r.Stalled == KeyRefused {
 		return []string{r.Stalled}
@@ -74,6 +74,7 @@ func consensusFaults(r *juno.NodeReport) []string {
 	return faults(r)
 }
 
+// onOtherEngine reports whether a node runs CometBFT rather than Juno's own consensus.
 func onOtherEngine(r *juno.NodeReport) bool {
 	return r.Engine != "" && r.Engine != datadir.OwnEngine
 }
@@ -104,6 +105,8 @@ type Cluster struct {
 
 // OfCluster derives the state of a cluster from the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
+	// The counts are of voters. working counts those that vote and have no consensusFaults, and
+	// accepting those of them that are not halted. ahead counts those in a later epoch than config.
 	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
 	comet, ahead, isolated, example := 0, 0, 0, ""
 	for _, r := range voters {
@@ -163,12 +166,12 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	return c
 }
 
-// LagDefault is how many committed entries a node that is ready may have to execute still.
+// LagDefault is how many committed entries a node may have left to execute and still be ready.
 const LagDefault = 10_000
 
 // LagMax returns the Lag up to which a node is ready. It adds to LagDefault the unexecuted entries
-// of the node's own log, up to the largest atomic batch. All nodes execute a batch at the same
-// time, so a load balancer would have none left.
+// of the node's own log, up to the size of the largest atomic batch. All nodes execute a large
+// batch at the same time, so without that allowance a load balancer would have no ready node left.
 func LagMax(r *juno.NodeReport) uint64 {
 	if r.Node == 0 { // The gateway of a cluster has no log of its own.
 		return LagDefault + juno.AtomicCommandsMax
@@ -176,8 +179,9 @@ func LagMax(r *juno.NodeReport) uint64 {
 	return LagDefault + uint64(min(r.Last-min(r.Last, r.Executed), juno.AtomicCommandsMax))
 }
 
-// Lag returns how many entries are committed and not executed by a node. Of the commit indexes that
-// its peers claim, the highest may be lies: as many are ignored as a quorum can do without voters.
+// Lag returns how many entries are committed and not executed by a node. The node also takes the
+// commit indexes that its peers claim into account. Faulty peers may claim too much, so it ignores
+// the highest claims, one for each voter that a quorum can do without.
 func Lag(r *juno.NodeReport) uint64 {
 	claims := make([]juno.Index, len(r.Peers))
 	for i := range r.Peers {

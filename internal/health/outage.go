@@ -21,6 +21,7 @@ func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
 // The voters that the node does not hear must be too few for a quorum. Every quorum then includes
 // the node or a voter that it hears, and no such voter may have committed more than the node.
 func SharesOutage(r *juno.NodeReport, config *juno.EpochConfig) bool {
+	// Reachable says that the node hears a quorum, so it has no outage to share.
 	if r.Reachable {
 		return false
 	}

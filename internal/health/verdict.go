@@ -48,7 +48,7 @@ func Of(ledger any) Verdict {
 
 // Conditions are the facts that a node knows about itself, and that its report does not have.
 type Conditions struct {
-	// Behind is the field of cluster.Status with that name.
+	// Behind says that the node lags behind the other nodes; it comes from cluster.Status.
 	Behind bool
 	// Stopped is true if the node has stopped because of a failure.
 	Stopped bool
@@ -105,7 +105,7 @@ func OfGateway(outage time.Duration) Verdict {
 // Votes reports whether a node that the membership lists as a voter signs votes. A node whose state
 // is wrong or damaged goes on voting, because votes need only the log (docs/SPECIFICATION.md, H4).
 func Votes(r *juno.NodeReport) bool {
-	// Release 5d3b088 says so in the role only.
+	// Nodes of the first release report that they do not vote only in their role.
 	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
 	// Another engine stores the hash of the state with its blocks, so a wrong state stops the node.
 	stopped := r.Role == roleQuarantined || r.Quarantine != "" && onOtherEngine(r)

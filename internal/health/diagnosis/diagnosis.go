@@ -212,7 +212,9 @@ func (s *Cluster) checkCluster(state health.Cluster) {
 	} else if state.Stalled != "" {
 		s.add(ExitNoQuorum, nil, "no quorum: %s", state.Stalled)
 	}
-	state.Halted = state.Halted || halted > 0 && state.Stalled != "" // no quorum says otherwise
+	// Without a quorum, the few nodes that answer cannot show that the halt has ended, so one
+	// halted node is enough to report it.
+	state.Halted = state.Halted || halted > 0 && state.Stalled != ""
 	for _, n := range s.answering() {
 		if health.HaltedByOrder(&n.Report) && !state.Halted {
 			s.add(ExitBehind, n, "is halted, unlike the cluster")

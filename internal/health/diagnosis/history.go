@@ -2,7 +2,8 @@ package diagnosis
 
 import "juno/internal/health"
 
-// checkHistory shows which entries a node holds, and finds one that lacks history it could have.
+// checkHistory notes which entries a node holds. It warns if the node cannot query early entries
+// and some node has an archive from which it could rebuild them.
 func (s *Cluster) checkHistory(n *Node) {
 	h := &n.Report.History
 	for _, f := range health.HistoryFacts(h) {

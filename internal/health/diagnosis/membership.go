@@ -10,8 +10,9 @@ import (
 	"juno/internal/health"
 )
 
-// QuorumCost returns a warning if too few voters of the next membership run, or "". A voter with
-// another address or key does not run yet, so it is not for the rotation of a running node's key.
+// QuorumCost returns a warning if too few voters of the next membership run, or "". It assumes that
+// a voter with a new address or key does not run yet. So it must not be used for the rotation of a
+// running node's key.
 func QuorumCost(before, next *juno.EpochConfig, nodes []client.NodeStatus) string {
 	var missing []juno.NodeID
 	for _, m := range next.Voters {
@@ -40,6 +41,7 @@ func OnCometBFT(nodes []client.NodeStatus) bool {
 // canVote reports whether a member runs and would vote. One that this machine does not reach counts
 // if most of the others hear it.
 func canVote(id juno.NodeID, nodes []client.NodeStatus) bool {
+	// lead is the number of answering nodes that hear the member, less the number that do not.
 	lead := 0
 	for i := range nodes {
 		n := &nodes[i]

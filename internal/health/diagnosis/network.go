@@ -21,8 +21,8 @@ const (
 	votedLately = 2 * time.Second
 )
 
-// TimeToAnswer returns how long the members that have not answered may need; 0 if nobody hears
-// them.
+// TimeToAnswer returns how much time the members that have not answered the caller may need, from
+// the round trips that the other nodes report to them. It returns 0 if no node hears them.
 func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
 	silent := make(map[juno.NodeID]error)
 	for i := range all {
@@ -32,6 +32,8 @@ func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
 		for _, p := range all[i].Report.Peers {
 			trip := time.Duration(p.RoundTripMicros) * time.Microsecond
 			connecting := errors.Is(silent[p.Node], context.DeadlineExceeded)
+			// Assume a slow path if a peer is heard but has no measured round trip, or if the
+			// caller's own request to it has timed out.
 			if trip == 0 && heardLately(&p) || trip > 0 && connecting {
 				trip = max(trip, assumedRoundTrip)
 			}

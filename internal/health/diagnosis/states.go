@@ -26,7 +26,9 @@ func (s *Cluster) checkStates() {
 	}
 }
 
-// checkStatesAt names the minority, if enough voters have exactly one of the states.
+// checkStatesAt compares the states of nodes at one entry. If exactly one state has enough voters
+// to overrule a node, it reports the nodes with another state as wrong. Otherwise it can only
+// report that the states differ.
 func (s *Cluster) checkStatesAt(at juno.Index, nodes []*Node) {
 	var agreed []juno.Hash
 	voters := make(map[juno.Hash][]string)

@@ -148,6 +148,8 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 		return nil, fmt.Errorf("%s does not follow epoch %d: it belongs to another ledger",
 			file, before.Epoch)
 	}
+	// Take the new key from the file, draft the requested change with it, and compare the two
+	// changes. A key that the request names must be that key.
 	var key juno.PublicKey
 	if fresh := keysOnlyIn(&begun.Next, before); len(fresh) > 0 && r.Action.NewKeyRole() != 0 {
 		key = fresh[0].key
@@ -244,7 +246,7 @@ func (c *Change) Sign(ctx context.Context) error {
 	p, r := c.party, &c.request
 	approvers, err := p.pending(c.Approvals)
 	switch {
-	// the party holds only the new key, and just countersigns
+	// The party holds only the new key, and just countersigns.
 	case errors.Is(err, ErrNoAdminKey) && c.held != nil && len(p.by) == 0:
 	case errors.Is(err, ErrNoAdminKey) && c.newcomer != "" && len(p.by) == 0:
 		return fmt.Errorf("%w, and not the new key of %s either, which juno join installs", err,
@@ -252,6 +254,7 @@ func (c *Change) Sign(ctx context.Context) error {
 	case err != nil:
 		return err
 	}
+	// An administrator must not approve a key that is known only from the file.
 	named := r.Member != nil || r.Fingerprint != "" || c.held != nil
 	if c.newcomer != "" && !named && len(approvers) > 0 {
 		return fmt.Errorf("nothing was signed, because the command does not name the new key of "+

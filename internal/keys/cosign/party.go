@@ -141,6 +141,7 @@ func (p *Party) adopt() {
 		}
 		old := func(o *heldKey) bool { return o.name == h.name && !o.next && !o.old }
 		i := slices.IndexFunc(p.admins, old)
+		// Keep a present key that is still in force too.
 		if i >= 0 && p.administrates(p.admins[i]) {
 			continue
 		}
@@ -173,7 +174,8 @@ func (p *Party) Holds(key juno.PublicKey) bool {
 // ErrNoAdminKey is returned for a directory that has no key of a present administrator.
 var ErrNoAdminKey = errors.New("no administrator's key")
 
-// approvers returns those keys of the party that belong to administrators in p.members.
+// approvers returns the party's keys that belong to administrators in p.members. It fails with
+// ErrNoAdminKey if there is none, or if an administrator who was named to sign has none.
 func (p *Party) approvers() (keys []*heldKey, err error) {
 	for _, h := range p.admins {
 		if p.administrates(h) {

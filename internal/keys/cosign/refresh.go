@@ -20,7 +20,8 @@ func (p *Party) Refresh(ctx context.Context, o client.Options) error {
 	if p.Members().Voters[0].Address == "" {
 		return nil // an embedded ledger
 	}
-	// An administrator's key that is unknown here may be in force by now.
+	// Try the keys of known administrators first. Another administrator's key may have come into
+	// force in an epoch that is not known here yet, and a client's key is admitted too.
 	var known, others []*heldKey
 	for _, h := range p.admins {
 		if p.administrates(h) {
@@ -45,6 +46,7 @@ func (p *Party) Refresh(ctx context.Context, o client.Options) error {
 		if links.up > 0 {
 			p.admitted = h
 		}
+		// Another key can help only if the nodes have refused this one.
 		if err != nil || links.up > 0 || !links.refused {
 			return err
 		}
@@ -61,7 +63,8 @@ type links struct {
 	refused  bool // a node does not admit the key
 }
 
-// ask connects with one key, and learns what the nodes prove.
+// ask connects with the key in o, waits until a quorum of voters is connected or all have been
+// tried, and learns the epochs that the nodes prove.
 func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) {
 	ctx, cancel := context.WithTimeout(ctx, refreshWithin)
 	defer cancel()
@@ -71,6 +74,7 @@ func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) 
 	o.OnChange = func(node juno.NodeID, problem error) {
 		mu.Lock()
 		defer mu.Unlock()
+		// Once a node has been reached, a later failure does not count.
 		if earlier, ok := states[node]; !ok || earlier != nil {
 			states[node] = problem
 		}

@@ -81,6 +81,8 @@ type step struct {
 	to  string // the path to write; empty if the directory has the key already
 }
 
+// open opens the directory at path, or notes that it has to be made, and verifies the known
+// memberships. keys is the number of key files to install.
 func (j *joining) open(path string, keys int) (err error) {
 	j.close = func() error { return nil }
 	switch j.dir, err = datadir.Open(path); {
@@ -155,7 +157,9 @@ func (j *joining) plan(file string) error {
 	return nil
 }
 
-// identify compares what a key's owner has asked for with what the ledger says.
+// identify finds out whether the ledger has a key already, and fills in its step. It refuses a
+// retired key, and a key that the ledger has under another role, name or address than its owner has
+// asked for.
 func (j *joining) identify(s *step) error {
 	k, newest := s.key, j.all.Newest().Config()
 	now, first := seatOf(j.Genesis, newest, k.Public), seatOf(j.Genesis, j.founding, k.Public)
@@ -182,7 +186,8 @@ func (j *joining) identify(s *step) error {
 		s.Node = max(s.Node, m.ID+1)
 	}
 	for _, other := range seats(j.Genesis, newest) {
-		// The genesis does not know which key a client has by now.
+		// A client's key from another directory may differ from the one in the genesis only because
+		// it was rotated, so it does not count as a replacement.
 		if k.rivals(&other) && (k.home == nil || k.role != juno.RoleClient) {
 			s.Replaces, s.Node = other.String(), other.node
 		}

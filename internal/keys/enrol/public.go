@@ -61,7 +61,7 @@ func writePublic(path string, data []byte, mode fs.FileMode) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
-	// a folder with the sticky bit may forbid that
+	// A folder with the sticky bit may forbid replacing another user's file.
 	if err := os.Rename(f.Name(), path); err != nil {
 		return errors.Join(os.Remove(f.Name()), overwrite(path, data, err))
 	}
