@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// check is the name of the findings.
+// check is the value of Finding.Check in the findings of this package.
 const check = "known"
 
 // Finding converts the result of Evidence.Check to a finding. found is what the evidence has

@@ -23,8 +23,9 @@ var (
 // Evidence gives access to the chain hashes that a proof establishes. For example, a receipt of
 // entry 7 with a certificate of entry 9 establishes the hashes of entries 7 to 9.
 type Evidence struct {
+	// HashAt returns the chain hash of an entry. held is false if the evidence lacks it.
 	HashAt func(juno.Index) (hash juno.Hash, held bool)
-	// Lack says why the hash of an entry is missing, and what would decide.
+	// Lack says why the hash of an entry is missing, and which other evidence would have it.
 	Lack func(juno.Index) string
 }
 

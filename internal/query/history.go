@@ -66,7 +66,8 @@ func NoEntryForReceipt(index juno.Index, hint string) *juno.QueryError {
 	return historyError("", hint, "a receipt needs entry %d, which is not held here", index)
 }
 
-// NoStateAtIndex is the error of a read before the oldest state. readable names the other states.
+// NoStateAtIndex is the error of a read before the oldest state. readable is the end of the
+// message, and says which states can be read.
 func NoStateAtIndex(index int64, readable string) *juno.QueryError {
 	return historyError(stateArgument, "", "there is no state at index %d: %s", index, readable)
 }

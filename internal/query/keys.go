@@ -20,7 +20,8 @@ var (
 	keyStateColumns = strings.Fields("key digest")
 )
 
-// Ask returns the query for a report on the steps after an entry (0: the newest).
+// Ask returns the query for the report r. The steps of w are executed on the state after the entry
+// at, where 0 means the newest entry.
 func (w Writes) Ask(r *Report, at juno.Index) juno.Query {
 	return Request{Query: juno.Query{Text: reportText, At: at}, Writes: &w, Report: r}.Encode()
 }
@@ -68,7 +69,8 @@ func ReadKeyStates(rows [][]juno.Value) (map[statekey.Key]string, error) {
 	return all, nil
 }
 
-// KeyCells returns the cells that follow Tried.Row in a report with keys.
+// KeyCells returns the cells that follow Tried.Row in a report with keys. They list the state keys
+// that the step has read, created and written, one key on each line.
 func KeyCells(read, created, written []string) []string {
 	return []string{
 		strings.Join(read, "\n"), strings.Join(created, "\n"),

@@ -25,8 +25,8 @@ func LacksNote(last juno.Index) Note {
 	return Note{Text: NoEntries(last, "").Message + "; the answer is without them"}
 }
 
-// Notes returns all that there is to say of an answer. It is complete after the last row. Formats
-// for programs have Lacks and Warnings as fields instead.
+// Notes returns the note on missing entries, if any, and the warnings of a result. It is complete
+// after the last row. Formats for programs have Lacks and Warnings as fields instead.
 func (r Rows) Notes() (all []Note) {
 	if last := r.Lacks(); last > 0 {
 		all = append(all, LacksNote(last))

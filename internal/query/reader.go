@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// reader reads the tokens of a prefix.
+// reader reads the tokens of the prefix SET STATEMENT … FOR. at is the offset of its next byte.
 type reader struct {
 	text string
 	at   int
@@ -14,6 +14,7 @@ type reader struct {
 
 func (r *reader) skip() { r.at = len(r.text) - len(strings.TrimLeft(r.text[r.at:], juno.Blanks)) }
 
+// symbol skips blanks, and consumes the byte c if that comes next.
 func (r *reader) symbol(c byte) bool {
 	if r.skip(); r.at == len(r.text) || r.text[r.at] != c {
 		return false
@@ -22,6 +23,7 @@ func (r *reader) symbol(c byte) bool {
 	return true
 }
 
+// word skips blanks, and consumes the word want, in any case of letters, if that comes next.
 func (r *reader) word(want string) bool {
 	r.skip()
 	end := r.at
@@ -35,6 +37,8 @@ func (r *reader) word(want string) bool {
 	return true
 }
 
+// isWordByte reports whether c is an ASCII letter or an underscore. Setting the bit 0x20 makes a
+// letter lower case.
 func isWordByte(c byte) bool { return c|0x20-'a' < 26 || c == '_' }
 
 // setting reads name = 'value'.

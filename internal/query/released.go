@@ -105,19 +105,19 @@ func IsUndefined(err error) bool {
 	return state == "42P01" || state == "42703"
 }
 
-// RefusesClock reports whether an error is the refusal by release eb8a9c4 of a setting that later
+// RefusesClock reports whether an error is the refusal by release 0.3.0 of a setting that later
 // releases added to the prefix, such as the clock.
 func RefusesClock(err error) bool {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	return ok && q.Message == "SET STATEMENT: want dialect, timezone or quotients"
 }
 
-// unknownToken matches the errors of the lexer of ddd072e, which reads the whole text before it
-// meets the prefix. A current node reports one only for a text that no release accepts.
+// unknownToken matches the errors of the lexer of release 0.2.0, which reads the whole text before
+// it meets the prefix. A current node reports one only for a text that no release accepts.
 var unknownToken = pattern(
 	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
 
-// RefusesPrefix reports whether an error may come from release ddd072e or an earlier one, which
+// RefusesPrefix reports whether an error may come from release 0.2.0 or an earlier one, which
 // accept no prefix at all.
 func RefusesPrefix(err error) bool {
 	q, ok := errors.AsType[*juno.QueryError](err)
@@ -137,8 +137,9 @@ func FirstUse(r *juno.Result) (first juno.Index, ok bool) {
 	return first, err == nil
 }
 
-// Caution returns what a party must know before it follows the advice in a refusal, or "". Front
-// ends add it, because receipts and audit packages hold the messages as they were released.
+// Caution returns a warning about the advice in a refusal's message, or "". Front ends add it. The
+// message itself cannot be changed, because receipts and audit packages hold the messages as they
+// were released.
 func Caution(code juno.Code, message string) string {
 	switch {
 	case code == juno.CodeAccount:
@@ -152,9 +153,14 @@ func Caution(code juno.Code, message string) string {
 }
 
 var (
+	// unknownSide matches the refusal of an amount for which the entry has no debit or credit left.
 	unknownSide = pattern(`" has no (debit|credit) of .* left$`)
+	// A typed write, such as a call of a client library, sends its conditions on balances as
+	// statements of a group. failedBound matches the refusal for a condition that does not hold,
+	// and unreadBound the refusal for one whose balance cannot be read.
 	failedBound = pattern(`^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)`)
-	// The excerpt of a long line ends before the name of the condition.
+	// A long source line is shortened in the message, which can cut off the name of the condition.
+	// The second capture group is therefore optional.
 	unreadBound = pattern(`^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| ` +
 		`\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?`)
 	takenID = pattern(`^the payment (".*") has changed: it is not in the expected state$`)

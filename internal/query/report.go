@@ -73,7 +73,7 @@ func (w Writes) Try(from int, at juno.Index) juno.Query {
 }
 
 // Continues reports whether a trial goes on after a refusal with this code. It does if the refusal
-// is for something that exists already.
+// is for a reference, an id or a name that exists already.
 func Continues(code juno.Code) bool {
 	return code == juno.CodeReference || code == juno.CodeID || code == juno.CodeExists
 }
@@ -83,7 +83,8 @@ func Continues(code juno.Code) bool {
 type Tried struct {
 	Step   int
 	Result juno.Result // with Status, Code, Message, Value and Gas
-	// Moves is the digest for "Group expect moves"; empty for a refusal or a replay.
+	// Moves is the digest of the step's movements of money, which the precondition "Group expect
+	// moves" compares. It is empty for a refusal or a replay.
 	Moves string
 	// Changes are the net changes of a program or a reversal, one for each balance that it wrote.
 	Changes []Change
@@ -115,6 +116,8 @@ func ReadTried(rows [][]juno.Value) ([]Tried, error) {
 	return all, nil
 }
 
+// read parses a row. The number of its cells tells which optional cells follow those of Row: none,
+// the KeyCells, or those and the SumsCell.
 func (t *Tried) read(row []juno.Value) (err error) {
 	if n := len(triedColumns) + len(keySetColumns); len(row) == n+1 {
 		if t.Sums, err = readSums(row[n].Text); err != nil {
@@ -152,8 +155,8 @@ func (t *Tried) read(row []juno.Value) (err error) {
 }
 
 // States returns the query for the states of at most AccountsMax accounts after an entry (0: the
-// newest). ReadStates reads its rows, which leave out what the client or the reader may not see,
-// and the transit account: no precondition can name those.
+// newest). ReadStates reads its rows. They leave out the accounts that the client or the reader may
+// not see, and the account sys:transit, because no precondition can name those.
 func States(client string, accounts []string, at juno.Index) juno.Query {
 	return Writes{Client: client}.Ask(&Report{States: true, Accounts: accounts}, at)
 }

@@ -35,9 +35,9 @@ type Request struct {
 	// it. It is for callers that check something that was made from those blocks. The protocol of a
 	// cluster does not carry it.
 	FromLog bool
-	// Transit asks for transfers and postings as release eb8a9c4 showed them, to verify its
-	// datasets: several accounts pay several others through sys:transit. It implies FromLog, and
-	// the protocol does not carry it either.
+	// Transit asks for transfers and postings as release 0.3.0 showed them, to verify its datasets:
+	// several accounts pay several others through sys:transit. It implies FromLog, and the protocol
+	// does not carry it either.
 	Transit bool
 
 	settings Settings

@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// TrialResult reads the columns what and item of the table trial, which has a row for each line of
-// a message or a value.
+// TrialResult builds the result of a command from rows of the SQL table trial, which executes a
+// command without committing it. Each row must have that table's columns "what" and "item", such as
+// "status" and "applied". A message or a value of several lines has one row for each line.
 func TrialResult(rows [][]juno.Value) (r juno.Result) {
 	lines := make(map[string][]string)
 	for _, row := range rows {

@@ -2,8 +2,9 @@ package query
 
 import "juno"
 
-// View is what a view of package db has for the options of a request. The released sql.View cannot
-// get these methods. S is sql.Source.
+// View has the methods with which a view of package db, which is the state after one entry, serves
+// the options of a request. They cannot be added to sql.View, because that interface is released. S
+// is sql.Source.
 type View[S any] interface {
 	// Rules returns the rules version, which every view also has among its settings.
 	Rules() (uint8, error)

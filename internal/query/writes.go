@@ -24,6 +24,7 @@ import (
 //	…       in form 7: the sums (appendSums)
 const WritesArg = "juno.pending"
 
+// The forms of the value of WritesArg, with the numbers that its comment lists.
 const (
 	formSteps = iota + 1
 	formTrial
@@ -135,6 +136,7 @@ func (r *Request) cutWrites() error {
 	if juno.CheckArgs(juno.Args(juno.TimeValue(r.Writes.Time))) != nil {
 		return invalidWrites("have a time outside the years 0 to 9999")
 	}
+	// An empty client is the byte 0 with which the long form begins.
 	if r.Writes.Client = d.Text(juno.NameBytesMax); d.Err() == nil && r.Writes.Client == "" {
 		return r.decodeForm(d)
 	}
@@ -207,6 +209,7 @@ func CheckArgs(args []juno.Arg) error {
 	return juno.CheckArgs(r.Args)
 }
 
+// subject begins the messages about the writes.
 const subject = "the writes of the transaction "
 
 func invalidWrites(format string, args ...any) error {

@@ -9,4 +9,12 @@
 //
 // The package is pure. Package salvage reads the sources, package successor carries out the
 // recovery, and package verify decides what a certificate or a genesis proves.
+//
+// # Terms
+//
+// An epoch is the range of entries under one membership, and ends with the entry that changes the
+// membership. A certificate has the votes of a quorum for a position. A commit certificate proves
+// that the position is committed, and a prepare certificate only that it may be. A detached
+// certificate includes the entry headers that are needed to verify it without the log. A recovery
+// is rewound if it continues a point that an operator has chosen, and gives up the later entries.
 package recovery

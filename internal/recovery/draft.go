@@ -20,6 +20,7 @@ const RetiredSuffix = ".retired"
 // is valid once enough administrators have approved its last recovery.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
+	// A rewound ledger without administrators is the exception: its only node approves.
 	case h.Members.AdminThreshold == 0 && !h.Mode.Rewound:
 		return nil, errors.New("the ledger has no administrators who could approve a recovery")
 	case len(voters) == 0:
@@ -59,6 +60,8 @@ func Extend(
 	change.Predecessor, change.Head = g.ID(), h.Pos
 	change.Halted, change.HoldDeadlines = h.Mode.Halted, h.Mode.HoldDeadlines
 	change.Rewound = h.Mode.Rewound
+	// The recovery carries only the ends of epochs that the predecessor's genesis lacks. Its time
+	// must not be before the head's, because the times of entries never decrease.
 	r := juno.Recovery{
 		Epochs: slices.Clone(h.Epochs[len(g.Epochs(nil)):]), Term: juno.TermOf(h.Members.Epoch, 0),
 		Time: max(now, h.Time, g.Created), Change: *change, Certificate: h.Certificate,

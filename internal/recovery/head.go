@@ -111,6 +111,8 @@ func (h *Head) Contradicts(other *Head) error {
 				h.Source, b, other.Source)
 		}
 	}
+	// Two positions of h are known. Either contradicts other if it has the index that other has
+	// committed, and another hash. So does a head before that index.
 	for _, at := range []juno.Pos{h.Pos, h.Committed} {
 		if at.Index == other.Committed.Index && at != other.Committed ||
 			h.Pos.Index < other.Committed.Index {

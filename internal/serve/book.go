@@ -33,7 +33,8 @@ type book struct {
 	backend backend.Backend // nil: none is open
 	options Options
 	signer  postgres.Signer // nil: nothing is signed here
-	// share is the book's part of the process's query slots and memory. If it is nil, it has all.
+	// share is the book's part of the process's query slots and memory. It is nil for the only
+	// ledger of a server, which may use all of them.
 	share   *budget.Client
 	budget  *budget.Book // its part of the memory for writes, and of the connections
 	traffic postgres.Traffic

@@ -93,8 +93,8 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	return s, nil
 }
 
-// newBookSet returns the books of a process that may have so many files open. The ports may take
-// half of them.
+// newBookSet returns the books of a process that may have the given number of files open. The ports
+// may take half of those.
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
@@ -108,7 +108,8 @@ func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	return s
 }
 
-// scan starts a tenant for each new book. A tenant notices by itself that its book is gone.
+// scan starts a tenant for each new book. A tenant notices by itself that its book is gone. With
+// forced, as after SIGHUP, every tenant also reloads its tokens.
 func (s *bookSet) scan(forced bool) {
 	problems := map[string]bool{}
 	report := func(text string) {

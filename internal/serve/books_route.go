@@ -60,6 +60,7 @@ func (s *bookSet) gateways() (all []*gateway.Gateway) {
 
 // ServeHTTP implements http.Handler.
 func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	// below says that a slash follows the first segment, as in /north/ but not in /north.
 	segment, rest, below := strings.Cut(strings.TrimPrefix(r.URL.EscapedPath(), "/"), "/")
 	name, _ := url.PathUnescape(segment) // EscapedPath is valid
 	resolved, err := proxy.Resolve(r)
@@ -73,6 +74,7 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r = proxy.Below(resolved, name)
+	// Redirect /north to /north/, which is the book's home page.
 	if !below {
 		home := url.URL{Path: "/", RawQuery: r.URL.RawQuery}
 		http.Redirect(w, r, proxy.OriginOf(r).Prefix+home.String(), http.StatusTemporaryRedirect)

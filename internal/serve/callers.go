@@ -46,7 +46,8 @@ type Callers struct {
 // Limit returns a listener with the limits that suit this process.
 func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
 
-// newCallers returns the listener of a process that may have so many files open.
+// newCallers returns the listener of a process that may have filesMax files open. Each of the two
+// ports may take a quarter of them.
 func newCallers(l net.Listener, filesMax uint64) *Callers {
 	most := max(int(min(filesMax/4, callersMax)), 2)
 	return &Callers{
@@ -112,6 +113,7 @@ func (l *Callers) admit(c *connection, now time.Time) bool {
 	if len(l.open) >= l.max+l.spare {
 		var victim *connection
 		for o := range l.open {
+			// An evicted connection gets loginWithin to send its reason, even if it is idle.
 			late := !o.idle.IsZero() && !o.evicted || now.Sub(o.arrived) >= loginWithin
 			if o.share == nil && late && (victim == nil || o.arrived.Before(victim.arrived)) {
 				victim = o
@@ -166,6 +168,7 @@ func (c *connection) Claim(book *budget.Book, token string, evict func(*budget.R
 // address that holds the most connections. If that is c's own, only an idle connection without a
 // transaction gives way.
 func (c *connection) displaces() (victim *connection) {
+	// A rival is a book, token or address that holds more connections than c's own.
 	share := c.share.Rival()
 	own := share == nil
 	if own {

@@ -67,6 +67,9 @@ func (s *Server) shutdown(interrupts <-chan os.Signal) error {
 	for _, b := range all {
 		b.beginDrain()
 	}
+	// A request that is already on its way must be refused explicitly, so that its sender knows
+	// that nothing was executed. So the listener ignores new handshakes first, and is closed only
+	// after a lull.
 	if s.http != nil {
 		stopHandshakes(s.http.listener.Listener)
 		<-time.After(drainPoll) // the backlog is accepted meanwhile

@@ -14,10 +14,10 @@ import (
 
 // A client library and the server may sign with the same key, and so share its request numbers. The
 // library counts its numbers up until it meets one that is taken. It verifies the receipt of that
-// command, and then continues above all used numbers. The libraries of release eb8a9c4 cannot
-// verify the receipt of an atomic batch, and no request distinguishes them from later libraries. So
-// the server puts a marker, a command without effect, between the library's numbers and the numbers
-// of its own batches.
+// command, and then continues above all used numbers. The libraries of release 0.3.0 cannot verify
+// the receipt of an atomic batch, and no request distinguishes them from later libraries. So the
+// server puts a marker, a command without effect, between the library's numbers and the numbers of
+// its own batches.
 //
 // A library also skips ahead once it is 2,048 numbers behind. Forcing that would need no marker,
 // but two such leaps make the numbers of all commands in flight too old.
@@ -57,6 +57,8 @@ func (k *sharedKey) relay(
 ) (juno.Outcome, error) {
 	o, err := ledger.Submit(ctx, payload)
 	c, notCommand := juno.ParseCommand(payload)
+	// Only a single command whose number a library has chosen automatically matters here. The field
+	// Expires says that (see package calltag).
 	if notCommand != nil || !calltag.IsAutomatic(uint64(c.Expires)) {
 		return o, err
 	}

@@ -178,8 +178,9 @@ func (b *book) isLogged(ctx context.Context, s *submission) bool {
 	return err == nil && count == int64(len(s.texts))
 }
 
-// repeats reports whether a submission can pay nothing new. The ledger refuses an atomic batch that
-// mixes a repeated payment with new ones, so one repeated command decides for such a batch.
+// repeats reports whether a submission can pay nothing new, which is so if all its commands repeat
+// earlier ones. The ledger refuses an atomic batch that mixes a repeated payment with new ones, so
+// one repeated command decides for such a batch.
 func (b *book) repeats(ctx context.Context, s *submission) (bool, error) {
 	texts := s.texts
 	if s.atomic {
@@ -187,6 +188,7 @@ func (b *book) repeats(ctx context.Context, s *submission) (bool, error) {
 	}
 	for _, text := range texts {
 		repeated, err := b.isRepeated(ctx, s.client, text)
+		// The first repeated command decides an atomic batch, and the first new command any other.
 		if err != nil || repeated == s.atomic {
 			return repeated, err
 		}

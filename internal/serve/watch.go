@@ -125,7 +125,7 @@ func checkAll(all []*watched, log *slog.Logger, forced bool) {
 	}
 }
 
-// poll calls check regularly, and forced at each signal, until stop is called.
+// poll calls check regularly until stop is called. At each signal it calls check with forced set.
 func poll(signals <-chan os.Signal, check func(forced bool)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup

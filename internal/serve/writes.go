@@ -69,7 +69,8 @@ func (s loggedSigner) SubmitAt(
 	})
 }
 
-// write is book.write for commands that the server's own key signs.
+// write is book.write for commands that the server's own key signs. If an error may be due to that
+// key, for example after a revocation, it checks the key once and reports that cause.
 func (s loggedSigner) write(
 	ctx context.Context, sent submission, send func(context.Context) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {

@@ -41,6 +41,7 @@ func Compare(
 				remedy(ledger, role, name, want)))
 		}
 	}
+	// A node that a recovery has retired must not sign again, so its key is not missed.
 	if isNode && !exists(keys.NodeKeyPath()+recovery.RetiredSuffix) {
 		id, _ := keys.NodeID() // an unknown node is compared with nothing
 		member, _, _ := valid.Members.Member(id)

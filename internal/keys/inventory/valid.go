@@ -33,6 +33,8 @@ func Read(ctx context.Context, dir *datadir.Directory, after juno.Index) (*Valid
 	switch start := log.Start().Index; {
 	case after > 0:
 		v.Members = &juno.EpochConfig{}
+	// The log has all entries, so the clients of the genesis are the starting point. A shortened
+	// log needs the keys of a snapshot instead.
 	case start == 0:
 		v.replaceClients(dir.Genesis.Clients)
 	default:
@@ -76,6 +78,7 @@ func (v *Valid) apply(e *juno.Entry) error {
 			return err
 		}
 		v.Members = &c.Next
+		// A sandbox is a copy for tests, whose first entry gives every client a new key.
 		if c.Sandbox {
 			v.replaceClients(c.Clients)
 		}
@@ -100,6 +103,8 @@ func (v *Valid) readSnapshot(
 	return 0, errors.New("the log is shortened, and no intact snapshot leads into it")
 }
 
+// readElements takes the membership and the valid keys from a snapshot. The snapshot also has the
+// records of keys that have ended, whose Until is not 0.
 func (v *Valid) readElements(s *snapshot.Snapshot) error {
 	for e, err := range s.Elements() {
 		switch {

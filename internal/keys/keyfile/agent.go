@@ -155,10 +155,12 @@ func (s agentSigner) Sign(_ io.Reader, message []byte, _ crypto.SignerOpts) ([]b
 	switch {
 	case err == nil:
 		return signature.Blob, nil
+	// The agent was not reached or has timed out, so it has not refused anything.
 	case err != refusal:
 		return nil, err
 	}
-	// The protocol gives no reason for a refusal.
+	// The protocol gives no reason for a refusal. If the agent is locked or lacks the key,
+	// findInAgent has an error that says so.
 	if _, err := findInAgent(ssh.FingerprintSHA256(s.key)); err != nil {
 		return nil, err
 	}

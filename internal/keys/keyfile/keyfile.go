@@ -23,7 +23,8 @@ import (
 // BytesMax bounds the size of a key file.
 const BytesMax = 4096
 
-// NextSuffix ends the name, before the extension, of a key that is to replace another one.
+// NextSuffix ends the name, before the extension, of a key that is to replace another one. For
+// example, a rotation writes alice-next.key beside alice.key.
 const NextSuffix = "-next"
 
 // ErrDamaged is returned for a file that holds no key.
@@ -157,7 +158,7 @@ func (f *File) Decrypt() (*File, error) {
 	return newPlain(f.Path, key)
 }
 
-// Convert replaces a key file atomically by what convert makes of it.
+// Convert replaces a key file atomically by the result of convert, such as [File.Encrypt].
 func Convert(fsys vfs.FS, path string, convert func(*File) (*File, error)) error {
 	before, err := Load(fsys, path)
 	if err != nil {
@@ -167,6 +168,8 @@ func Convert(fsys vfs.FS, path string, convert func(*File) (*File, error)) error
 	if err != nil {
 		return err
 	}
+	// An unfinished rotation has left a next key. If that is plain, completing the rotation would
+	// silently undo the protection that the file gets now.
 	ext := filepath.Ext(path)
 	if next, err := Load(fsys, strings.TrimSuffix(path, ext)+NextSuffix+ext); err == nil {
 		if err := after.CheckSuccessor(next); err != nil {

@@ -65,7 +65,8 @@ func SetPrompt(p Prompt) {
 	process.prompt = p
 }
 
-// owner returns the name of a key file's owner: alice for keys/alice.key and keys/alice-next.key.
+// owner returns the name of a key file's owner: alice for keys/alice.key, for keys/alice-next.key,
+// and for the replaced keys of either.
 func owner(path string) string {
 	name := filepath.Base(original(path))
 	return strings.TrimSuffix(strings.TrimSuffix(name, filepath.Ext(name)), NextSuffix)
@@ -92,13 +93,16 @@ func (f *File) recall() (s secret, known bool) {
 	return s, known
 }
 
-// unlock returns the secret of an encrypted file.
+// unlock returns the secret of an encrypted file. Unless the file was decrypted before, it tries
+// the passphrase that is cached for the same owner, and then the passphrase file of the
+// environment. It calls the prompt only if there is no such file.
 func (f *File) unlock() (secret, error) {
 	if s, known := f.recall(); known {
 		return s, nil
 	}
 	asking.Lock()
 	defer asking.Unlock()
+	// Another goroutine may have decrypted the file while this one waited for the lock.
 	s, known := f.recall()
 	if known {
 		return s, nil
@@ -112,6 +116,7 @@ func (f *File) unlock() (secret, error) {
 			credentialName)
 	}
 	if err == nil {
+		// A passphrase from a file is tried as it is, and then without trailing blanks.
 		if s, err = f.try(passphrase); err == errWrongPassphrase && from != "" {
 			if s, err = f.try(trimBlanks(passphrase)); err == errWrongPassphrase {
 				err = fmt.Errorf("%w in %s", err, from)

@@ -21,6 +21,7 @@ const (
 	agentLine  = "signer ssh-agent"
 )
 
+// errHalves means that the private key of a file does not match its public key.
 var errHalves = errors.New("the halves do not belong together")
 
 func newPlain(path string, key juno.PrivateKey) (*File, error) {

@@ -116,8 +116,8 @@ func tooLarge(limit string) error {
 	}
 }
 
-// Of returns the reading that a node signs for a receipt, without the node, its term and its
-// signature.
+// Of returns the reading that a node signs for a receipt. The fields for the node, its term and its
+// signature are left empty.
 func Of(r *juno.QueryReceipt) (juno.Reading, error) {
 	s, err := query.FromMap(r.Settings)
 	if err != nil {

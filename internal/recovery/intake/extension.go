@@ -41,7 +41,7 @@ type Extension struct {
 	// own is the directory's log, or nil if the directory has lost it.
 	own *wal.Log
 	// Source is the newest position up to Start for which the source has a certificate or a
-	// snapshot.
+	// snapshot. With it the caller can compare a source that has no new entries.
 	Source juno.Pos
 }
 
@@ -129,7 +129,8 @@ func (x *Extension) Entries(all []juno.Entry) error {
 	return x.Writer.Entries(all)
 }
 
-// Record implements snapshot.Receiver.
+// Record implements snapshot.Receiver. It stages the records of the new entries. A proof of an
+// entry that the directory has already only advances Source.
 func (x *Extension) Record(r juno.Record) error {
 	if r.Index > x.Start.Index || x.lacksEndOfEpoch(r) {
 		return x.Writer.Record(r)
@@ -185,15 +186,19 @@ func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 		if b, err = x.stagedBatch(from, alone); err != nil {
 			return err
 		}
+		// The batch may have a new hard state, which must keep the halt or resume of the log.
 		halt.Keep(log, b.Records)
 		b.Truncate, b.TruncateTo = log.LastIndex() >= from, from-1
 		from = b.Tip.Index + 1
 		for ; len(checkpoints) > 0 && checkpoints[0].Index < from; checkpoints = checkpoints[1:] {
 			b.Records = append(b.Records, checkpoints[0])
 		}
+		// Entries that may raise the rules version need the log to be marked first, so that an
+		// earlier release refuses to open it.
 		if err = walport.FenceBefore(log, x.Dir.Genesis, b.Entries); err == nil {
 			err = log.AppendSync(b)
 		}
+		// Free the space of the staged entries that have been copied.
 		if err == nil && from <= x.Tip.Index {
 			x.Log.SetFloor(from - 1)
 			err = x.Log.Drop(from)
@@ -207,7 +212,8 @@ func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 
 // stagedBatch returns the next batch of staged entries, beginning with from, and their records. A
 // batch ends at the first certificate after importBatchBytes, or at half of the log's limit for a
-// batch. It never ends inside an atomic batch of commands.
+// batch. It does not end inside an atomic batch of commands. With alone, a batch that ends at a
+// certificate also gets the records of promisesAt.
 func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err error) {
 	b, size := &wal.Batch{}, 0
 	var atomicEnd juno.Index

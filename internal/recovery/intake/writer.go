@@ -51,7 +51,7 @@ type Writer struct {
 	// batch is not written yet, and size is the bytes of its entries.
 	batch wal.Batch
 	size  int
-	// taken counts the elements and entries so far, for Progress.
+	// taken counts the entries and the elements of a snapshot so far, for Progress.
 	taken uint64
 	// checkpoints has the first certificate that came for each entry. They are not verified yet.
 	checkpoints map[juno.Index]*juno.CheckpointCertificate
@@ -144,7 +144,7 @@ func (w *Writer) Record(r juno.Record) error {
 // End implements snapshot.Receiver.
 func (w *Writer) End() error { return errors.Join(w.Audit.End(), w.openLog()) }
 
-// Refusal returns why a verdict forbids keeping a history, or nil.
+// Refusal returns nil if a verdict accepts a history, and otherwise the reason why it does not.
 func Refusal(v *verify.Verdict) error {
 	if v.Verified() {
 		return nil

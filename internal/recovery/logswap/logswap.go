@@ -5,7 +5,8 @@
 //  3. log.next is renamed to log;
 //  4. log.old is removed.
 //
-// After a crash there is log, which counts, or only log.next, which then is complete.
+// If log exists after a crash, it is the valid log. Otherwise the crash came between steps 2 and 3,
+// and log.next is complete.
 package logswap
 
 import (

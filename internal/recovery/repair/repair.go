@@ -4,6 +4,12 @@
 // [Repairer.Fill], in repair.go, replaces damaged entries, which the log's own hash chain proves.
 // [Repairer.Complete], in tail.go, appends certified later entries to the log of a ledger's only
 // voter. Repair from peers belongs to the consensus core.
+//
+// The sources are the archive that the directory's settings name, and the named sources, which an
+// operator has given explicitly. The tail is the entries after the end of the log. They are staged
+// in a separate log until they are verified. The marks of a source are the facts that it records
+// outside its entries: a halt, and the writers, which are the directories that have taken over the
+// ledger (package lineage).
 package repair
 
 import (
@@ -70,7 +76,7 @@ func (r *Repairer) Watch(ctx context.Context) {
 	}
 }
 
-// Fill gives a log the entries that the sources have of its damaged ones.
+// Fill replaces the damaged entries of the log with intact copies from the sources.
 func (r *Repairer) Fill(ctx context.Context) error {
 	r.asking.Lock()
 	defer r.asking.Unlock()

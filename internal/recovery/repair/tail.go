@@ -134,9 +134,10 @@ func (r *Repairer) inheritHalt(ctx context.Context, marks *salvage.Marks) error 
 	return halt.Note(r.Guard.FS, r.Dir.Path, s.Number, nil)
 }
 
-// chooseTail is stageTail with a fallback. If the sources fail together, for another reason than a
-// gap, and the directory remembers a position had after its log, that position identifies the right
-// history. The first source that leads to it on its own is then used.
+// chooseTail is stageTail with a fallback. The sources may fail together for another reason than a
+// gap, for example because they have different histories. If the remembered position had lies after
+// the end of the log, it identifies the right history. The first source that leads to it on its own
+// is then used.
 func (r *Repairer) chooseTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
 ) (*intake.Extension, error) {
@@ -169,6 +170,7 @@ func (r *Repairer) stageTail(
 	if err != nil {
 		return x, err
 	}
+	// The audit starts at the end of the log, whose entries count as verified.
 	x.Audit.InternalContinue(&executor.Copy{Start: tip, Head: tip, Verified: tip})
 	gap, err := salvage.Longest(ctx, sources, x)
 	err = x.Conclude(err)

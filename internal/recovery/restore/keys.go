@@ -14,6 +14,8 @@ import (
 // If the source is a single node that has lost its node key, checkKeys also copies its other keys
 // and its settings, so that only the node key is missing.
 func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
+	// from is the directory whose key files are compared. keyless says that the ledger has one
+	// voter and that no keys were taken, which happens if the source lacks its node key.
 	from := r.keys
 	if r.copy != nil && r.result.CanWrite {
 		from = r.copy

@@ -21,9 +21,9 @@ var errPrefixComplete = errors.New("the point is reached")
 // headersMax is how many headers a certificate can carry.
 const headersMax = 65536
 
-// prefix is a receiver that hands on a history up to a point, and ends it with a certificate of its
-// last entry. Votes are cumulative, so the next certificate of the source proves that entry too,
-// together with the headers in between.
+// prefix is a receiver that passes a history on up to a point, and ends it with a certificate of
+// its last entry. A vote for an entry also counts for the entries before it, so the next
+// certificate of the source can prove that entry too, together with the headers in between.
 type prefix struct {
 	relay.Receiver
 	point Point
@@ -66,9 +66,11 @@ func (p *prefix) Genesis(g *juno.Genesis) (err error) {
 	return err
 }
 
-// Epoch implements snapshot.Receiver.
+// Epoch implements snapshot.Receiver. The ends of epochs after the point are held back in later,
+// because Manifest may need them.
 func (p *prefix) Epoch(e *juno.EpochChange) error {
 	if !p.point.includes(e.Entry.Index, e.Entry.Time) {
+		// The same end may come more than once, so only the next one in the sequence is kept.
 		if int(e.Certificate.Term.Epoch()-p.members.Newest().Config().Epoch) == len(p.later) {
 			p.later = append(p.later, e)
 		}
@@ -115,6 +117,8 @@ func (p *prefix) Entries(all []juno.Entry) error {
 		return fmt.Errorf("%s is before the first entry, of %s: name a later time", p.point,
 			all[0].Time)
 	}
+	// The entries after the point are not passed on. Their hashes and headers connect the last
+	// entry to the next certificate.
 	for _, e := range all[kept:] {
 		before, _ := p.HashAt(e.Index - 1)
 		p.hashes = append(p.hashes, e.ChainHash(before))
@@ -200,6 +204,8 @@ func (p *prefix) Record(r juno.Record) error {
 // between.
 func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificate, error) {
 	between := int(next.Pos.Index - p.last.Index)
+	// The votes of next cannot be reused if too many headers lie in between, or if the last entry
+	// is of another term than the votes.
 	outOfReach := between+len(next.Headers) > headersMax || !juno.TermMatch(p.headers[0], next.Term)
 	// The only voter's own certificate is small, and exists for every entry.
 	file := salvage.OnlyVoterKey(p.keys, p.members.Newest().Config())
@@ -222,6 +228,7 @@ func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificat
 			"entry %d: restore to entry %d or %d%s", p.last.Index, p.proven, next.Pos.Index,
 			remedy)
 	}
+	// A detached certificate brings the headers from its own position up to the voted entries.
 	if next.Detached {
 		p.headers = append(p.headers[:between+1], next.Headers...)
 	}
@@ -231,7 +238,8 @@ func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificat
 	return moved.Detach(p)
 }
 
-// reached reports whether the source has shown the last entry of the point.
+// reached reports whether the source has come as far as the point: it has shown an entry after the
+// point, or its last entry has the point's index, or a time that is not before the point's.
 func (p *prefix) reached() bool {
 	return len(p.hashes) > 0 || p.last.Index > 0 && !p.point.includes(p.last.Index+1, p.time+1)
 }

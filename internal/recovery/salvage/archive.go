@@ -50,6 +50,7 @@ func (s *Source) identifyArchive(
 	switch {
 	case err != nil:
 		return unread(err)
+	// The path is the folder of one ledger, so the archive is the directory above it.
 	case len(all) == 0 && isFolder && cmp.Or(pinned, named) == named:
 		return s.identifyArchive(ctx, parent, named, own)
 	case len(all) == 0:
@@ -88,6 +89,7 @@ func (s *Source) candidates(
 	if pinned == (juno.ClusterID{}) {
 		return archivefile.Ledgers(ctx, s.Store)
 	}
+	// One file is enough to show that the archive has the ledger, so the listing stops there.
 	_, err = archivefile.ListWhile(ctx, s.Store, pinned, 0,
 		func(*archivefile.Listing, archivefile.Part) bool {
 			all = []juno.ClusterID{pinned}
@@ -177,7 +179,8 @@ func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.In
 // causes a warning, and the read continues with the next file.
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	l, err := r.list(ctx, after)
-	// A first part with all its entries is read before any part with a snapshot.
+	// If a part without a snapshot begins with entry 1, it is moved to the front. The history then
+	// begins with the entries, and not with a snapshot.
 	parts := l.Parts
 	whole := slices.IndexFunc(parts, func(p archivefile.Part) bool { return !p.State })
 	if whole > 0 && parts[whole].From == 1 {
@@ -220,6 +223,8 @@ func inOrder(parts []archivefile.Part, want wanted) iter.Seq[archivefile.Part] {
 					return
 				}
 			}
+			// want(1, 1) is false once the receiver has entry 1, which means that the history has
+			// begun.
 			if p.State && !parts[0].State && !want(1, 1) {
 				waiting = append(waiting, p)
 			} else if !yield(p) {

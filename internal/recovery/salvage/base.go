@@ -23,8 +23,8 @@ type Base struct {
 	Proven, Portable bool
 }
 
-// Bases returns the snapshots in a folder that are not older than a directory's log: first the
-// proven ones, oldest first, and then the others. ring is as in snapshot.List.
+// Bases returns the snapshots in a folder that are not before the start of a directory's log: first
+// the proven ones, oldest first, and then the others. ring is as in snapshot.List.
 func Bases(
 	dir *datadir.Directory, log *wal.Log, folder string, ring *juno.Keyring,
 ) (proven []Base, _ error) {
@@ -70,8 +70,8 @@ func proves(m *verify.Memberships, of *snapshot.Manifest, all []*juno.Checkpoint
 }
 
 // CertifyState returns the checkpoint certificate of a snapshot, which a node needs to fetch or
-// inherit the state. If the only voter's signature alone proves it, that voter's key in a directory
-// signs one. Otherwise the result is nil.
+// inherit the state. If the manifest has none, and the only voter's signature alone proves the
+// snapshot, it signs one with that voter's key from dir. Otherwise the result is nil.
 func CertifyState(
 	dir *datadir.Directory, members *verify.Memberships, m *snapshot.Manifest,
 ) (*juno.CheckpointCertificate, error) {

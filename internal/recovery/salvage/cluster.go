@@ -64,6 +64,7 @@ func (s *Source) download(ctx context.Context, consume func(relay.Reader) error)
 			// A snapshot is accepted only after no node has sent the first entries, so that one
 			// node cannot hide a history that the others have.
 			acceptState = true
+		// If no node has sent any data, there is no node to leave out.
 		case ctx.Err() != nil || len(d.senders) == 0:
 			return cmp.Or(ctx.Err(), refused, err)
 		default:

@@ -24,7 +24,8 @@ import (
 // chain.
 func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, juno.Pos{}) }
 
-// openLog verifies only the chain after a position, if the log has it.
+// openLog is OpenLog that verifies only the chain after a position. If the log does not have that
+// position, it verifies the whole chain.
 func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
 	o := walport.Options(vfs.OS{}, dir.LogPath(), dir.Genesis, after)
 	o.Tolerant = true
@@ -94,6 +95,8 @@ func (r *reading) openDirectory(after juno.Pos) error {
 	// The remembered position is read before the log. A running node could otherwise advance it
 	// beyond the end of the log that was opened.
 	remembered := held.Read(vfs.OS{}, r.Dir.Path, r.Ledger)
+	// The chain up to the remembered position need not be verified again, unless the caller wants
+	// the whole history.
 	verified := remembered
 	if after.Index == 0 || after.Index > verified.Index {
 		verified = after

@@ -136,7 +136,8 @@ func (d *download) Genesis(g *juno.Genesis) error {
 	return nil
 }
 
-// Epoch implements snapshot.Receiver. Entries bring the ends of their epochs as records.
+// Epoch implements snapshot.Receiver. The ends of epochs are kept only for a snapshot that may
+// follow, because entries bring them as records. The cluster's current epoch bounds their number.
 func (d *download) Epoch(e *juno.EpochChange) error {
 	if len(d.epochs) <= int(d.cluster.Members().Epoch) {
 		d.epochs = append(d.epochs, e)
@@ -178,6 +179,7 @@ func (d *download) Entries(all []juno.Entry) error {
 	if last <= d.last {
 		return nil
 	}
+	// Drop the entries that the receiver already has from an earlier stream.
 	all = all[len(all)-min(len(all), int(last-d.last)):]
 	d.last = last
 	return d.pass(func() error { return d.Receiver.Entries(all) })

@@ -14,9 +14,9 @@ import (
 // earlierWithin is how long a location in History.Earlier has for its first answer.
 const earlierWithin = 10 * time.Second
 
-// openEarlier appends to all the readings that may have the entries before the snapshot with which
-// all[0] begins. These are the locations in h.Earlier, and the predecessor's files in each archive
-// that begins with a snapshot itself. A failure is only a warning.
+// openEarlier returns all, extended by the readings that may have the entries before the snapshot
+// with which all[0] begins. These are the locations in h.Earlier, and the predecessor's files in
+// each archive that begins with a snapshot itself. A failure is only a warning.
 func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Pos) []*reading {
 	first, named := all[0], len(all)
 	add := func(s *Source) error {

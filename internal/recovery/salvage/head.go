@@ -64,6 +64,7 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 	var gap *Gap
 	x, err := h.audit(func(to relay.Receiver) (err error) {
 		s := newSplicer(to)
+		// The history should reach the last entry that the main source has a certificate for.
 		s.claims, s.until = all[0].proven, all[0].proven
 		gap, err = s.run(ctx, all)
 		return err
@@ -132,11 +133,13 @@ func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, 
 		h.warn(h.Name + " has lost the end of its log: count it as a backup, not as a voter's " +
 			"directory")
 	}
+	// Damage with First == 0 has cost no entries, so it does not divide the log.
 	lost := slices.DeleteFunc(d.Damage(), func(d wal.Damage) bool { return d.First == 0 })
 	slices.SortFunc(lost, func(a, b wal.Damage) int { return cmp.Compare(a.First, b.First) })
 	for _, damage := range lost {
 		h.warnf("no source has %s", Entries(damage.First, damage.Last))
 	}
+	// Try the spans from the newest to the oldest. Only the oldest one, after the loop, warns.
 	log := d.span
 	for _, damage := range slices.Backward(lost) {
 		h.after = damage.Last
@@ -188,6 +191,8 @@ func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err e
 	if claim.Epochs, err = Epochs(d.Dir, d.Log); err != nil {
 		return nil, err
 	}
+	// The file of epochs may know of ends that this span does not have, and these prove nothing
+	// about its head.
 	claim.Epochs = slices.DeleteFunc(claim.Epochs, func(e juno.EpochChange) bool {
 		return e.Entry.Index > log.after && !log.holds(e.Certificate.Pos)
 	})
@@ -210,7 +215,8 @@ func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err e
 }
 
 // certificatesOf returns the newest commit certificate and the highest prepare certificate of a
-// log, as far as it holds their entries.
+// span. It leaves out a certificate whose entries the span lacks, and warns of it unless the log
+// has dropped that entry.
 func certificatesOf(
 	name string, log span, warn func(string),
 ) (all []*juno.QuorumCertificate, err error) {
@@ -226,6 +232,7 @@ func certificatesOf(
 				"a source that has them", name, c.Kind, c.Pos.Index))
 		}
 	}
+	// With 0, Newest searches the whole log.
 	var end juno.Index
 	if log.last < log.LastIndex() {
 		end = log.last + 1

@@ -52,6 +52,7 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 	}
 	a := &attempt{strict: h.isStrict(), earlier: true}
 	h.endsAtGap = h.Partial
+	// lost is the reason why the entries before the snapshot were given up, for the warning.
 	for lost := error(nil); ; {
 		var failure error
 		err := consume(func(to relay.Receiver) error {
@@ -59,11 +60,13 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 			return failure
 		})
 		switch again := err != nil && ctx.Err() == nil; {
+		// The fault may lie among the earlier entries, so begin with the snapshot instead.
 		case again && a.extended:
 			a, lost = &attempt{strict: a.strict}, err
 			if gap, ok := errors.AsType[*Gap](failure); ok {
 				lost = gap
 			}
+		// The strict read has met damage, and the caller accepts the parts that are intact.
 		case again && a.strict && isDamage(failure) && (h.Tolerant || h.Partial):
 			a, lost = &attempt{earlier: true}, nil
 		case again && a.strict && h.Tolerant && h.hasAcceptedGap():
@@ -83,6 +86,8 @@ func (h *History) ReadOwn(ctx context.Context, to relay.Receiver) error {
 	return h.read(ctx, &attempt{strict: h.isStrict()}, to)
 }
 
+// isStrict reports whether the first attempt is a strict read. It is for an export or an archive
+// that has no other source to help it, and is not known to be damaged.
 func (h *History) isStrict() bool { return h.Kind != Directory && len(h.Others) == 0 && !h.damaged }
 
 // isDamage reports whether an error is about damaged or missing data, which a tolerant read may get
@@ -129,6 +134,8 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 		return err
 	}
 	first := all[0]
+	// The source begins with a snapshot, so look for the entries before it. The readings are sorted
+	// so that the one which begins earliest is read first.
 	if a.earlier && first.start > to.After().Index && h.Genesis(ctx) != nil {
 		all = h.openEarlier(ctx, all, to.After())
 		slices.SortStableFunc(all, func(a, b *reading) int { return cmp.Compare(a.start, b.start) })
@@ -145,6 +152,7 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 	if err := s.findEnds(ctx, all); err != nil {
 		return err
 	}
+	// The earlier entries are spliced in, but damage in the main source is still an error.
 	if a.strict {
 		first.read = h.readStrictly
 	}
@@ -165,6 +173,7 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 
 // openSources opens the source, and then the others. The caller closes them, also after an error.
 func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, error) {
+	// Prove has chosen a span of the directory, and the others only fill its damaged entries.
 	if h.goal != nil && h.Kind == Directory {
 		d, err := h.openFilled(ctx)
 		if err != nil {
@@ -184,6 +193,8 @@ func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, 
 				s.timeline.Fault)
 		}
 		if s.Ledger != h.Ledger {
+			// This is a predecessor. The index is beyond every entry, so endAt cuts its history
+			// only at the head that the recovery continues.
 			r.endAt(archivefile.OnlyMarkers, h.genesis)
 		} else if err := r.dir.decideEnd(); err != nil && recovery.Alone(s.genesis) {
 			return all, err

@@ -45,7 +45,8 @@ func (c *runCutter) Entries(all []juno.Entry) error {
 // After implements relay.Receiver.
 func (c *runCutter) After() juno.Pos { return c.after }
 
-// Record implements snapshot.Receiver.
+// Record implements snapshot.Receiver. It ends a run at the end of an epoch, or at a proof once the
+// run has appendBytes.
 func (c *runCutter) Record(r juno.Record) (err error) {
 	r.Bytes = slices.Clone(r.Bytes)
 	c.proof, err = walport.CertificateOf(r)

@@ -17,7 +17,13 @@
 //
 // A strict read shows one export or archive as it is, and fails at any damage. A tolerant read
 // shows whatever is intact. A splice joins tolerant reads of one or more sources into one history.
-// A gap is a range of entries that no source supplies, although later ones exist.
+// A gap is a range of entries that no source supplies, although later ones exist. It is accepted if
+// an operator has given those entries up, which a marker in the archive records.
+//
+// A part is one file of an archive, with a range of entries and perhaps a snapshot. A timeline is
+// one branch of the history in an archive: the promotion of a standby begins a new one, and
+// abandons the former primary's later entries. A predecessor is a ledger that a recovery has
+// replaced, and whose history its successor continues.
 package salvage
 
 import (

@@ -69,6 +69,8 @@ func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
 	if err := cmp.Or(s.compareRest(), s.reachGoal()); err != nil {
 		return nil, err
 	}
+	// The gap reaches up to the entry that was claimed, or if a source went on after it, up to the
+	// entry with which that source resumed.
 	gap := &Gap{s.shown.Index + 1, s.claims}
 	if s.resumes > 0 {
 		gap = &Gap{s.next(), s.resumes - 1}
@@ -83,7 +85,8 @@ func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
 	return gap, s.to.End()
 }
 
-// reachGoal hands on the entries up to a goal that has no commit certificate.
+// reachGoal passes the pending entries on if they end exactly at the goal. They are still pending
+// if the goal has no commit certificate, but the caller has proven its hash.
 func (s *splicer) reachGoal() error {
 	last := s.shown
 	if n := len(s.pending); n > 0 {
@@ -246,6 +249,7 @@ func (s *splicer) Record(r juno.Record) error {
 		s.proven = true
 		return s.to.Record(r) // a node needs the proof of the state's entry to go on
 	}
+	// Only the proof of a pending entry advances the history.
 	if r.Kind != juno.RecordProof || r.Index <= s.shown.Index || r.Index >= s.next() {
 		return nil
 	}
@@ -265,6 +269,7 @@ func (s *splicer) Record(r juno.Record) error {
 	if len(s.pending) == 0 {
 		s.senders = nil
 	}
+	// The history has advanced, so a barred source may continue it from the new position.
 	clear(s.barred)
 	if s.until > 0 && s.shown.Index >= s.until {
 		return errEnough

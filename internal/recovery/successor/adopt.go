@@ -67,8 +67,8 @@ func RetireKeys(dir *datadir.Directory) error {
 	return nil
 }
 
-// switchTo replaces the genesis of a clients' directory. Its file of epochs goes first: the
-// successor's genesis has those that still count.
+// switchTo replaces the genesis of a clients' directory. It first removes the file of epochs,
+// because the successor's genesis has the ends of all epochs that remain valid.
 func switchTo(
 	dir *datadir.Directory, g *juno.Genesis, m *verify.Memberships, warn func(string),
 ) error {

@@ -75,7 +75,8 @@ func ReadPlan(
 	if theirs.Time > max(now+juno.Millis(clockSkewMax.Milliseconds()), head.Time) {
 		return nil, fmt.Errorf("%s is dated %s, in the future: check the clocks", file, theirs.Time)
 	}
-	// The first administrator has numbered the nodes. One that it has not named goes last.
+	// The first administrator has numbered the nodes, so they are sorted in the same way. A node
+	// that the plan lacks goes last, because its index -1 becomes the largest uint.
 	voters := theirs.Change.Next.Voters
 	place := func(r *juno.KeyRequest) uint {
 		has := func(m juno.Member) bool { return m.Public == r.Public }

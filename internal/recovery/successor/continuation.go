@@ -38,6 +38,7 @@ func (c *continuation) importInto(
 ) (info embedded.ImportInfo, err error) {
 	err = from.history.Use(ctx, func(read relay.Reader) error {
 		info, err = embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+			// With a Visit function the tracer hashes the entries, so that End can compare c.At.
 			c.Tracer = &relay.Tracer{Receiver: relay.Of(to), Visit: func(juno.Pos, *juno.Entry) {}}
 			return read(c)
 		})
@@ -74,6 +75,8 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	if k = cmp.Or(k, c.checkpoints.At(m.Pos.Index)); k != nil {
 		own.Checkpoint = juno.AppendCheckpointCertificate(nil, k)
 	}
+	// A checkpoint certificate must prove the state, except in a sandbox. And a state after the
+	// head would include entries that the recovery has not kept.
 	if k == nil && !c.recovery.Change.Sandbox || m.Pos.Index > c.recovery.Change.Head.Index {
 		return fmt.Errorf("it begins with the state at entry %d: want a source that begins with "+
 			"entry 1, or with a certified state not after entry %d, or the directory with the "+
@@ -87,6 +90,8 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	own.Node, own.Cluster = c.node, c.genesis.ID()
 	e := juno.Seal(key, own.Cluster, juno.KindSnapshot, own.Body())
 	own.Key, own.Signature = e.Key, e.Signature
+	// The snapshot covers these epochs, so the new log gets no records for them. The last end is
+	// the recovery itself, which is after the snapshot and stops the loop.
 	for c.ends[0].Entry.Index <= m.Pos.Index {
 		c.ends = c.ends[1:]
 	}
@@ -102,7 +107,8 @@ func (c *continuation) Entries(all []juno.Entry) error {
 	return c.Tracer.Entries(all)
 }
 
-// Record implements snapshot.Receiver.
+// Record implements snapshot.Receiver. It passes on the proofs up to the head. The ends of epochs
+// are taken from the successor's genesis instead of the source.
 func (c *continuation) Record(r juno.Record) error {
 	if r.Kind != juno.RecordProof || r.Index > c.At.Index {
 		return nil

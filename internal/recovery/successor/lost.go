@@ -35,6 +35,7 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 			loss.To, loss.Time = e.Index, e.Time
 		}
 	}))
+	// The source begins with a snapshot that includes lost entries, which the read did not show.
 	if s.Start > r.Change.Head.Index { // its state holds the first of them
 		loss.From, loss.To = r.Change.Head.Index+1, max(loss.To, s.Start)
 	}

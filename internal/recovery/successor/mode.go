@@ -36,6 +36,7 @@ func (s *Source) Inspect(
 ) error {
 	o := embedded.ImportOptions{Open: embedded.Options{Lookup: unpack.Unlimited}}
 	return unpack.With(ctx, s.history, o, spare, func(l *embedded.Ledger) error {
+		// Only the number of a logged halt or resume is kept, so that it overrules older halts.
 		_, number, err := l.Halted(ctx) // a successor inherits a logged halt without being told
 		if err != nil {
 			return err

@@ -68,7 +68,8 @@ func Sandbox(
 
 const sandboxNode juno.NodeID = 1
 
-// sandboxKeys are the keys of a sandbox before its directory exists. The node's is the first.
+// sandboxKeys are the keys of a sandbox before its directory exists. To draw a key is to generate a
+// random one. The node's key is drawn first.
 type sandboxKeys struct {
 	drawn []drawnKey
 	warn  func(string)

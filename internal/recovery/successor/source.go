@@ -78,8 +78,9 @@ func openSource(
 	return s, err
 }
 
-// Archived returns the last entry of the Archive by the names of its files, if it is not before
-// the source's head.
+// Archived returns the last entry of s.Archive, according to the names of its files. It lists only
+// the files from the source's head on, so the result is reliable only if the archive reaches that
+// far.
 func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 	store, err := archivefile.Open(s.Archive)
 	if err != nil {
@@ -107,6 +108,7 @@ func Best(ctx context.Context, all []*Source) (*Source, error) {
 			best = s
 		}
 	}
+	// wanted gets the best source's hash at each index that another source has committed.
 	wanted := map[juno.Index]juno.Hash{}
 	for _, s := range all {
 		if at := s.Committed.Index; at > best.Start && s.Committed != best.Committed {

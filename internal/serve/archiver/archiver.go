@@ -9,6 +9,16 @@
 //
 // The subcommand juno archive calls [Archiver.Round] itself. A gateway or a node uses [Flags],
 // which runs the same rounds in the background.
+//
+// # Terms
+//
+// In a ledger of one voter, the primary is the directory that writes, and a standby is a copy that
+// follows the archive. A copy takes over when it begins to write, by juno promote, by juno resume
+// or by an ordinary write. It is then a new writer, and the directory that it was copied from is
+// the original. A timeline is one branch of the history in an archive. A new one begins where a
+// takeover abandons entries of the former primary. The guard (package takeover) compares a
+// directory with its archive and decides these matters. The tracker (package coverage) remembers
+// which entries the regular archive has had.
 package archiver
 
 import (
@@ -64,8 +74,10 @@ type Archiver struct {
 	guard   *takeover.Guard
 	repeats bool
 	record  func(last juno.Index)
-	shown   juno.Index // the archive's last entry after the newest successful update
-	warned  bool
+	// shown is the archive's last entry after the newest successful update, or 0 before the first.
+	shown juno.Index
+	// warned says that the warning about an archive that is not the regular one has been printed.
+	warned bool
 
 	inService bool
 
@@ -118,6 +130,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	if err := a.checkContinuity(ctx, expected); err != nil {
 		return err
 	}
+	// These two errors fail the round, but only after it has archived as much as it can.
 	unfenced := a.checkFenceable(ctx)
 	uncertified := a.certifyTail(ctx)
 	last, err := a.update(ctx)
@@ -127,6 +140,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	if err == nil {
 		err = a.confirmContinuity(ctx, expected, last)
 	}
+	// The first round says where the entries are that the log has dropped.
 	if err == nil && a.shown == 0 && o.Ledger.Dropped() > 0 {
 		a.noteSnapshotStart(ctx)
 	}

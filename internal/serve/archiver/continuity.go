@@ -23,7 +23,8 @@ import (
 // This applies to a directory from the first time that a service archives it. For other
 // directories, juno archive begins an emptied archive again, as scripts expect of it.
 
-// needsContinuity reports whether the destination must have the files of the earlier rounds.
+// needsContinuity reports whether the destination must have the files of the earlier rounds. The
+// tracker's Reached is the last entry of the previous such round, or 0 if there was none.
 func (a *Archiver) needsContinuity() bool {
 	return a.to.is(a.to.settings.Archive) && (a.inService || a.tracker.Last().Reached > 0)
 }
@@ -35,6 +36,8 @@ func (a *Archiver) expectedEntry() juno.Index {
 	}
 	last := a.tracker.Last()
 	expected := last.Reached
+	// No round has recorded its end yet, so use the last entry that the archive is known to have
+	// had, unless the archive was begun again since.
 	if expected == 0 && !last.Restarted && len(last.Had) > 0 {
 		expected = last.Had[len(last.Had)-1].Last
 	}

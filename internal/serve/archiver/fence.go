@@ -20,6 +20,8 @@ func (a *Archiver) updateTimeline(ctx context.Context) (last juno.Index, _ error
 		return 0, err
 	}
 	a.o.To = view
+	// An upload that fails may have met a former primary's entries. Resolve then returns the view
+	// of a new timeline for a second attempt, or else an error.
 	if last, err = a.upload(ctx); err != nil {
 		if view, err = a.guard.Resolve(ctx, round, err); err != nil {
 			return last, err
@@ -51,19 +53,26 @@ func (a *Archiver) checkFenceable(ctx context.Context) error {
 		return nil
 	}
 	a.tracker.TakesOver = false
+	// had lists the ranges of entries that the archive is known to have had. resumed is the newest
+	// takeover that an operator has confirmed; its First is 0 if there is none. seen says that this
+	// destination is known to have had files of the ledger.
 	path, had := a.to.dir.Path, a.tracker.Last().Had
 	known, _ := lineage.ReadKnown(vfs.OS{}, path) // CheckRound refuses if it is damaged
 	resumed := lineage.Read(vfs.OS{}, path).Takeovers().LastResumed()
 	archived := len(had) > 0 && had[len(had)-1].Last >= resumed.First
 	seen := known.Seen && a.to.is(known.Archive)
+	// The check applies only to a takeover that is not archived yet, and only to a destination that
+	// was seen with files or is the original's archive.
 	if resumed.First == 0 || archived || !seen && !a.to.is(known.Original) {
 		return nil
 	}
+	// One file is enough to show that the archive is not empty.
 	first := func(l *archivefile.Listing, _ archivefile.Part) bool { return len(l.Parts) == 0 }
 	l, err := archivefile.ListWhile(ctx, a.o.To, a.o.ID, 0, first)
 	if err != nil || len(l.Parts) > 0 {
 		return nil // the round itself reports an outage
 	}
+	// The archive may never have had a file, so an empty one is only a warning.
 	if !seen {
 		a.output.Warn(fmt.Sprintf("the archive %s was found empty. Is it mounted? Unless nothing "+
 			"was archived yet, the original is NOT fenced", a.o.To))

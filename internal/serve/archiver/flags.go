@@ -101,6 +101,7 @@ func (f *Flags) refuseCopy(
 ) error {
 	copied := backend.IsCopy(dir.Path)
 	var writer lineage.Writer
+	// writer is the newest takeover. Its First stays 0 if there was none.
 	if all := lineage.Read(vfs.OS{}, dir.Path); len(all) > 0 {
 		writer = all[len(all)-1]
 	}

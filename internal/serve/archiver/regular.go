@@ -16,8 +16,10 @@ import (
 )
 
 // Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.
-// That is the archive of its settings, or else the first one that gave the permission.
+// The regular archive is the one that the settings name. Without that setting, it is the first one
+// that has let the node drop entries.
 
+// otherDestinationsMax limits how many destinations besides the regular archive are remembered.
 const otherDestinationsMax = 100
 
 // destination is where one archiver writes.
@@ -26,14 +28,18 @@ type destination struct {
 	dir      *datadir.Directory
 	settings *datadir.Settings
 
+	// stored is the content of the directory's file of destinations, and known is the same with the
+	// changes that save has yet to write.
 	stored, known coverage.Destinations
 	// damage is why the stored destinations cannot be read, or nil.
 	damage error
 }
 
+// drops reports whether the node deletes its entries once they are archived.
 func (d *destination) drops() bool { return d.settings.LogKept == datadir.KeepUnarchived }
 
-// identify finds out which archive this is, before a round adds to it.
+// identify finds out whether this is the regular archive, before a round adds to it. That needs
+// deciding only if the node drops entries, and its settings name no archive.
 func (d *destination) identify(ctx context.Context, o *archive.Options) error {
 	if !d.drops() || d.settings.Archive != "" || slices.ContainsFunc(d.known.Others, d.is) {
 		return nil
@@ -69,9 +75,11 @@ func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, 
 	if named == "" && permitted.To.Index == 0 {
 		return true, nil
 	}
+	// The regular archive still exists, or is a bucket, which does not move.
 	if _, err := os.Stat(named); err == nil || archivefile.IsBucket(named) {
 		return false, nil
 	}
+	// The address is the regular archive if it already has the entries that the node may drop.
 	l, err := archivefile.ListAround(ctx, o.To, o.ID, permitted.To.Index)
 	return len(l.Parts) > 0 && l.Last() >= permitted.To.Index, err
 }

@@ -31,7 +31,8 @@ func (a *Archiver) checkRegular() bool {
 	return objection == ""
 }
 
-// permitsAccepting reports whether an update has shown enough of the archive to give entries up.
+// permitsAccepting reports whether the error of an update, which may be nil, leaves it known which
+// entries the archive lacks. After any other error, such as an outage, no entries are given up.
 func permitsAccepting(err error) bool {
 	return err == nil || errors.Is(err, archive.ErrAhead) || errors.Is(err, coverage.ErrEndsEarly)
 }
@@ -74,7 +75,8 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 	return err
 }
 
-// readBack reads back what was archived. The regular archive lets the node drop those entries.
+// readBack reads the archived entries back, and fails if the archive does not return all certified
+// ones. For the regular archive it also lets the node drop the entries that were read.
 func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 	o, dir := a.o, a.to.dir
 	after, to, err := archive.Held(ctx, o)
@@ -94,6 +96,7 @@ func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 		"%[1]s says more", o.To, last, dir.Path)
 }
 
+// permit records in the directory that the node may drop the given entries.
 func (a *Archiver) permit(held datadir.Archived) error {
 	if held.To.Index > 0 { // a mistyped address that holds nothing must not become the regular one
 		if err := a.to.save(); err != nil {

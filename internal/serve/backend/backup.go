@@ -51,7 +51,8 @@ func observeAll(
 	return all, nil
 }
 
-// staysStopped reports whether this program must not start a directory's node, or cannot.
+// staysStopped reports whether this program must not start a directory's node, because it is a
+// backup, or cannot, because the node runs on another consensus engine.
 func staysStopped(path string) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {

@@ -19,6 +19,7 @@ type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
+	// started says that this session runs the node, and so has the lock.
 	started bool
 	// node and writer are connections to the node that runs in the directory, or nil.
 	node     *nodeConn

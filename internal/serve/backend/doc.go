@@ -18,8 +18,13 @@
 //     the ledger.
 //   - The head is the newest log entry that queries see.
 //   - A request number identifies a command of a client, which is executed at most once under it.
+//     The outcome of a command that was executed before is called replayed.
 //   - A proposal is a signed command or batch on its way into the log. A flight is a proposal or a
 //     batch that has been sent and has no outcome yet.
 //   - An observation is a command that only reads balances, such as ObserveAccount.
+//   - A trial executes a command without committing it.
 //   - A client directory has the genesis and the clients' keys of a cluster, but no log.
+//   - The tracker of a Remote follows the head of the cluster's log in the background.
+//   - A node is stale if it may lack acknowledged writes. For a quorum read it first asks the other
+//     voters how far the log is committed.
 package backend

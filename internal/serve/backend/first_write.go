@@ -20,6 +20,8 @@ func startsFirst(ctx context.Context, reader *embedded.Ledger) (starts, behind b
 		return false, false
 	}
 	guard := reader.Internal(inside.Key{}).Guard()
+	// A node of a cluster never takes over. A directory that is no copy needs the comparison only
+	// if the statement signs the rows of its query, and there is an archive that may be ahead.
 	if !IsCopy(guard.Dir) && (!selects || guard.Archive == "") || !guard.Alone() {
 		return false, false
 	}

@@ -215,7 +215,8 @@ func (g guard) reader(ctx context.Context) (context.Context, error) {
 	return ctx, err
 }
 
-// mayWrite refuses a limited caller the commands of a client, unless the ledger confines them.
+// mayWrite returns an error unless the caller may send the commands of a client. A limited caller
+// may do so only if the ledger confines that client to the token's accounts.
 func (g guard) mayWrite(ctx context.Context, client string) error {
 	s := scope.From(ctx)
 	if err := caller.CheckClient(ctx, client); err != nil || !s.Limited() {

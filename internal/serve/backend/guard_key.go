@@ -37,7 +37,8 @@ func (g guard) checkRows(ctx context.Context, rows juno.Rows) error {
 	return g.checkKey(ctx)
 }
 
-// CheckUnlimited returns an error that wraps scope.ErrForbidden if the nodes limit what k reads.
+// CheckUnlimited returns an error that wraps scope.ErrForbidden if the nodes limit what k reads. It
+// recognizes that by a result whose head has an index and no chain hash.
 func (k *Remote) CheckUnlimited(ctx context.Context) error {
 	rows, err := k.Client.Query(ctx, juno.Query{Text: "SELECT 1"}, k.how)
 	if err != nil {

@@ -14,12 +14,17 @@ import (
 	"juno/shell"
 )
 
-// Languages implements shell.Text with the ledger's own parsers. In this file a mark is
-// juno.CodeMark, which separates a memo from the command that follows it.
+// Languages implements shell.Text with the ledger's own parsers. Besides SQL, a text may be a
+// journal command, an administrative command such as CreateAccount, a Hopper program, which is
+// written in brackets, or a command in Hoplite, the prototype's language. In this file a mark is
+// juno.CodeMark, which separates a memo from the command that follows it. A memo is free text, and
+// so may begin like SQL.
 type Languages struct{}
 
-// Detect implements shell.Text.
+// Detect implements shell.Text. The zero Detection means SQL, and Open means that the command
+// continues on the next line.
 func (Languages) Detect(text string) shell.Detection {
+	// quoted says that the first mark is inside a string, and so ends no memo.
 	quoted, _ := syntax.MarkIsText(text)
 	if syntax.BeginsSQL(text) && (quoted || !isMemo(text)) {
 		return shell.Detection{}
@@ -64,6 +69,7 @@ func isMemo(text string) bool {
 	if !strings.ContainsAny(prose, `'"`) && statementsEnded(text+"\n") == 0 {
 		memo = prose
 	}
+	// The mark is in the first statement. A memo that begins with "Call" may also have semicolons.
 	ended := statementsEnded(memo)
 	return ended == 1 || ended > 1 && strings.EqualFold(strings.Fields(memo)[0], "call")
 }
@@ -82,6 +88,8 @@ func statementsEnded(text string) int {
 // journal command or the beginning of one, and so no memo.
 func beginsJournal(c syntax.Command) bool {
 	_, err := journal.Parse(c.Text)
+	// Either the text parses, or it has an open string or bracket, and the parser has stopped only
+	// at its end or at a program.
 	return err == nil || c.Open && strings.ContainsAny(c.Text, `"{(`) &&
 		(err.Offset == len(c.Text) || c.Text[err.Offset] == '(')
 }

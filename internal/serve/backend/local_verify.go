@@ -23,6 +23,7 @@ func (l *Local) Verify(
 	}
 	// The comparison executes the local log. Only the ledger can read the entries before that.
 	o := files.Options{SkipSignatures: true, SkipReplay: l.Ledger.Dropped() > 0, CompareState: true}
+	// The comparison below replays the log, so the ledger's own checks need not do that too.
 	if !o.SkipReplay {
 		ctx = executor.Elsewhere(ctx)
 	}
@@ -37,6 +38,7 @@ func (l *Local) Verify(
 	if err != nil {
 		return nil, err
 	}
+	// The check of the state goes before the last finding, which is about the balances.
 	balances := len(all) - 1
 	for _, f := range v.Findings {
 		if f.Check == audit.CheckState {

@@ -39,6 +39,7 @@ type nodeCall struct {
 }
 
 func dialNode(path string, key juno.PublicKey) (_ *nodeConn, err error) {
+	// The session id is random, and the lowest bit keeps it from being 0.
 	c := &nodeConn{session: rand.Uint64() | 1, calls: make(map[uint64]*nodeCall)}
 	if c.conn, err = socket.Dial(path, key, c.receive); err != nil {
 		return nil, err
@@ -117,6 +118,8 @@ func (c *nodeConn) begin(
 }
 
 // sendFirstParts sends all but the last part of a long request, and returns the last part's frame.
+// The parts have a header of their own. The node responds to the last part under the header of the
+// assembled request.
 func (c *nodeConn) sendFirstParts(request []byte) ([]byte, error) {
 	h := c.header()
 	for at := 0; ; at += rpc.PartBytes {

@@ -19,6 +19,8 @@ import (
 type flight struct {
 	item   rpc.Submission
 	before juno.Index // see answers
+	// copies counts how often the proposal was sent, which is once to each holder. newest collects
+	// the outcomes of the last copy.
 	copies atomic.Int32
 	newest atomic.Pointer[answers]
 }

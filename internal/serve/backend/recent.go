@@ -8,9 +8,10 @@ import (
 	"juno/internal/query"
 )
 
-// queryRecent runs a query on the session's backend. Only the writer of a directory knows that a
-// recent time gets no more entries. A pause in its input must not change its results, so a session
-// that has released the lock takes it again for such a query.
+// queryRecent runs a query on the session's backend. A query AS OF a time that can still get
+// entries fails with juno.ErrMissing, and only the writer of a directory knows that a recent time
+// gets no more. A shell releases the lock while its input pauses, which must not change its
+// results. So a session that has released the lock takes it again for such a query.
 func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	rows, err := s.backend.Query(ctx, q)
 	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {

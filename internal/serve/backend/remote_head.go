@@ -215,6 +215,7 @@ func (t *tracker) ask(ctx context.Context) {
 		t.nodes = nodes
 		t.mu.Unlock()
 		cluster := diagnosis.Health(t.client.Members(), nodes)
+		// The check fails while the cluster is stalled for this gateway, unless it is down for all.
 		t.outage.Observe(cluster.Stalled == "" || cluster.Down)
 		select {
 		case <-tick.C:

@@ -30,8 +30,9 @@ type usedNumber struct {
 	through juno.Index
 }
 
-// highest returns the highest request number that a client has in the log. Numbers in use are never
-// further apart than the window, so it is among the client's newest commands.
+// highest returns the highest request number that a client has in the log. The ledger refuses a
+// number that is state.WindowRequests or more below the highest one, so the highest is among that
+// many of the client's newest commands.
 func (u *usedNumbers) highest(ctx context.Context, ledger Queried, name string) (
 	juno.RequestID, error,
 ) {

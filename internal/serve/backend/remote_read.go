@@ -21,12 +21,15 @@ func (k *Remote) Reading(how client.Consistency) *Remote {
 // Query implements Backend.
 func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	t := k.tracker
+	// A local read is served by one node, which may be behind. So the query is pinned to an entry
+	// that the tracker chooses, and then sees the acknowledged writes.
 	pinned := t != nil && k.how == client.Local
 	var head juno.Head
 	switch {
 	case !pinned && q.At <= k.Client.Head().Index:
 		// The requested entry is known to exist, so the nodes will not wait for it in vain.
 	case t != nil && q.At != 0:
+		// The entry may not exist yet. That is refused here, because the nodes would wait for it.
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
 			return nil, notThereYet(q.At, exists)
@@ -41,11 +44,14 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
+	// A quorum has signed the newest head, which the tracker can use. That is not so if the result
+	// is about one node itself (Own), or has no hash.
 	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own &&
 		rows.Head().Hash != (juno.Hash{}) { // which a limited answer lacks, and other callers need
 		t.confirmed(rows.Head())
 	}
 	if pinned {
+		// A limited caller must not see the chain hash.
 		if scope.From(ctx).Limited() {
 			head.Hash = juno.Hash{}
 		}

@@ -15,6 +15,7 @@ func (k *Remote) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	}
 	o, err := k.Client.Carry(ctx, payload)
 	if err == nil {
+		// An entry that existed before this call was written by an earlier attempt.
 		o.Replayed = o.Replayed || o.Index <= known
 		k.acknowledged(o)
 	}

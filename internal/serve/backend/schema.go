@@ -56,6 +56,7 @@ func (s *schemaCache) get(
 		return kept.known, nil
 	}
 	schema := Languages{}.Schema()
+	// The tables of contracts are those with a dot in their names.
 	rows, err := query(ctx, juno.Query{
 		Text: "SELECT table_name, name, type, doc FROM columns WHERE table_name LIKE '%.%'",
 	})
@@ -74,6 +75,7 @@ func (s *schemaCache) get(
 			last.Columns = append(last.Columns, column)
 			continue
 		}
+		// This is the first column of a new table, and so its key.
 		column.NotNull = true
 		tables = append(tables, juno.TableInfo{
 			Name: row[0].Text, Columns: []juno.ColumnInfo{column}, Key: []string{column.Name},

@@ -8,7 +8,8 @@ import (
 	"juno/internal/command/submit"
 )
 
-// Carry implements Backend. Anybody may send a payload, so only a valid signature takes over.
+// Carry implements Backend. Anybody may send a payload, so a passive standby verifies the signature
+// before it takes over. It answers an observation without taking over.
 func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if prefix := s.current.Load().prefix; prefix != nil {
 		signer, text, err := openPayload(prefix.Keyring(), prefix.Last()+1, payload)

@@ -39,8 +39,9 @@ func (s *Standby) Verdict() health.Verdict {
 func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
 
 // PublicError returns the error that the caller of a port gets. A failure of the node's storage
-// names the server's paths, and says nothing about the request, so it becomes the error on which a
-// client tries again or elsewhere. The server's log has the failure.
+// names the server's paths, and says nothing about the request. So it is replaced by an error that
+// makes a client try again or elsewhere, or that says that the outcome is unknown. The server's log
+// has the failure.
 func PublicError(err error) error {
 	switch failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed); {
 	case errors.Is(err, health.ErrRebuilding):

@@ -61,8 +61,8 @@ func Postgres(b Backend) postgres.Ledger {
 
 type postgresView struct{ guard }
 
-// ParseWrite implements postgres.Ledger. A CALL that does not parse is an error either way, so it
-// need not be logged.
+// ParseWrite implements postgres.Ledger. It refuses a CALL whose command does not parse, which the
+// ledger would log and then refuse too. A write with Into is an INSERT, and is not checked here.
 func (postgresView) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 	w, err := sql.ParseWrite(text, args)
 	if err != nil || w.Into != "" {

@@ -13,7 +13,8 @@ import (
 
 var _ optional.ScopedLedger = (*Port)(nil)
 
-// AsReader gives package rpc the scope of a session. Members and administrators have none.
+// AsReader returns a context with the scope of the session's key. If any client is limited, a key
+// that belongs to no client may read no account, unless it is a member's or an administrator's.
 func (p *Port) AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error) {
 	id := key.ID()
 	ctx = context.WithValue(ctx, readerKey{}, id)

@@ -18,8 +18,9 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// Logged adds --log-format to an action, and runs it so that no state of standard error can block
-// or end it. A single round of an action that has --follow runs as it is, if the format is text.
+// Logged adds --log-format to an action, and runs it so that a blocked or closed standard error
+// cannot block or end it. If the action has the flag --follow and that is not set, it runs only
+// once. With the format text it then writes to standard error directly.
 func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
 	format := set.String("log-format", "text", "log format: `text` or json")
 	return func(ctx context.Context, c cli.Console, words []string) error {

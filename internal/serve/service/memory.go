@@ -27,6 +27,7 @@ func limitGarbage() {
 	if group, err := available(); err == nil {
 		limit = min(limit, group)
 	}
+	// So large a number means that there is no limit.
 	if limit >= 1<<60 {
 		limit = math.MaxInt64
 	}
@@ -38,6 +39,7 @@ func pace(struct{}) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	debug.SetGCPercent(percentFor(live[0].Value.Uint64()))
+	// The cleanup of an unreachable object runs after the next collection.
 	runtime.AddCleanup(new([32]byte), pace, struct{}{})
 }
 

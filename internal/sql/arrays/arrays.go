@@ -68,6 +68,7 @@ func mapped(
 				return v, err
 			}
 		}
+		// Reserve returns the error for a value that is too long.
 		if size += encodedSize(*item); size > types.TextBytesMax {
 			return v, e.Reserve(size)
 		}

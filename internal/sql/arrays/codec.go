@@ -77,6 +77,7 @@ func vectorCodec(t types.Type) *types.Codec {
 	}
 	if t == types.Oidvector {
 		c.Compare = func(e *types.Env, a, b string) int { // oidvectors are ordered by length first
+			// The encoding has a fixed number of commas for each number in the list.
 			lengths := cmp.Compare(strings.Count(a, ","), strings.Count(b, ","))
 			return cmp.Or(lengths, compare(e, a, b))
 		}
@@ -93,7 +94,9 @@ func grow(e *types.Env, items int) error {
 	return e.Borrow(types.ItemBytes)
 }
 
-// compare orders arrays and records by their items, then by their lengths and lower bounds.
+// compare orders arrays and records by their items, then by their lengths and lower bounds. It
+// cannot return an error, so texts that are no valid encodings come last, in the order of their
+// bytes.
 func compare(e *types.Env, a, b string) int {
 	if a == b {
 		return 0

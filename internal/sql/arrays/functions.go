@@ -13,6 +13,8 @@ const (
 	element  = types.AnyCompatible
 )
 
+// scalar returns the signature of a scalar function or an operator. usage lists the arguments for
+// the help, and is empty for an operator or an overload that has no entry there.
 func scalar(
 	name string, args []types.Type, result types.Type, f types.Scalar, usage, doc string,
 ) *types.Signature {
@@ -23,6 +25,7 @@ func scalar(
 	return s
 }
 
+// takesNull marks functions that are called with NULL arguments too, instead of returning NULL.
 func takesNull(all ...*types.Signature) []*types.Signature {
 	for _, s := range all {
 		s.Flags |= types.TakesNull

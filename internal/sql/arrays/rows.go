@@ -21,6 +21,8 @@ func count(rows int, value func(i int) types.Value) types.Iterator {
 }
 
 func unnest(c *types.Call, args []types.Value) (types.Iterator, error) {
+	// The elements point into the text, which the iterator needs for longer than the argument
+	// lasts.
 	l, err := c.List(types.Str(strings.Clone(args[0].Text)))
 	if err = cmp.Or(err, c.Keep(len(args[0].Text)+len(l.Items)*types.ItemBytes)); err != nil {
 		return nil, err
@@ -28,6 +30,8 @@ func unnest(c *types.Call, args []types.Value) (types.Iterator, error) {
 	return count(len(l.Items), func(i int) types.Value { return l.Items[i].Value }), nil
 }
 
+// subscripts implements generate_subscripts(array, dimension [, reverse]). Any dimension but 1
+// gives no rows.
 func subscripts(c *types.Call, args []types.Value) (types.Iterator, error) {
 	l, err := c.List(args[0])
 	if err != nil || args[1].Int != 1 {

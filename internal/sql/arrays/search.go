@@ -35,7 +35,8 @@ func needEquality(c *types.Call, t types.Type) error {
 	return nil
 }
 
-// matches returns the offsets of the elements that are not distinct from v.
+// matches returns the offsets of the elements that equal v, where NULL equals NULL. Each comparison
+// counts as one unit of work, and one more for each 16 bytes of v.
 func matches(c *types.Call, l types.List, v types.Value) (found []int, err error) {
 	for i, item := range l.Items {
 		if err := cmp.Or(needEquality(c, item.Type), c.Work(1+len(v.Text)/16)); err != nil {
@@ -50,6 +51,7 @@ func matches(c *types.Call, l types.List, v types.Value) (found []int, err error
 
 func position(c *types.Call, l types.List, args []types.Value) (types.Value, error) {
 	found, err := matches(c, l, args[1])
+	// As in PostgreSQL, these cases give NULL before a NULL start is refused.
 	if err != nil || len(l.Items) == 0 || args[1].IsNull() && found == nil {
 		return types.Value{}, err
 	}
@@ -123,6 +125,7 @@ func containment(outer int, all bool) types.Scalar {
 				equal := func(x types.Item) bool { return order(x, item) == 0 }
 				found = slices.ContainsFunc(has.Items, equal)
 			}
+			// One missing element decides "all", and one found element decides "any".
 			if (found && !item.Value.IsNull()) != all {
 				return types.Boolean(!all), err
 			}

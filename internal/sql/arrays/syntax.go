@@ -15,6 +15,7 @@ func Construct(element types.Type) *types.Signature {
 		Flags: types.TakesNull,
 	}
 	switch {
+	// The type 0 means none: the element is itself an array, and there is no array of it.
 	case element.Element() != 0 && s.Result == 0:
 		s.Refused = oneDimension
 	case s.Result == 0:
@@ -197,6 +198,8 @@ func Quantified(all bool, test *types.Signature) *types.Signature {
 			if err == nil && (known || test.Flags&types.TakesNull != 0) {
 				v, err = test.Scalar(&m.inner, pair)
 			}
+			// One true result decides ANY, and one false result decides ALL. Without such a result,
+			// a NULL among the results makes the whole NULL.
 			if err != nil || !v.IsNull() && (v.Int != 0) != all {
 				return v, err
 			}

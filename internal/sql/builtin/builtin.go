@@ -90,6 +90,7 @@ func Signatures() []*types.Signature { return all().signatures }
 func Named(name string) []*types.Signature { return all().byName[name] }
 
 // Overloads returns the signatures of a name that take the given number of arguments in a profile.
+// If the profile has such signatures of its own, they hide those that all profiles share.
 func Overloads(p *types.Profile, name string, args int) []*types.Signature {
 	var own, shared []*types.Signature
 	for _, s := range Named(name) {
