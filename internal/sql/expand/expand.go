@@ -1,9 +1,9 @@
 // Package expand replaces a client's temporary views and calls of read_csv by WITH queries.
 //
 // It runs in the client, and its result is an ordinary statement. So nodes keep no views and open
-// no files, they sign a file's rows as a part of the question, and verifiers point out the tables
-// that the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md). Read
-// expand.go first.
+// no files, they sign a file's rows as a part of the query, and verifiers point out the tables that
+// the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md). Read expand.go
+// first.
 package expand
 
 import (
@@ -40,7 +40,8 @@ type Statement struct {
 	pieces  []piece // the pieces that Text consists of
 }
 
-// piece is a part of a statement. Unless it is generated, it is source[from:][:len(text)].
+// piece is a part of an expanded statement. Its text was copied from source at the offset from. For
+// generated text, source is empty.
 type piece struct {
 	text, source string
 	from         int
@@ -76,6 +77,8 @@ func (sc Scope) Expand(ctx context.Context, text string) (_ *Statement, err erro
 	}
 	e := &expander{Scope: sc, ctx: ctx, top: s, out: out, files: map[string]string{}}
 	q := s.Query
+	// The new definitions go between head and tail. If the query has a WITH of its own, they are
+	// inserted before its first entry.
 	head, tail, rest := []piece{{text[:q.Start], text, 0}, {text: "WITH "}}, "\n", q.Start
 	if len(q.With) > 0 {
 		rest = q.With[0].Name.Start
@@ -94,7 +97,8 @@ func (sc Scope) Expand(ctx context.Context, text string) (_ *Statement, err erro
 	return out, nil
 }
 
-// concerns reports whether a text is worth parsing. Most statements of a long script are not.
+// concerns reports whether a text is worth parsing, because it may read a view or a file, or have
+// FOR UPDATE or FOR SHARE. Most statements of a long script are not.
 func (sc Scope) concerns(text string) bool {
 	lower := parse.Lower(text)
 	return len(sc.Views) > 0 || strings.Contains(lower, readCSV) ||

@@ -42,6 +42,7 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 	if name, known := e.files[written]; known {
 		return name
 	}
+	// An error has an offset only in the statement itself, and not in the definition of a view.
 	if s == e.top {
 		at = call.Start
 	}
@@ -156,6 +157,8 @@ type encodedRows struct {
 	cellEnd, rowEnd rune // characters that no cell has
 }
 
+// encode joins the cells and rows of a table. It prefers | and the newline as separators, and
+// otherwise takes characters that occur in no cell, so that nothing needs an escape.
 func encode(t *bookfile.Table) encodedRows {
 	const pilcrow = '¶' // the search for other separators begins here
 	used := map[rune]bool{}

@@ -7,6 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// builders returns the functions and aggregates that make a value of type t, which is json or
+// jsonb, from SQL values. The spaces and line breaks in their results are PostgreSQL's.
 func builders(t types.Type) []*types.Signature {
 	prefix := t.Name()
 	variadic := func(name string, f build, args, doc string) []*types.Signature {
@@ -66,6 +68,8 @@ func (w *writer) as(t types.Type) (types.Value, error) {
 	return str(text, err)
 }
 
+// convert writes its first argument as JSON. The optional second one, pretty, puts each item of a
+// row or array on its own line.
 func convert(w *writer, c *types.Call, args []types.Value) {
 	if len(args) > 1 && args[1].Int != 0 {
 		w.list(c.Args[0], args[0], ",\n ")

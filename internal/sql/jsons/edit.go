@@ -7,6 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// edits returns the operators and functions that change or reformat a jsonb value.
 func edits() []*types.Signature {
 	const jsonb = types.JSONB
 	change, flagged := of(jsonb, textArray, jsonb), of(jsonb, textArray, jsonb, types.Bool)
@@ -40,7 +41,7 @@ func (n node) with(items []node) node {
 }
 
 // edited formats a modified tree as jsonb. It parses a long result again, to refuse one that has
-// become nested too deeply.
+// become nested too deeply. Each level takes two brackets, so a shorter text cannot be too deep.
 func edited(e *types.Env, n node) (types.Value, error) {
 	text, err := format(e, n, binary)
 	if err == nil && len(text) > 2*depthMax {
@@ -107,6 +108,7 @@ const (
 	insertAfter
 )
 
+// edit is one change of a jsonb value. value is the JSON text of the new item, if there is one.
 type edit struct {
 	action action
 	path   []types.Value
@@ -156,6 +158,8 @@ func (e edit) locate(n node, level int) (i int, found bool, err error) {
 	return i, found, err
 }
 
+// apply returns n with the change made at e.path[level:]. It returns n unchanged if the path does
+// not exist, except that create and the insertions add a missing last step.
 func (e edit) apply(n node, level int) (node, error) {
 	if level == len(e.path) {
 		return n, nil

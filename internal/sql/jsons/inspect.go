@@ -6,6 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// inspections returns the functions that describe a value of type t, which is json or jsonb, or
+// return its items as rows.
 func inspections(t types.Type) []*types.Signature {
 	prefix, stripped := t.Name(), style{comma: ",", colon: ":"}
 	if t == types.JSONB {
@@ -43,6 +45,7 @@ func typeOf(_ *types.Call, args []types.Value) (types.Value, error) {
 // itemsOf returns the items of a value that must be an array, or an object.
 func itemsOf(e *types.Env, text string, wanted kind, m mode) ([]node, error) {
 	k := kindOf(text)
+	// A string is parsed too, so that an invalid escape in it is reported before its wrong kind.
 	if k == wanted || k == kindString {
 		if n, err := parse(e, text, 1, m); err != nil || k == wanted {
 			return n.items, err

@@ -44,6 +44,8 @@ func Subscript(index types.Type) *types.Signature {
 		})
 }
 
+// field implements -> and ->> with a key. On a text, SQLite would read a key such as '$.a' as a
+// path, so it is refused instead of silently finding nothing.
 func field(c *types.Call, args []types.Value) (types.Value, error) {
 	if c.Args[0] == types.Text && IsPath(args[1].Text) {
 		err := types.Unsupported("a JSON path after -> or ->>")
@@ -57,6 +59,7 @@ func field(c *types.Call, args []types.Value) (types.Value, error) {
 	return selected(c, n, args[1:]), nil
 }
 
+// element implements -> and ->> with an index. A jsonb scalar counts as an array of one element.
 func element(c *types.Call, args []types.Value) (types.Value, error) {
 	n, err := parse(c.Env, args[0].Text, 1, checkEscapes)
 	if err != nil || n.kind() == kindObject {
@@ -113,6 +116,7 @@ func atPath(c *types.Call, args []types.Value) (types.Value, error) {
 	return atSteps(c, append([]types.Value{args[0]}, path...))
 }
 
+// atSteps returns the value at a path, whose steps are the arguments after the first.
 func atSteps(c *types.Call, args []types.Value) (types.Value, error) {
 	for _, step := range args[1:] {
 		if step.IsNull() {
@@ -131,6 +135,7 @@ func atSteps(c *types.Call, args []types.Value) (types.Value, error) {
 	return v, nil
 }
 
+// selected returns the value at a path in n as the result of a call, or NULL if there is none.
 func selected(c *types.Call, n node, path []types.Value) types.Value {
 	steps := make([]step, len(path))
 	for i, v := range path {

@@ -28,6 +28,7 @@ func WithPaths(s *types.Signature) *types.Signature {
 // pathStep matches ."key", .key, [1], and [#-1] and [#], which count from the end.
 var pathStep = regexp.MustCompile(`^(?:\."([^"]*)"|\.([^.["][^.[]*)|\[(\d+)]|\[#(-\d+)?])`)
 
+// atSQLitePath returns the value at a path in a JSON text, or NULL if there is none.
 func atSQLitePath(c *types.Call, text, path string) (types.Value, error) {
 	if err := c.Work(len(path)); err != nil {
 		return types.Value{}, err
@@ -44,6 +45,8 @@ func atSQLitePath(c *types.Call, text, path string) (types.Value, error) {
 		}
 		s, isKey := step{key: m[1] + m[2]}, rest[0] == '.'
 		s.index, s.isIndex = parseIndex(m[3] + m[4])
+		// A key needs an object, and an index does not apply to one. [#-0] is past the last
+		// element.
 		if isKey != (n.kind() == kindObject) || m[4] != "" && s.index == 0 {
 			return types.Value{}, nil
 		}

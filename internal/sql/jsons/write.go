@@ -61,8 +61,10 @@ type style struct {
 	noNulls      bool   // fields that are null are left out
 }
 
+// binary is the style of jsonb.
 var binary = style{comma: ", ", colon: ": ", sorted: true}
 
+// compareKeys orders the keys of an object as jsonb does: shorter ones first, and then by bytes.
 func compareKeys(a, b string) int {
 	if len(a) != len(b) {
 		return cmp.Compare(len(a), len(b))
@@ -82,6 +84,7 @@ func (w *writer) tree(n node, s style, depth int) {
 		w.add(n.raw)
 		return
 	case k == kindObject && s.sorted:
+		// Reversing first puts the last of equal keys in front, where CompactFunc keeps it.
 		slices.Reverse(items)
 		slices.SortStableFunc(items, func(a, b node) int { return compareKeys(a.key, b.key) })
 		items = slices.CompactFunc(items, func(a, b node) bool { return a.key == b.key })

@@ -8,6 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// sums lists the Juno profile's sum and avg of integers and booleans, and the aggregates total,
+// median and percentile. Most are copies of PostgreSQL's signatures with other types.
 func (l *list) sums() {
 	for _, t := range []types.Type{integer, boolean} {
 		sum := l.find("sum", integer)
@@ -40,6 +42,7 @@ func (l *list) sums() {
 	}
 }
 
+// invertible is an aggregate state that can also remove a row, as a moving window frame needs.
 type invertible interface {
 	types.Aggregator
 	types.Inverter
@@ -161,6 +164,7 @@ func (l *list) extremes() {
 	overloads(l.all[first:]).flags(types.KeepsCurrency)
 }
 
+// extreme is the state of min or max. Of equal values it keeps the last.
 type extreme struct {
 	direction int // 1 for max, -1 for min
 	value     types.Value

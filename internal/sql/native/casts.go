@@ -38,6 +38,9 @@ var looseTypes = []types.Type{
 	instant, bytea,
 }
 
+// casts returns the casts to and from Dynamic, which both profiles have, and the casts of loose
+// typing, which only the Juno profile has. A nil function means that the representation is the
+// same.
 func casts() (list []*types.Cast) {
 	add := func(
 		only *types.Profile, c types.Context, to types.Type, f types.Scalar, from ...types.Type,

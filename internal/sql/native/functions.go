@@ -3,6 +3,10 @@ package native
 import "juno/internal/sql/types"
 
 // floats lists the functions that compute in floating point whatever they are given.
+//
+// In these lists, l.native takes the names, the result type and the argument types. l.untyped takes
+// the names, the result type, and the fewest and most arguments. juno limits the signatures to the
+// Juno profile, and l.keep preserves PostgreSQL's overloads beside them.
 func (l *list) floats() {
 	l.native("sqrt exp ln log log10 acosh asinh atanh cosh sinh tanh", float, float).juno()
 	l.native("sin cos tan asin acos atan degrees radians", float, float).juno()

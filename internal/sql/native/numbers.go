@@ -80,6 +80,8 @@ func byClass(integers, amounts *types.Signature) types.Scalar {
 // inFunction puts the name of a function before the message of an error about its argument.
 func inFunction(name string, err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
+	// Only the SQLSTATE classes 22 to 42, which include bad data and wrong types, get the name.
+	// Errors such as a cancellation or an exhausted budget are not about the argument.
 	if !ok || q.Code < "22" || q.Code >= "43" {
 		return err
 	}

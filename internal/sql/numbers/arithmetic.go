@@ -15,6 +15,7 @@ func numericResult(c *types.Call, name string, d Decimal, err error) (v types.Va
 	return v, named(c.Env, name, err)
 }
 
+// ofNumeric turns a function of one Decimal into a SQL function. name is for its errors.
 func ofNumeric(name string, f func(*types.Env, Decimal) (Decimal, error)) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		d, err := Of(c.Env, args[0])
@@ -27,6 +28,7 @@ func ofNumeric(name string, f func(*types.Env, Decimal) (Decimal, error)) types.
 
 type binaryFunc func(e *types.Env, x, y Decimal) (Decimal, error)
 
+// ofNumerics is like ofNumeric, for two arguments.
 func ofNumerics(name string, f binaryFunc) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		x, err := Of(c.Env, args[0])
@@ -50,10 +52,12 @@ func unary(name string, f func(Decimal) Decimal) *types.Signature {
 	return scalar(name, ofNumeric(written, total), numeric, numeric)
 }
 
+// always adapts an operation that cannot fail.
 func always(f func(x, y Decimal) Decimal) binaryFunc {
 	return func(_ *types.Env, x, y Decimal) (Decimal, error) { return f(x, y), nil }
 }
 
+// dividing adapts an operation that needs a divisor other than zero.
 func dividing(f func(x, y Decimal) Decimal) binaryFunc {
 	return func(e *types.Env, x, y Decimal) (Decimal, error) {
 		if y.Sign() == 0 {
@@ -129,6 +133,8 @@ func scaleOf(form func(Decimal) Decimal) types.Scalar {
 	}
 }
 
+// gcd returns the greatest common divisor, also of decimals and fractions: gcd(0.5, 0.75) is 0.25.
+// It brings both to a common denominator, and divides the gcd of the numerators by it.
 func gcd(x, y Decimal) Decimal {
 	a, b := crossed(x, y)
 	d := FromBig(a.GCD(nil, nil, a, b), max(x.scale, y.scale))

@@ -161,6 +161,7 @@ func FormatFloat(x float64, bits int) string {
 	case math.IsInf(x, -1):
 		return "-Infinity"
 	}
+	// As in PostgreSQL, a float has no exponent if it is at least 0.0001 and below limit.
 	limit := 1e15
 	if bits == 32 {
 		limit = 1e6
@@ -189,6 +190,7 @@ func halfway(s string, x float64, bits int) bool {
 	if !ok || exact == nil || other.Cmp(exact) == 0 {
 		return false
 	}
+	// Mirror x at s. If the result is exactly a float, s lies halfway between the two.
 	other.Sub(other.Add(other, other), exact)
 	if bits == 32 {
 		_, ok = other.Float32()

@@ -48,6 +48,8 @@ func FromBig(unscaled *big.Int, scale int) Decimal {
 
 // FromRat returns r as a decimal without trailing zeros or, if it has no such form, as a fraction.
 func FromRat(r *big.Rat) Decimal {
+	// The decimal form is finite if the denominator has no prime factors but 2 and 5. fives is the
+	// only exponent for which a power of 5 could have as many bits as the odd part.
 	twos := r.Denom().TrailingZeroBits()
 	odd := new(big.Int).Rsh(r.Denom(), twos)
 	fives := int(math.Ceil(float64(odd.BitLen()-1) / math.Log2(5)))
@@ -227,6 +229,7 @@ func (d Decimal) Trim() Decimal {
 		}
 		return d
 	}
+	// Remove the zeros in halving steps, so that a long number needs few divisions.
 	for step := 1 << bits.Len(uint(d.scale)); step > 0; step /= 2 {
 		if step <= d.scale {
 			if q, r := new(big.Int).QuoRem(d.unscaled(), tenTo(step), new(big.Int)); r.Sign() == 0 {

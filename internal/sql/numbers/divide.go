@@ -65,6 +65,7 @@ func (d Decimal) quo(e Decimal, scale int) Decimal {
 	steps := scale + e.scale - d.scale
 	if d.isSmall() && e.isSmall() && steps >= 0 && steps <= smallDigitsMax {
 		hi, lo := bits.Mul64(magnitude(d.small), uint64(powersOfTen[steps]))
+		// The fast path divides 128 bits by 64. The test ensures that the quotient is below 2^62.
 		if by := magnitude(e.small); hi < by/4 {
 			q, rest := bits.Div64(hi, lo, by)
 			if rest >= by-rest {

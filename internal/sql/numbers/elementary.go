@@ -51,6 +51,7 @@ func reciprocal(n float64, precision uint) *big.Float {
 	return newFloat(precision).Quo(big.NewFloat(1), big.NewFloat(n))
 }
 
+// doubled multiplies x by 2^times in place, and returns it.
 func doubled(x *big.Float, times int) *big.Float { return x.SetMantExp(x, times) }
 
 // constantBits is the precision of the cached constants ln 2 and π/2. It is enough to reduce any
@@ -76,7 +77,8 @@ var halfPi = sync.OnceValue(func() *big.Float {
 	return doubled(x.Sub(x, inverseTangent(reciprocal(239, constantBits), -1)), 1)
 })
 
-// bigExp returns e^x for |x| < 2^20.
+// bigExp returns e^x for |x| < 2^20. It splits x into twos × ln 2 + r, so that the series for e^r
+// converges quickly.
 func bigExp(x *big.Float) *big.Float {
 	precision := x.Prec() + guardBits
 	approximate, _ := x.Float64()
@@ -87,7 +89,8 @@ func bigExp(x *big.Float) *big.Float {
 	return doubled(s, int(twos))
 }
 
-// bigLn returns the natural logarithm of a positive x.
+// bigLn returns the natural logarithm of a positive x. It splits x into m × 2^twos with m near 1,
+// and uses ln m = 2 atanh((m-1) / (m+1)).
 func bigLn(x *big.Float) *big.Float {
 	precision := x.Prec() + guardBits
 	m := new(big.Float)
@@ -105,7 +108,8 @@ func bigLn(x *big.Float) *big.Float {
 	return s.Add(s, l.Mul(l, big.NewFloat(float64(twos))))
 }
 
-// bigSin returns sin(x + quarters × π/2) for an x in the range of float64.
+// bigSin returns sin(x + quarters × π/2) for an x in the range of float64. It subtracts the nearest
+// multiple of π/2 from x, and sums the series of the sine or the cosine for the rest.
 func bigSin(x *big.Float, quarters int64) *big.Float {
 	precision := x.Prec() + guardBits
 	r := newFloat(precision + 64 + uint(max(exponentOf(x), 0)))

@@ -8,6 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// formatFunctions returns to_char and to_number, which print and read a number by one of
+// PostgreSQL's templates, such as '9,999.00'. template.go parses the templates.
 func formatFunctions() []*types.Signature {
 	list := []*types.Signature{scalar("to_number", toNumber, numeric, types.Text, types.Text)}
 	for _, t := range []types.Type{int4, int8, numeric, types.Float4, float8} {
@@ -40,6 +42,7 @@ func rounded(c *types.Call, v types.Value, places int) (string, error) {
 		d, err := Of(c.Env, v)
 		return d.Round(places).String(), err
 	}
+	// sure is the number of digits that the float type is guaranteed to hold.
 	x, sure := floatOf(v), 15
 	if c.Args[0] == types.Float4 {
 		sure = 6
@@ -64,6 +67,7 @@ func (t *template) blank() string {
 // cells returns the text for each digit position and for the point of the template, and the index
 // of the first one that is not padding.
 func (t *template) cells(whole, places string) (cells []string, first int) {
+	// With FM, trailing zeros are dropped, except in positions up to the last 0 of the template.
 	if t.compact {
 		places = places[:max(len(strings.TrimRight(places, "0")), t.lastZero-t.whole)]
 	}
@@ -112,6 +116,7 @@ func (t *template) format(number string) (string, error) {
 	number, negative := strings.CutPrefix(number, "-")
 	whole, places, _ := strings.Cut(number, ".")
 	fits := len(whole) <= t.whole
+	// As in PostgreSQL, a number that is too large is printed as ###.
 	if !fits {
 		whole, places = strings.Repeat("#", t.whole), strings.Repeat("#", t.places)
 	}

@@ -1,13 +1,16 @@
 // Package numbers implements booleans and numbers: their codecs, casts, functions and aggregates.
 //
 // Values, scales, types and SQLSTATEs are the same as in PostgreSQL 15, except where the
-// types.Profile of Juno's own dialect says otherwise ("exact numbers", "wide integers", "loose
-// types"). Floating-point results are the same on every processor. NaN is not supported, nor is an
-// infinite numeric.
+// types.Profile of Juno's own dialect says otherwise. With ExactNumbers a quotient is a fraction
+// and a number has no trailing zeros. With WideIntegers every integer is a bigint, and a cast to
+// one truncates. With LooseTypes most floating-point errors give NULL or an infinity, as in SQLite.
+// Floating-point results are the same on every processor. NaN is not supported, nor is an infinite
+// numeric.
 //
-// A numeric is stored as a text, such as "12.50" or "1%3", and computed as a [Decimal], which uses
-// an int64 where it can and math/big elsewhere, and which may also be an exact fraction. Its scale
-// is its number of digits after the point. Read decimal.go first, then numeric.go.
+// A numeric is stored as a text, such as "12.50" or "1%3" (one third), and computed as a [Decimal],
+// which uses an int64 where it can and math/big elsewhere, and which may also be an exact fraction.
+// Its scale is its number of digits after the point. Calls of Work, Keep, Borrow and Reserve charge
+// the statement's budget of time or memory. Read decimal.go first, then numeric.go.
 package numbers
 
 import (

@@ -71,7 +71,8 @@ func (d Decimal) bigFloat(precision uint) *big.Float {
 	return newFloat(precision).Quo(new(big.Float).SetInt(num), new(big.Float).SetInt(den))
 }
 
-// roundFloat rounds x half away from zero. An x within its error of a tie counts as the tie.
+// roundFloat rounds x half away from zero. An x less than 2^-margin of the last place below a tie
+// counts as the tie, since an exact tie may have been computed slightly too small.
 func roundFloat(x *big.Float, scale int) Decimal {
 	const margin = 40
 	scaled := newFloat(x.Prec()).Mul(x, new(big.Float).SetInt(tenTo(scale)))
@@ -198,6 +199,7 @@ func power(e *types.Env, base, exponent Decimal) (Decimal, error) {
 	} else {
 		d, err = realPower(e, base.Abs(), exponent)
 	}
+	// If the base is negative, the exponent is whole, and an odd one makes the result negative.
 	if base.Sign() < 0 && exponent.rem(Decimal{small: 2}).Sign() != 0 {
 		d = d.Neg()
 	}

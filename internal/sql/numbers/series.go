@@ -96,6 +96,7 @@ func bucketOfFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 	order := func(a, b float64) int { return c.Compare(float8, types.Real(a), types.Real(b)) }
 	position := float64(count)*(x-low)/(high-low) + 1
+	// Refuse an x between the bounds if its position has overflowed or is NaN.
 	if count > 0 && order(x, low) != order(low, high) && order(x, high) == order(low, high) &&
 		!(position <= math.MaxInt32) {
 		return types.Value{}, types.Unsupported("width_bucket with bounds so far apart")

@@ -75,6 +75,7 @@ func (s *exactSpread) Result(c *types.Call) (types.Value, error) {
 	if err := c.Work(cost(2 * sum.size())); err != nil {
 		return types.Value{}, err
 	}
+	// The variance is (n × Σx² - (Σx)²) / (n × (n - sample)).
 	num, den := n.Mul(s.squares.sum()).Sub(sum.Mul(sum)), n.Mul(Decimal{small: s.count - s.sample})
 	if num.Sign() == 0 {
 		return types.Str("0"), nil

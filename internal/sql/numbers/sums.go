@@ -73,6 +73,7 @@ func (t *total) add(e *types.Env, d Decimal, times int64) error {
 	return t.keep(e)
 }
 
+// keep charges the growth of the total to the memory budget, once that has reached 256 bytes.
 func (t *total) keep(e *types.Env) error {
 	more := 8*cap(t.scales) + t.far.size() - t.kept
 	if more < 256 {

@@ -11,7 +11,9 @@ import (
 // templateBytesMax bounds the template of to_char and to_number.
 const templateBytesMax = 1000
 
-// template is the format of a number. The locale is C: G is a comma, D a point and L a space.
+// template is the parsed format of to_char or to_number, such as 'FM9,990.00'. 9 and 0 are digit
+// positions, FM (compact) drops the padding, and S, MI, PL, SG and PR place the sign. The locale is
+// C: G is a comma, D a point and L a space.
 type template struct {
 	source        string
 	parts         []part
@@ -52,6 +54,7 @@ func templateOf(c *types.Call, source string) (*template, error) {
 	return t, nil
 }
 
+// split cuts the source into parts. Text in double quotes is literal.
 func (t *template) split() {
 	quoted := false
 	for rest := t.source; rest != ""; {
@@ -82,6 +85,7 @@ func (t *template) split() {
 
 func badTemplate(format string, args ...any) error { return types.Errorf("42601", format, args...) }
 
+// note records a pattern in the fields of the template, and refuses an invalid combination.
 func (t *template) note(pattern string) error {
 	switch pattern {
 	case "9", "0":

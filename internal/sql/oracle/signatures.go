@@ -70,8 +70,10 @@ func (c *Checker) Answer(text string) (rows [][][]byte, code string) {
 }
 
 // Signatures checks every codec, cast and scalar or set-returning function of a family that
-// PostgreSQL has, each with at most so many seeded combinations of samples. A pseudo-type is tried
-// as int4, numeric and text. It also wants every overload that PostgreSQL has of these names.
+// PostgreSQL has, except volatile ones. A cast or function gets at most the given number of seeded
+// combinations of samples. A pseudo-type is tried as int4, numeric and text. The test also fails if
+// PostgreSQL has an overload of one of these names, with types that Juno knows, that Juno does not
+// list.
 func (c *Checker) Signatures(f types.Family, samples Samples, combinations int) {
 	identity := func(_ *types.Call, args []types.Value) (types.Value, error) { return args[0], nil }
 	for _, codec := range f.Codecs {
@@ -124,6 +126,8 @@ func (c *Checker) overloads(name string) bool {
 	return len(rows) > 0
 }
 
+// signature compares the calls of one signature with combinations of samples. It stops after the
+// first element type if the signature has no pseudo-type.
 func (c *Checker) signature(s *types.Signature, samples Samples, combinations int) {
 	random := rand.New(rand.NewPCG(1, uint64(len(s.Args))))
 	var last []types.Type

@@ -3,9 +3,17 @@
 //
 // There is one grammar: PostgreSQL's SELECT, with AS OF and with the forms of SQLite that Juno's
 // dialect accepts. Where the two conflict, in tokens, reserved words and the precedence of
-// operators, the flag SQLiteTokens of the types.Profile decides. The tree has no bound names and no
-// types; package resolve adds them. A text may begin with a prefix of settings, such as SET
-// STATEMENT … FOR. Every offset counts bytes of the whole text, including that prefix.
+// operators, the flag SQLiteTokens of the types.Profile decides. The lexer and the parser keep that
+// flag in their field sqlite. The tree has no bound names and no types; package resolve adds them.
+// A text may begin with a prefix of settings, such as SET STATEMENT … FOR. Every offset counts
+// bytes of the whole text, including that prefix.
+//
+// The parser's methods follow a pattern. Peek, IsWord and the like only look ahead. Word, Symbol
+// and Operator take the next tokens if they match, and report whether they did. WantWord and the
+// like take them or fail. Fail and Refuse report an error by a panic, which Catch recovers.
+//
+// The lexer also recognizes a journal command after CALL, such as CALL Post …. That is the ledger's
+// own language for writes, and has its own rules for quoting (lex_command.go).
 package parse
 
 import (

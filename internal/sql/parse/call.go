@@ -29,6 +29,7 @@ func (p *Parser) call(c *Call, start int) *Expr {
 		c.Filter = p.ReadExpr()
 		p.WantSymbol(")")
 	}
+	// SQLite does not reserve OVER, so there it may be the alias of the call.
 	if (!p.sqlite || p.IsSymbol(1, "(") || p.IsName(1)) && p.Word("over") {
 		if p.IsSymbol(0, "(") {
 			c.Over = p.window()
@@ -46,6 +47,8 @@ var unbounded = wordSet("coalesce greatest least")
 func (p *Parser) arguments(e *Expr) {
 	c := e.Call
 	for more := true; more; more = !c.Variadic && p.Symbol(",") {
+		// SQLite does not reserve VARIADIC, so there it is a keyword only before a name or a
+		// parameter.
 		c.Variadic = (!p.sqlite || p.IsName(1) || p.PeekAt(1).Kind == TokenParam) &&
 			p.Word("variadic")
 		if p.IsName(0) && (p.IsOperator(1, ":=") || p.IsOperator(1, "=>")) {
@@ -139,6 +142,8 @@ func (p *Parser) substring(e *Expr, overlay bool) {
 		if p.IsWord(0, "from") {
 			add("from")
 		} else {
+			// substring(x FOR m) starts at 1. As in PostgreSQL, m is cast, so that a text is no
+			// pattern.
 			e.Args = append(e.Args, &Expr{Op: OpInteger, Text: "1", Start: at, End: at, At: at})
 			typ := &TypeName{Name: "int4", Start: at, End: at}
 			count = p.node(&Expr{Op: OpCast, Type: typ, Args: []*Expr{count}}, count.Start)
@@ -159,6 +164,7 @@ func (p *Parser) substring(e *Expr, overlay bool) {
 func (p *Parser) trim(e *Expr) {
 	name, side := "btrim", true
 	switch {
+	// The next word is an argument or begins one, even if it is a name such as leading.
 	case p.IsSymbol(1, ")") || p.IsSymbol(1, ",") || p.IsSymbol(1, "."):
 		side = false
 	case p.Word("leading"):

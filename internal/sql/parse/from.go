@@ -75,6 +75,7 @@ func (p *Parser) joinWords(s *Source) bool {
 // source reads one table, function, query, or join in parentheses, with its alias.
 func (p *Parser) source() *Source {
 	s := &Source{Start: p.Peek().Start}
+	// SQLite does not reserve LATERAL, so there it is a keyword only before a subquery or a call.
 	if !p.sqlite || p.IsSymbol(1, "(") || p.IsSymbol(2, "(") && p.IsName(1) {
 		s.Lateral = p.Word("lateral")
 	}
@@ -111,6 +112,7 @@ func (p *Parser) table(s *Source) {
 		p.WantSymbol(")")
 		return
 	}
+	// SQLite does not reserve ONLY, so there it may be the name of a table.
 	if !p.sqlite || p.IsName(1) && !continues[p.PeekAt(1).Text] {
 		p.Word("only")
 	}
@@ -134,6 +136,7 @@ func (p *Parser) table(s *Source) {
 		s.Call, s.Schema, s.Table = p.call(c, start), nil, nil
 		s.Ordinality = p.Word("with", "ordinality")
 	} else {
+		// PostgreSQL allows a * after a table, for its descendants. It changes nothing here.
 		p.Operator("*")
 	}
 	if p.startsAsOf() {
@@ -185,6 +188,8 @@ func (p *Parser) asOf() *AsOf {
 			"accounts_history has every change of a balance, account_changes of a setting",
 			"FOR SYSTEM_TIME goes on with AS OF")
 	}
+	// A leading DATE or TIMESTAMP is a keyword of AS OF, except where it names a table or a
+	// function (the empty case), or begins the name of a type. Then it is left to the expression.
 	switch {
 	case p.Word("end", "of", "day"):
 		a.Time, a.Day = true, true

@@ -6,6 +6,8 @@ func StartsInsert(l *Lexer) bool {
 	if !t.Is(TokenWord, "with") {
 		return t.Is(TokenWord, "insert")
 	}
+	// Skip the WITH queries. The statement begins with the first word after a closing parenthesis
+	// at the top level, unless that is the AS after a list of columns.
 	for depth := 0; t.Kind != TokenEnd && !t.Is(TokenSymbol, ";"); {
 		last := t
 		switch t = l.Next(); {

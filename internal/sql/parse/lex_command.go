@@ -6,11 +6,13 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// A journal command after CALL is one TokenCommand, unless it has values of SQL:
+// A journal command is a write in the ledger's own language. After CALL it is one TokenCommand,
+// unless it has values of SQL, such as parameters and strings in single quotes:
 //
 //	CALL Post ref $1 memo 'Ann''s' run hold.place!($2, 12.50)
 //
-// Then its words and values are tokens of SQL, and everything else is a TokenPiece.
+// Then its words and values are tokens of SQL, and everything else is a TokenPiece, which is passed
+// on as it is written.
 
 // commandState is where the lexer is in a journal command with values.
 type commandState struct {
@@ -41,8 +43,11 @@ func (l *Lexer) command(t *Token) bool {
 	return ok
 }
 
-// hasValues reports whether the command that begins here contains a value of SQL. No valid command
-// has one, but a memo may seem to. A memo is recognized by a syntax.Mark outside any closed string.
+// hasValues reports whether the command that begins here contains a value of SQL. It reads ahead on
+// a copy of the lexer. No valid journal command has such a value. But a command of another language
+// may begin with a memo, which is free text up to syntax.Mark, and which may seem to have one:
+// "Post Ann's rent". So the result is false if the mark occurs outside any closed string, or if the
+// text begins like prose and has an apostrophe directly after a word.
 func (l *Lexer) hasValues(verb string) (found bool) {
 	ahead := *l
 	ahead.pos, ahead.journal.open = l.pos+len(verb), true
@@ -91,6 +96,7 @@ func (l *Lexer) piece(t *Token) bool {
 		return false
 	case c == '(' && s.parens == 0 && (l.last.Is(TokenWord, "run") || afterProgram),
 		c == '"' && s.parens == 0:
+		// A name in double quotes, and a program in parentheses after "run", are one piece each.
 		n, _ = syntax.Enclosed(rest)
 	case c == '(':
 		s.parens++

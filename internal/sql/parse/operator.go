@@ -158,7 +158,9 @@ func (p *Parser) operator(left *Expr, least int) *Expr {
 	p.Take()
 	e := p.operatorRight(left, bind, text)
 	t := p.Peek()
-	// 5 < x < 10 and a = b = c are mistakes.
+	// A comparison cannot be compared without parentheses in PostgreSQL's grammar. Parser.Chained
+	// allows forms such as a < b = c and a = b = true, but still not 5 < x < 10 or a = b = c, which
+	// are likely mistakes.
 	chained := p.Chained && slices.Contains([]string{"=", "<>", "!="}, t.Text) &&
 		(text != t.Text || p.IsWord(1, "true") || p.IsWord(1, "false"))
 	if !p.sqlite && !chained && bind == bindCompare && e.Op == OpBinary &&
@@ -312,6 +314,7 @@ func (p *Parser) unary() *Expr {
 	case p.Operator("-"), p.Operator("+"), p.sqlite && p.Operator("~"):
 		bind = bindSign
 	case p.sqlite && p.Operator("~~"):
+		// The lexer has read two complements as the one operator ~~.
 		inner := p.node(&Expr{Op: OpUnary, Text: "~", Args: []*Expr{p.binary(bindSign)}}, t.Start+1)
 		return p.node(&Expr{Op: OpUnary, Text: "~", Args: []*Expr{inner}}, t.Start)
 	case operatorBinds[text] != 0, text == "::", text == ":=", text == "=>",

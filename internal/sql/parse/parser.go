@@ -235,6 +235,7 @@ func (p *Parser) Param() *Expr {
 // Param returns the name or the number of a parameter; ? has neither. It panics on an error.
 func (l *Lexer) Param(t Token) (name string, number int) { return readParam(t, l.sqlite) }
 
+// readParam returns the name or the number of a parameter token, and fails if it is invalid.
 func readParam(t Token, sqlite bool) (name string, number int) {
 	rest := t.Text[1:]
 	if rest == "" {

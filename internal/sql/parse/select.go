@@ -80,6 +80,7 @@ func (p *Parser) limits(q *Query) {
 			if limited = true; !p.Word("all") {
 				q.Limit = p.ReadExpr()
 			}
+			// In SQLite's LIMIT a, b the offset comes first.
 			if p.sqlite && q.Limit != nil && q.Offset == nil && p.Symbol(",") {
 				q.Offset, q.Limit = q.Limit, p.ReadExpr()
 			}

@@ -136,6 +136,8 @@ func (p *Parser) isTypedLiteral() bool {
 	}
 	name, modified := p.PeekAt(n-1).Text, false
 	known := types.Named(name) != 0 || typeAliases[name] != "" || name == "double" || name == "bit"
+	// Skip the rest of the type's name, such as (3) WITH TIME ZONE. Eight steps suffice for any
+	// name.
 	for range 8 {
 		if !known {
 			break
@@ -159,6 +161,7 @@ func (p *Parser) isTypedLiteral() bool {
 	case name == "time": // time 'When' is a column and its alias
 		return text.Text != "" && isDigit(text.Text[0])
 	}
+	// SQLite allows a string as an alias, so name 'x' is more likely a column than a typed literal.
 	return known && name != "name" && name != "text" && name != "char"
 }
 

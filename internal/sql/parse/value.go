@@ -24,6 +24,7 @@ func (p *Parser) primary() *Expr {
 	if p.isTypedLiteral() {
 		return p.typedLiteral()
 	}
+	// SQLite reserves ADD, but Juno has a function of that name.
 	if !p.IsName(0) && !(p.IsWord(0, "add") && p.IsSymbol(1, "(")) {
 		p.FailHere("a value")
 	}
@@ -38,6 +39,7 @@ func (p *Parser) literal() *Expr {
 	case t.Kind == TokenBytes && (p.Text[t.Start]|0x20 != 'x' || len(t.Text)%2 != 0):
 		RefuseBits(t.Start)
 	case t.Kind == TokenString && p.Text[t.Start]|0x20 == 'n':
+		// N'text' is a literal of the type character.
 		typ := &TypeName{Name: "bpchar", Start: t.Start, End: t.Start + 1}
 		return p.node(&Expr{Op: OpCast, Text: "literal", Type: typ, Args: []*Expr{e}}, t.Start)
 	}

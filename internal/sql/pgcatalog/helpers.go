@@ -71,6 +71,7 @@ func prettySize(_ *types.Call, a []value) (value, error) {
 }
 
 func parseIdent(c *types.Call, a []value) (value, error) {
+	// bytesPerByte estimates the memory that splitting takes for each byte of the text.
 	const bytesPerByte = 96
 	if err := c.Borrow(bytesPerByte * len(a[0].Text)); err != nil {
 		return null, err

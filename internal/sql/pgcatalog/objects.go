@@ -66,6 +66,8 @@ func objectFunctions() (l list) {
 	return l
 }
 
+// definition returns a text from the table Definitions, or NULL. kind says which of the object's
+// texts is wanted, such as "constraint". place is the number of an index's column, or else 0.
 func (s *Session) definition(oid value, kind string, place int64) value {
 	for r := range s.where(Definitions, "object", oid) {
 		if r.get("kind").Text == kind && r.get("place").Int == place {
@@ -134,7 +136,9 @@ func privilegeFunctions() (l list) {
 	return l
 }
 
-// defaultPrivileges has the default privileges of PUBLIC and of the owner, by the kind of object.
+// defaultPrivileges has the default privileges of PUBLIC and of the owner, in the letters of
+// privilegeNames. The keys are acldefault's letters for the kinds of objects, such as r for a
+// table.
 var defaultPrivileges = map[string][2]string{
 	"c": {}, "r": {"", "arwdDxt"}, "s": {"", "rwU"}, "d": {"Tc", "CTc"}, "f": {"X", "X"},
 	"l": {"U", "U"}, "L": {"", "rw"}, "n": {"", "UC"}, "p": {"", "sA"}, "t": {"", "C"},
@@ -164,7 +168,7 @@ func defaultACL(s *Session, _ *types.Call, a []value) (value, error) {
 // aclItem is grantee=letters/grantor. A star after a letter is the grant option.
 var aclItem = regexp.MustCompile(`^((?:"[^"]*")+|[^="]*)=((?:[arwdDxtXUCTcsA]\*?)*)/(.+)$`)
 
-// privilegeNames are in the order of their letters in PostgreSQL.
+// privilegeNames has each privilege's letter followed by its name, in PostgreSQL's order.
 var privilegeNames = strings.Split("aINSERT,rSELECT,wUPDATE,dDELETE,DTRUNCATE,xREFERENCES,"+
 	"tTRIGGER,XEXECUTE,UUSAGE,CCREATE,TTEMPORARY,cCONNECT,sSET,AALTER SYSTEM", ",")
 

@@ -90,6 +90,7 @@ type (
 var null value
 
 // parse reads overloads of the form "name(type type) result". A type that ends with ? is optional.
+// As in pg_type, a leading underscore means an array.
 func parse(declaration string) (overloads list) {
 	name, rest, _ := strings.Cut(declaration, "(")
 	args, result, _ := strings.Cut(rest, ") ")

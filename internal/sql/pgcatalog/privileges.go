@@ -40,7 +40,8 @@ var securables = []securable{
 
 func (o securable) function() string { return "has_" + o.class + "_privilege" }
 
-// position returns which of so many arguments is the object.
+// position returns which argument is the object, in a call with the given number of arguments. The
+// arguments are an optional user, the object, a column for that class, and the privileges.
 func (o securable) position(args int) int {
 	if o.class == "column" {
 		return args - 3

@@ -18,8 +18,9 @@ type Relations struct {
 	bytes  int
 }
 
-// The cells that stand for the names of the session's user and database. No SQL value looks like
-// them.
+// UserCell and DatabaseCell stand for the names of the session's user and database, so that all
+// sessions can share one catalog. Table.Cell replaces them. They are NULLs with a number in Int,
+// which no SQL value is.
 var (
 	UserCell     = types.Value{Int: userID}
 	DatabaseCell = types.Value{Int: databaseID}

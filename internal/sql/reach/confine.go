@@ -11,7 +11,8 @@ import (
 )
 
 // keyColumn is a column that names a key. A row with a value in it appears or changes only together
-// with the state of that key.
+// with the state of that key. For example, the postings with account = 'a' change only with the key
+// of the account a. The zero kind is statekey.Account.
 type keyColumn struct {
 	name   string
 	kind   statekey.Kind
@@ -38,7 +39,7 @@ var keyColumns = map[string][]keyColumn{
 	"pending_entries": {reference}, "pending_postings": {reference},
 }
 
-// moduleOfSchema undoes the spelling of a module as a schema.
+// moduleOfSchema returns the name of a contract's module, given the SQL schema of its tables.
 var moduleOfSchema = strings.NewReplacer("__", "-", "_", "/", "$", "/")
 
 func keyColumnsOf(table string) []keyColumn {
@@ -68,6 +69,8 @@ func (c keyColumn) keys(values ...string) (all []statekey.Key, ok bool) {
 		}
 	}
 	if c.labels {
+		// A transfer can show its label as its reference, although the state has no key for that
+		// reference. One key stands for all such transfers.
 		all = append(all, statekey.Labels)
 	}
 	return all, true
@@ -191,7 +194,8 @@ func (r *reads) argument(e *tree.Expr) (string, bool) {
 	return a.Value.Text, a.Name == "" && a.Value.Kind == juno.Text
 }
 
-// elements returns the texts of the query that stands for ANY($1), if none of them has an escape.
+// elements returns the texts in the array of x = ANY($1), which the resolver has rewritten as a
+// SELECT from unnest($1). It reports false for any other query, and if an element has an escape.
 func (r *reads) elements(s *tree.Select) (texts []string, ok bool) {
 	if s == nil || s.From == nil || s.From.Call == nil || s.From.Call.Func == nil ||
 		s.From.Call.Func.Name != "unnest" || columnOf(s.Results[0]) != (column{s.From, 0}) {

@@ -94,8 +94,9 @@ func (q *Query) Accounts() ([]statekey.Key, bool) {
 	return keys, !r.everything && r.tables <= 1 && statekey.AreAccounts(keys)
 }
 
-// Balances returns the accounts of a query whose result depends only on their net changes: it reads
-// only the table accounts, and no column that counts or locates the changes.
+// Balances returns the accounts of a query whose result depends only on their present state, and
+// not on how many entries led to it. Such a query reads only the table accounts, and neither its
+// version nor a log index.
 func (q *Query) Balances() (accounts []string, ok bool) {
 	keys, ok := q.Keys()
 	if !ok || !q.resolved.Ledger || q.reads.history {

@@ -19,7 +19,9 @@ func (q *Query) Lock() (parse.Lock, bool) {
 	return q.parsed.Lock, q.parsed.Locking
 }
 
-// Rows describes the tables whose rows a query locks.
+// Rows describes the tables whose rows a query locks with FOR UPDATE or FOR SHARE. A row is locked
+// by its key. To find those keys, the caller runs the query of Naming, which returns them in extra
+// columns, and passes each result row to Append. Without serves SKIP LOCKED.
 type Rows struct {
 	*Query
 	tables []lockedTable
@@ -27,6 +29,7 @@ type Rows struct {
 	Keyless bool
 }
 
+// lockedTable is a locked table with its first key column. expression names that column in SQL.
 type lockedTable struct {
 	keyColumn
 	table, expression string
@@ -44,6 +47,8 @@ type Row struct {
 func (q *Query) Rows() *Rows {
 	r, outer := &Rows{Query: q, Keyless: true}, q.parsed.Query
 	s := outer.Body.Select
+	// The keys can be listed only if the outermost query is a locking SELECT in which each result
+	// row comes from one row of each table.
 	if !q.Valid() || s == nil || s.Distinct || len(s.Results) == 0 || s.FromEnd == 0 ||
 		!slices.Contains(q.parsed.Lock.Queries, outer) ||
 		q.resolved.Query.Select == nil || q.resolved.Query.Select.Grouped {
@@ -56,6 +61,8 @@ func (q *Query) Rows() *Rows {
 	return r
 }
 
+// add adds the locked tables in an item of FROM. joined says that the query has several tables, so
+// that a column needs its table's name.
 func (r *Rows) add(from *parse.Source, joined bool) {
 	if from.Left != nil && from.Alias == nil {
 		r.add(from.Left, true)
@@ -144,6 +151,7 @@ func (r *Rows) filtered(rows []Row, operator string) juno.Query {
 		}
 		condition := fmt.Sprintf("%s %s (%s)", t.expression, operator, strings.Join(quoted, ", "))
 		if operator != "IN" {
+			// NOT IN alone would also drop the rows whose key column is NULL.
 			condition = "(" + condition + " OR " + t.expression + " IS NULL)"
 		}
 		if len(quoted) > 0 {

@@ -203,6 +203,8 @@ func (m *matcher) ends(n *node, backward bool, at, limit int, yield func(int) bo
 	}
 }
 
+// holds reports whether a constraint matches at a position. A and Z are the ends of the text, m and
+// M the start and end of a word, y either of these, and Y neither.
 func (m *matcher) holds(n *node, at int) bool {
 	switch n.test {
 	case 'A':

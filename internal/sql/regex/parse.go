@@ -10,6 +10,9 @@ import (
 
 const repeatsMax = 255
 
+// parser reads a pattern by recursive descent. rest is the text that remains. The options fold
+// (ignore case), expanded (ignore white space and # comments) and literal (no character is special)
+// are set by PostgreSQL's option letters; see option.
 type parser struct {
 	rest string
 	err  error
@@ -48,6 +51,7 @@ func (p *parser) next() rune {
 	return r
 }
 
+// option applies one of PostgreSQL's option letters, and reports whether it is valid.
 func (p *parser) option(letter rune) bool {
 	switch letter {
 	case 'b', 'e':
@@ -124,6 +128,7 @@ func (p *parser) skip() {
 	}
 }
 
+// branches reads alternatives that | separates, up to a closing parenthesis or the end.
 func (p *parser) branches() *node {
 	if p.depth++; p.depth > depthMax {
 		p.fail(tooComplex())
@@ -159,6 +164,7 @@ func (p *parser) bound() bool {
 	return false
 }
 
+// count reads a number in a bound, or returns unbounded if there is none.
 func (p *parser) count() int {
 	n := unbounded
 	for p.skipSpace(); p.rest != "" && isDigit(rune(p.rest[0])); p.skipSpace() {
@@ -169,6 +175,8 @@ func (p *parser) count() int {
 	return n
 }
 
+// quantified reads the quantifier of n, if one is next. A ? after it prefers the shortest match. A
+// fixed count such as {3} has no preference of its own.
 func (p *parser) quantified(n *node) *node {
 	least, most, prefers := 0, unbounded, longest
 	switch p.skip(); {
@@ -199,6 +207,7 @@ func (p *parser) char(r rune) *node { return oneOf(new(set).add(r, p.fold)) }
 
 func oneOf(s *set) *node { return &node{kind: character, set: s} }
 
+// where returns a constraint, which matches at a position; see node.test.
 func (p *parser) where(test byte) *node {
 	p.usesClasses = p.usesClasses || strings.IndexByte("mMyY", test) >= 0
 	return &node{kind: constraint, test: test}

@@ -15,6 +15,7 @@ type set struct {
 	negated bool
 }
 
+// size estimates the work of one call of has, for the budget.
 func (s *set) size() int { return len(s.chars) + 4*len(s.ranges) + 8*len(s.classes) }
 
 func (s *set) add(r rune, fold bool) *set {

@@ -59,7 +59,9 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 }
 
 // withCurrency arranges for the currencies of an aggregate's argument to be checked, and gives the
-// result a currency. owner is the scope to which the aggregate belongs.
+// result a currency. For example, sum(amount) fails if a group has both USD and EUR, and
+// max(amount) warns. sc is the scope in which the call is written. owner is the scope whose rows it
+// aggregates, which is an outer one if the call reads only columns of an outer query.
 func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	s, keeps := v.Func, v.Func.Flags&types.KeepsCurrency != 0
 	// A call such as count(*) has no aggregated argument.
@@ -67,14 +69,17 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 		return v
 	}
 	arg, call := args[s.Direct], clone(v.Expr) // a copy, since a check may wrap v in place
+	// The amounts are normally in the first aggregated argument. In a call such as
+	// json_object_agg(key, amount) they are in the last.
 	if !keeps && either(arg) == nil {
 		arg = args[len(args)-1] // the value of json_object_agg
 	}
-	// adds is true for a function such as sum, which needs one currency, and ranks for one such as
-	// max, which compares amounts.
+	// adds is true for a function such as sum, which needs one currency. ranks is true for one such
+	// as max, which compares amounts.
 	adds, ranks := s.Flags&types.OneCurrency != 0, isRanking(s, arg)
-	// sure is true if the argument has a certain currency, or is such an amount times a fixed
-	// factor. amount is the argument with its certain currency, or else its former one.
+	// sure is true if a mixture of currencies is certainly wrong: the argument has the currency of
+	// its row, as amount and amount * 2 do. It is false for amount * rate, which may have been
+	// converted. amount is the argument with its certain currency, or else its former one.
 	sure, amount := ofKey(arg) != nil, arg.in(either)
 	// The first switch chooses the check.
 	switch {
@@ -86,9 +91,11 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	case owner != sc:
 		// An aggregate that belongs to an outer query gets neither of the checks below.
 	case sure && ranks:
+		// The call warns of different currencies; see checkRankings.
 		sc.rankings = append(sc.rankings, ranking{v.Expr, call, amount})
 	case adds, ranks, sure && v.Aggregate != nil && v.Aggregate.Distinct:
-		// These calls only warn of different currencies; see watchAggregate.
+		// The remaining sums and rankings, and calls such as count(DISTINCT amount), only warn of
+		// different currencies; see watchAggregate.
 		r.aggregates[v.Expr] = meeting{amounts: []value{amount}, scope: sc}
 	}
 	// The second switch gives the result its currency.
@@ -96,8 +103,10 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	case s.Direct > 0:
 		// The result of a percentile gets none.
 	case keeps && hasCurrency(arg):
+		// A function such as sum or max returns an amount in the currency of its argument.
 		v.currency = r.aggregateCurrency(call, amount, owner)
 	case keeps:
+		// The argument has only a former currency, so the result does too.
 		v.former = former{r.aggregateCurrency(call, amount, owner), arg.former.scaled}
 	case holdsText(v.Type) && owner == sc:
 		// A text, an array or a JSON value that is made of amounts keeps a former currency.

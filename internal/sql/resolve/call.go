@@ -34,7 +34,8 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 	return r.chooseStrictly(name, at, args)
 }
 
-// applySignature converts the arguments of a call, and returns it.
+// applySignature converts the arguments to the parameter types of s, and returns the call with the
+// facts that follow from the arguments.
 func (r *resolver) applySignature(s *types.Signature, at int, args []value) value {
 	r.checkRefused(s, at)
 	if local := r.inLocalTime(s, at, args); local != nil {
@@ -54,7 +55,10 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	converted := make([]value, len(args))
 	var known facts
 	var elements []value
+	// hopper() calls a function of a contract.
 	known.contract = s.Native == "hopper"
+	// A function such as lag, which returns one of its polymorphic arguments, returns a log index
+	// if all of those arguments are log indexes.
 	known.index = isPolymorphic(s.Result)
 	for i, a := range args {
 		declared := parameterType(s, i)
@@ -82,6 +86,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	t := b.of(s.Result)
 	switch {
 	case isPolymorphic(s.Result) && b.element == 0 && b.compatible == 0:
+		// No argument has bound the polymorphic type, as when all of them are literals.
 		t = converted[0].Type
 	case t == 0:
 		r.unsupported(at, "", "an array of %s", args[0].Type)
@@ -100,6 +105,8 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	if len(s.Columns) > 0 && t == types.Record {
 		v.fields = r.resultColumns(v)
 	}
+	// The caller finishes the call of an aggregate or window function after it has added the
+	// clauses.
 	if s.Aggregate != nil || s.Rows != nil || s.Role != types.ScalarRole {
 		return v
 	}
@@ -180,6 +187,9 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 		return constant(types.Regtype, types.Int(int64(types.Unknown)), at)
 	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
 		// A call such as int4('1') is a cast. s stays nil, and the cast is made below.
+
+	// In the next two cases Juno's dialect takes PostgreSQL's function instead of SQLite's, because
+	// the call uses keywords, as in substring(x FROM 2), or a directive that SQLite lacks.
 	case c.Keywords && r.LooseTypes && len(sharedOverloads(name, len(args))) > 0:
 		s = r.cheapest(sharedOverloads(name, len(args)), args)
 	case name == "format" && r.LooseTypes && len(args) > 0 && args[0].isLiteral() &&

@@ -116,6 +116,8 @@ func (r *resolver) force(v value, to types.Type) value {
 	if to.Element() != 0 {
 		r.arrayCasts[call.Func] = true
 	}
+	// A type such as regclass is converted from and to text by looking in the catalog, which is
+	// possible only when the statement runs. So the call is not folded.
 	if to.Category() == 'S' && isAlias(v.Type) || v.Type.Category() == 'S' && isAlias(to) {
 		r.out.Catalog = r.out.Catalog || v.Type != types.Regtype
 		return v.with(call.Expr)
@@ -128,6 +130,7 @@ func (r *resolver) read(v value, to types.Type) value {
 	return r.readModified(v, to, types.Modifier{})
 }
 
+// readModified is read for a type with a modifier, such as numeric(5,2).
 func (r *resolver) readModified(v value, to types.Type, m types.Modifier) value {
 	switch {
 	case v.isNull():
@@ -144,6 +147,8 @@ func (r *resolver) readModified(v value, to types.Type, m types.Modifier) value 
 	r.scan(v.Offset, v.Value.Text)
 	result, err := codec.Input(&r.env, v.Value.Text, m)
 	if errors.Is(err, types.ErrNeedsClock) {
+		// A literal such as 'today', or the name of a table as a regclass, can be read only when
+		// the statement runs.
 		if isAlias(to) {
 			r.needCatalog(v.start(), to.String())
 		}
@@ -180,6 +185,7 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	if r.LooseTypes {
 		v = r.prepareCast(e, v, to)
 	}
+	// The type name and the text domains of information_schema have the collation "C".
 	if to == types.Name && !isCollatable(v.Type) || to.Element() == types.Name && v.unknown() ||
 		isCollatable(domains[e.Type.Name]) {
 		v.collation = max(v.collation, implicitASCII)

@@ -83,6 +83,8 @@ func isUsualTime(text string) bool {
 	return false
 }
 
+// isClockTime reports whether SQLite reads v as a plausible time, given the first modifier. A
+// number is a Julian day, unless the modifier says that it counts seconds since 1970.
 func isClockTime(v types.Value, modifier string) bool {
 	if isUsualTime(v.Text) {
 		return modifier != "unixepoch" && modifier != "julianday"
@@ -147,6 +149,8 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 	}
 }
 
+// monthsForm matches the modifiers that add months. For '+3 months', group 1 is the number and
+// group 4 the unit. For '+0001-02-03', group 5 is the years with their sign and group 6 the months.
 var monthsForm = regexp.MustCompile(
 	`^(?:([+-]?` + decimalForm + `)\s+(month|year)s?|([+-]\d{4,5})-(\d\d)-.*)$`)
 
@@ -181,6 +185,7 @@ func (r *resolver) checkedMonths(modifier value, before, after []value) value {
 		choosesDay(next.Value.Text) || previous == "start of month" || previous == "start of year" {
 		return modifier
 	}
+	// The check needs the day to which the months are added: the time with all earlier modifiers.
 	day := before[0]
 	if len(before) > 1 || !isKnownTime(day) {
 		day = apply(r.overloads("datetime", len(before))[0], types.Text, at, before...)
@@ -198,6 +203,8 @@ func isKnownTime(v value) bool {
 	return v.Type.Category() == 'D' || v.printed.layout.isTime() && !v.printed.mixed
 }
 
+// checkMonths is the wrapper of checkedMonths. Its arguments are the modifier, the time to which it
+// applies, and the next modifier.
 func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
 	day := args[1].Text[:min(len(args[1].Text), len(time.DateOnly))]
 	t, err := time.Parse(time.DateOnly, day)

@@ -83,7 +83,8 @@ func (l layout) pad(text string) (padded string, lacking int, ok bool) {
 	}
 }
 
-// callPrinting returns the printing of a call.
+// callPrinting returns the layout in which a call prints a time, if that is known. A function such
+// as min passes on the layout of its arguments.
 func callPrinting(s *types.Signature, args []value) printing {
 	switch {
 	case s.Name == "min", s.Name == "max":
@@ -134,8 +135,8 @@ func (v value) isIn(l layout) bool {
 	return v.isNull() || v.null || v.Type == types.Date || v.printed == printing{layout: l}
 }
 
-// comparedPrinting returns the printing of values that are compared, or the zero printing if they
-// are not compared as texts.
+// comparedPrinting returns the printing of values that are compared. It returns the zero printing
+// if they are not compared as texts, as when a date meets only literals, or a value is a number.
 func (r *resolver) comparedPrinting(values []value) printing {
 	texts := false
 	for _, v := range values {
@@ -165,6 +166,7 @@ func (r *resolver) printAlike(operator string, values []value) {
 	mixed := slices.ContainsFunc(values, func(v value) bool { return v.printed.mixed })
 	for i, v := range values {
 		if !v.isIn(l) {
+			// A column may hold words beside times, and a word is simply unequal to every time.
 			words := !ordered && (mixed || !r.isFixed(v.Expr))
 			values[i] = r.printIn(inLayoutName, inLayout, l, ordered, words, v)
 			values[i].printed = printing{layout: l}
@@ -214,8 +216,8 @@ func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	return list.Value(), err
 }
 
-// inLayout converts a text to a layout. In a comparison by order, the text may be a prefix such as
-// '2026-03'.
+// inLayout converts a text to a layout, and warns if it cannot. In a comparison by order, the text
+// may be a prefix such as '2026-03'. printIn describes the further arguments.
 func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	v, l, ordered, words := args[0], layout(args[1].Text), args[2].Int != 0, args[3].Int != 0
 	if v.Class != types.String || v.Text == "" ||
@@ -232,6 +234,8 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 			return v, err
 		}
 		if err == nil && l == dateLayout {
+			// DateBound returns a plain date if the time is a midnight. Any other time keeps its
+			// time of day below.
 			if day, err := times.DateBound(c.Zone, at); !strings.HasSuffix(day.Text, "T") {
 				return day, err
 			}

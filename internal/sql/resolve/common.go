@@ -52,6 +52,8 @@ func (r *resolver) common(values []value, construct string) value {
 		r.fail(stateMismatch, values[bad].start(), castHint+", "+dialectHint,
 			"%s types %s and %s cannot be matched", construct, t, values[bad].Type)
 	}
+	// index and null start as true where they can apply, and the loop below clears each if some
+	// alternative contradicts it.
 	result := node(tree.OpConst, t, values[0].Offset)
 	result.index, result.null = t == types.Int8, r.LooseTypes
 	if t == types.Text || t == types.Dynamic || t.Element() == types.Text {
@@ -153,7 +155,8 @@ func (r *resolver) choice(conditions, branches []value) value {
 }
 
 // conditional resolves a call of a function that returns one of its arguments, and reports whether
-// it is one. These work on every type, and so have no signatures.
+// it is one. These work on every type, and so have no signatures. Juno's dialect has signatures for
+// min and max with several arguments, so only PostgreSQL's dialect resolves them here.
 func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
 	n, before := len(e.Args), sc.calls
 	// least and most bound the number of arguments. The empty cases keep these defaults.
@@ -203,6 +206,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	if name == "least" || name == "min" {
 		f = extremum(-1)
 	}
+	// greatest and least skip NULLs, whereas SQLite's min and max are NULL if any argument is.
 	if name == "min" || name == "max" {
 		flags = 0
 	}
@@ -230,13 +234,17 @@ func extremum(sign int) types.Scalar {
 	}
 }
 
-// nullIf resolves NULLIF. Its result is the first argument, in the type in which = compares it.
+// nullIf resolves NULLIF. Its result is the first argument, normally in the type in which =
+// compares it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
-	printed := r.comparedPrinting(pair).layout != "" // a may be brought into it to be compared
+	// The result must not be a text that was reformatted for the comparison.
+	printed := r.comparedPrinting(pair).layout != ""
 	column := r.adaptToTextColumn("=", pair)
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
+	// In the first case the conversion serves only the comparison, and a keeps its own type and
+	// value.
 	switch {
 	case column, printed && t == types.Text, r.LooseTypes && t != types.Numeric,
 		isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),

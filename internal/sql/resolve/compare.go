@@ -170,6 +170,7 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	}
 	t := types.Unknown
 	for _, v := range values {
+		// next stays 0 if the types cannot be compared. The type xid has equality but no order.
 		next := comparedType(t, v.Type)
 		if next == 0 && r.LooseTypes && (t.Category() == 'S' || t == types.Dynamic) {
 			next = v.Type // a text is read as what it meets
@@ -296,6 +297,8 @@ func (r *resolver) boundIndexes(values []value, t types.Type) bool {
 	return true
 }
 
+// indexBound converts a numeric to a value that compares with every log index as the numeric does.
+// For example, 7 stays 7, and 7.2 becomes the float 7.5. A numeric writes a fraction as 1%3.
 func indexBound(c *types.Call, args []types.Value) (types.Value, error) {
 	n, ok := new(big.Rat).SetString(strings.Replace(args[0].Text, "%", "/", 1))
 	if err := c.Work(len(args[0].Text)); err != nil || !ok {

@@ -154,6 +154,7 @@ func (r *resolver) element(e *parse.Expr, sc *scope) value {
 	switch {
 	case t == types.JSONB && slice:
 		r.fail(stateMismatch, e.At, "", "jsonb subscript does not support slices")
+	// x[1][2] is valid only for jsonb, because arrays have one dimension.
 	case nested && (v.Op != tree.OpCall || v.Args[0].Type != types.JSONB):
 		r.unsupported(e.At, "", "an array of more than one dimension")
 	case t == types.JSONB:

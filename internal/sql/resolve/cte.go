@@ -50,8 +50,10 @@ func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope 
 	return w
 }
 
-// findCTE returns the WITH query of a name, or nil. Without RECURSIVE, one that is not resolved yet
-// is hidden by a table of that name, and in PostgreSQL's dialect also by an outer WITH query.
+// findCTE returns the WITH query of a name, or nil. Without RECURSIVE, a WITH query that is not
+// resolved yet, such as a later one in the same clause, is only a fallback. It is hidden by a table
+// of the ledger with that name, and in PostgreSQL's dialect also by an outer WITH query and by a
+// name that may belong to the catalog.
 func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 	for ; w != nil; w = w.outer {
 		r.search(name.Start, name.Text, len(w.entries))
@@ -80,7 +82,9 @@ func (r *resolver) define(e *cte) {
 		return
 	}
 	e.busy = true
-	outside := r.expanded // the executor compiles it where it is read
+	// The executor compiles a WITH query wherever it is read. So its parts are counted separately
+	// here, and readCTE charges them for each reference.
+	outside := r.expanded
 	for e.relation == nil {
 		r.expanded, e.reads = 0, 0
 		rel := r.settled(r.withNewer(r.query(e.def.Query, e.in.scope, e.in, e)))
@@ -88,6 +92,7 @@ func (r *resolver) define(e *cte) {
 			e.relation = rel
 			break
 		}
+		// changed is the first column that differs from what the recursive term assumed.
 		changed := slices.IndexFunc(rel.outputs, func(o output) bool {
 			a := e.assumed.outputs[o.Index]
 			return a.Type != o.Type || a.null != o.null ||

@@ -118,7 +118,8 @@ func (r *resolver) addCurrencies(sc *scope) {
 }
 
 // guardsFirst reorders the conditions of HAVING, so that one such as count(DISTINCT currency) = 1
-// drops a group before another uses its sum. Only comparisons that cannot fail move ahead.
+// drops a group before another uses its sum, which fails on mixed currencies. Only comparisons of
+// constants and of other aggregates move ahead.
 func (r *resolver) guardsFirst(having *tree.Expr) *tree.Expr {
 	isSum := func(e *tree.Expr) bool { return e.Aggregate != nil && e.Aggregate.Currency != nil }
 	if having == nil || having.Op != tree.OpAnd || !r.contains(having, isSum) {
@@ -155,16 +156,20 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			return nil
 		case call.Window == nil && r.isGrouped(sc, of), call.Window != nil &&
 			r.position(call.Window.Partition, of) >= 0:
+			// The currency is a key of the group or partition, so all rows have the same one.
 			return of
 		case call.Aggregate == nil: // lag, first_value and the like
 			e := clone(call)
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
 		case call.Window == nil && sc.bare:
+			// The query may read ungrouped columns. Different currencies then give a mixed
+			// currency, where the last form below gives NULL.
 			return r.currencyOfAll(call, arg)
 		case call.Func.Flags&types.OneCurrency != 0: // it fails or warns unless there is only one
 			return r.extremeOver("min", call, r.unlessZero(arg)).Expr
 		}
+		// Otherwise the result has a currency only if all rows have the same one.
 		least := func() value { return r.extremeOver("min", call, plain(of)) }
 		same := comparison("=", -1, least(), r.extremeOver("max", call, plain(of)))
 		return node(tree.OpCase, types.Text, -1, same, least(), null(types.Text, -1)).Expr
@@ -259,7 +264,8 @@ func (r *resolver) markCurrency(column *value, operands ...*value) {
 }
 
 // currencyColumn returns the column of a relation that has the currency of column i, or -1. If no
-// result has it, a hidden column is added, provided that this does not change the rows.
+// result has it, a hidden column is added, provided that this does not change the rows. Failing
+// that, the column is noted for watchDropped.
 func (r *resolver) currencyColumn(rel *relation, i int, p pick) int {
 	n, known := rel.currencyAt[i]
 	if known {
@@ -338,6 +344,7 @@ func (r *resolver) groupOperands(rel *relation) {
 		v.Aggregate, v.Owner = &tree.Aggregate{}, outer.scope.id
 		return v
 	}
+	// A row of INTERSECT occurs in the operands 0 and 1, and a row of EXCEPT only in operand 0.
 	side, last := outer.outputs[n].Expr, int64(0)
 	if q.SetOp.Op == "INTERSECT" {
 		last = 1

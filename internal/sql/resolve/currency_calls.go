@@ -14,6 +14,7 @@ import (
 func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	switch name := call.Func.Name; {
 	case name == "balance" && len(args) == 3:
+		// The third argument of balance(account, index, currency) is the currency.
 		return func() *tree.Expr { return args[2].Expr }
 	case name == "balance":
 		return once(func() *tree.Expr {
@@ -22,6 +23,7 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	case (name == "min" || name == "max") && len(args) > 1:
 		r.noteAmounts(plain(call), args)
 		return r.extremeCurrency(args)
+	// The remaining cases are for binary operators.
 	case len(args) != 2:
 	case name == "*", name == "mul", name == "/", name == "div":
 		for i, a := range args {
@@ -44,6 +46,8 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	return nil
 }
 
+// balanceCurrency takes the arguments of a call of balance that names no currency, and returns the
+// currency of that balance.
 var balanceCurrency = &types.Signature{
 	Name: "balance", Native: "balance_currency", Args: []types.Type{types.Text, types.Int8},
 	Result: types.Text, Flags: types.ReadsLedger,
@@ -79,6 +83,7 @@ func (r *resolver) isSign(e *tree.Expr) bool {
 		return r.areSigns(e.Args)
 	case tree.OpCase, tree.OpSwitch:
 		last := len(e.Args) - 1
+		// The arguments end with a condition and a result for each WHEN, and then the ELSE.
 		for i := last - 1; i > 0; i -= 2 {
 			if !r.isSign(e.Args[i]) {
 				return false
@@ -87,6 +92,7 @@ func (r *resolver) isSign(e *tree.Expr) bool {
 		return r.isSign(e.Args[last])
 	case tree.OpCall:
 		name := e.Func.Name
+		// A product, a negation or a cast of signs is a sign. A cast is named after its type.
 		return name == "sign" || (name == "*" || name == "mul" || len(e.Args) == 1 &&
 			(name == "-" || name == "+" || name == "neg" || name == e.Type.Name())) &&
 			r.areSigns(e.Args)

@@ -60,6 +60,8 @@ func (r *resolver) watchMerges() {
 	}
 }
 
+// leavesOf returns the SELECTs and VALUES that some operands consist of, and marks each relation
+// that it passes in seen. It leaves out a SELECT with a set-returning call.
 func (r *resolver) leavesOf(operands []*relation, seen map[*relation]bool) (leaves []*relation) {
 	for _, rel := range operands {
 		r.step(-1, 1)
@@ -128,8 +130,8 @@ func (r *resolver) watchAggregate(call *tree.Expr, m meeting) {
 }
 
 // mixedInGroup returns an expression for the currency of the amounts in a group, which may be
-// types.MixedCurrency. The group is the rows that the aggregate call like reads. It returns nil if
-// no check is needed or possible.
+// types.MixedCurrency. The group consists of the rows that an aggregate call reads, and the
+// parameter like is that call. It returns nil if no check is needed or possible.
 func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	amount, sc := m.amounts[0], m.scope
 	if !r.affords(amount) {
@@ -138,15 +140,19 @@ func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	switch of, w := amount.currency(), like.Window; {
 	case of == nil, r.isFrom(of, r.pinned.has), r.level(of, sc) != sc,
 		w != nil && !r.isGrouped(sc, of):
+		// The currency is unknown, pinned to one value, or not available to this query or window.
 		return nil
 	case of.Op != tree.OpColumn: // a computed currency may be mixed within one row
 	case w == nil && !sc.hasSets && r.isGrouped(sc, of),
 		w != nil && r.position(w.Partition, of) >= 0:
+		// The currency is a key of the group or partition, so it cannot differ.
 		return nil
 	}
 	return r.inSets(m, r.currencyOfAll(like, amount))
 }
 
+// warningOfMixed wraps v in a function that warns if the currency of is mixed. done says what
+// happened to the amounts, such as "compared".
 func (r *resolver) warningOfMixed(v value, of *tree.Expr, done string) value {
 	warn := func(c *types.Call, args []types.Value) (types.Value, error) {
 		if types.IsMixedCurrency(args[1].Text) {

@@ -93,12 +93,15 @@ func (r *resolver) callFormer(call *tree.Expr, args []value) former {
 		}
 		return r.productFormer(args[0], args[1])
 	case call.Func.Flags&types.KeepsCurrency != 0:
+		// A call such as round(x, 2) treats all rows alike, so a scaled amount stays scaled.
 		if first == 0 && !slices.ContainsFunc(args[1:], r.varies) {
 			return args[0].former
 		}
 		return r.commonFormer(args, r.anyCurrency)
 	case holdsText(call.Type), call.Type == types.Record, call.Type == types.Dynamic,
 		isFraction(call.Type) && args[first].Type.Category() != 'N' && args[first].currency == nil:
+		// The call packs amounts into a text, an array or a record, or reads a number back out of
+		// one.
 		return r.packed(args)
 	}
 	return former{}
@@ -173,7 +176,8 @@ func (r *resolver) unlessConverted(of currency) currency {
 }
 
 // isConsulted reports whether an exchange rate may depend on a column, or on the column that it
-// passes on from a subquery.
+// passes on from a subquery. A column is consulted if a factor, a condition of CASE or a join reads
+// it, as in amount * CASE currency WHEN 'EUR' THEN 1.1 END.
 func (r *resolver) isConsulted(c *tree.Expr) bool {
 	q := c.Source.Query
 	if cte := c.Source.CTE; cte != nil && !cte.Recursive {

@@ -34,6 +34,8 @@ func isRanking(s *types.Signature, arg value) bool {
 func (r *resolver) checkRankings(sc *scope) {
 	for _, k := range sc.rankings {
 		of, w := k.amount.currency(), k.call.Window
+		// No check is needed if the currency is a key of the group or partition. None is possible
+		// in a window over groups that have several currencies.
 		if of == nil || w == nil && !sc.hasSets && r.isGrouped(sc, of) ||
 			w != nil && (r.position(w.Partition, of) >= 0 || !r.isGrouped(sc, of)) {
 			continue
@@ -93,6 +95,7 @@ func (r *resolver) refuseMixed(rel *relation) {
 	}
 }
 
+// conjuncts appends the operands of AND in a condition, which may be nil.
 func conjuncts(list []value, e *tree.Expr) []value {
 	if e == nil {
 		return list

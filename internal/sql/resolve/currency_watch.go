@@ -174,7 +174,7 @@ func (r *resolver) notePinned(s *tree.Select) {
 }
 
 // passOn removes the checks of the additions that are terms of e, if e is itself a checked addition
-// or sum.
+// or sum. The outer check covers them, because a mixed currency is passed on to it.
 func (r *resolver) passOn(e *tree.Expr) {
 	if _, noted := r.meetings[e]; noted && isAddition(e) ||
 		e.Aggregate != nil && e.Aggregate.Currency != nil {
@@ -273,8 +273,8 @@ func warnOfCurrencies(c *types.Call, mixed, done string) {
 	c.Warnings.Warn(types.MixedCurrencyWarning(mixed, done))
 }
 
-// watcher wraps an amount v with the currency of, for one place in a statement. The wrapper warns
-// if two currencies occur in that place under equal keys.
+// watcher wraps an amount v, whose currency is the expression of, for one place in a statement. The
+// wrapper warns if two currencies occur in that place under equal keys.
 type watcher func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr
 
 // rowWatcher returns what replaces the amount in a row of results.
@@ -288,11 +288,13 @@ func (w watcher) at(i int, keys []*tree.Expr) rowWatcher {
 func (r *resolver) watcher(done string) watcher {
 	r.places++
 	place := constant(types.Int8, types.Int(r.places), -1)
+	// The arguments are the amount, the place, the currency and the keys. A zero has no currency.
 	watch := func(c *types.Call, args []types.Value) (types.Value, error) {
 		of, keys := args[2], slices.Clone(args[3:])
 		if of.IsNull() || types.IsZero(&args[0]) {
 			return args[0], nil
 		}
+		// Keys are remembered by their text, so 1.50 must become 1.5.
 		for i, k := range keys {
 			if c.Args[3+i] == types.Numeric && strings.Contains(k.Text, ".") {
 				keys[i].Text = strings.TrimSuffix(strings.TrimRight(k.Text, "0"), ".")
@@ -300,6 +302,7 @@ func (r *resolver) watcher(done string) watcher {
 		}
 		first, ok := c.First(args[1].Int, of, keys...)
 		if !ok {
+			// There is no memory for more keys, so compare with the first currency under any key.
 			first, _ = c.First(args[1].Int, of)
 		}
 		if first.Text != of.Text || types.IsMixedCurrency(of.Text) {
@@ -427,6 +430,7 @@ func (r *resolver) watchDropped(d dropped) {
 func (r *resolver) watchColumn(rel *relation, i int, p pick, watch rowWatcher) {
 	switch q := rel.query; {
 	case rel.left != nil:
+		// A set operation passes the watch on to its operands.
 		r.watchColumn(rel.left, i, p, watch)
 		r.watchColumn(rel.right, i, p, watch)
 	case q.Select == nil:

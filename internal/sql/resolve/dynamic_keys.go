@@ -50,6 +50,8 @@ func (r *resolver) watchKeys(all *parts) {
 			r.wrapOrder(w.Order)
 		}
 	}
+	// joined has the operands of set operations that remove or match rows. The outermost such
+	// operation wraps them all with one place.
 	joined := map[*tree.Query]bool{}
 	for _, q := range slices.Backward(all.queries) { // a set operation precedes its operands
 		if s := q.Select; s != nil {
@@ -100,6 +102,8 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 			key = q.Select.Results[at]
 		}
 		r.watchTimeOrder(key)
+		// chooses is true if the term decides which rows a LIMIT keeps. Only then is a reference,
+		// such as 'INV-9', watched as a serial number.
 		chooses := i == 0 && q.Limit != nil && (o.Descending || !isPagedByReference(key))
 		switch {
 		case !r.mayBeNumber(key) && !r.mayBeNumber(e) && !(chooses && isSerial(key)):
@@ -224,6 +228,8 @@ func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
 	if v.Class == types.Blob || len(v.Text) > spellingBytesMax {
 		return v, nil
 	}
+	// printed is the key under which the place remembers the first form: the number 10 and the text
+	// '10' both print as 10.
 	printed, _ := printNumber(c, args)
 	if v.Class != types.String {
 		warnOfClasses(c, -place, v, groupedByType)

@@ -111,8 +111,8 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 	return r.predicate(e, sc)
 }
 
-// number resolves a numeric literal. The empty case is for the numbers that are read as Numeric,
-// such as decimals and integers beyond 64 bits.
+// number resolves a numeric literal. The empty case is for the numbers that are read as Numeric:
+// decimals, integers beyond 64 bits, and in Juno's dialect -9223372036854775808, for which n == -n.
 func (r *resolver) number(e *parse.Expr, negated bool) value {
 	text := e.Text
 	if negated {
@@ -252,6 +252,7 @@ func (r *resolver) condition(v value, clause string) value {
 	case v.money:
 		r.fail(stateMismatch, v.start(), r.written(v.src)+" <> 0", "an amount is not a condition")
 	}
+	// Juno's dialect accepts any other value of a classic type as a condition, as SQLite does.
 	r.unlike.certain = r.unlike.certain || !isNumeric(v.Type) && v.Type != types.Dynamic
 	r.unlike.compares = r.unlike.compares || v.Type == types.Dynamic
 	if v.Type == types.Int8 {
@@ -276,6 +277,7 @@ func (r *resolver) collate(e *parse.Expr, v value) value {
 	case !r.SQLiteTokens:
 		r.unsupported(e.At, `texts are ordered as by "C"`, "collation %.40q", name)
 	case upper == "EXACT":
+		// COLLATE EXACT orders texts by their values as amounts.
 		return r.force(v, types.Numeric)
 	case upper == "BINARY", upper == "NOCASE", upper == "RTRIM":
 		if v = r.typed(v); v.Type == types.Numeric {

@@ -150,7 +150,10 @@ var adaptedTypes = []types.Type{
 	types.Timestamptz, types.Date, types.Bool, types.JSONB, types.JSON,
 }
 
-// extensionCost returns what it costs to pass a value to a function as a declared type.
+// extensionCost returns what it costs to pass a value to a function as a declared type. The numbers
+// serve only to rank overloads. An exact match is cheapest, then an implicit cast, then a value
+// that adapts or an integer or boolean that changes its type, and last a number or time that is
+// printed as a text.
 func (r *resolver) extensionCost(name string, v value, to types.Type) int {
 	from, place := v.Type, slices.Index(adaptedTypes, to)
 	switch {

@@ -31,6 +31,8 @@ func (r *resolver) source(s *parse.Source, sc *scope) (source *tree.Source) {
 	var it *item
 	switch {
 	case s.Query != nil:
+		// A LATERAL subquery can see the earlier items of this FROM. It is marked as lateral in the
+		// tree only if it does name one of their columns.
 		outer, before := sc.outer, sc.references
 		if sc.clause = (clause{name: "FROM clause of their own query level"}); s.Lateral {
 			outer = sc

@@ -201,7 +201,8 @@ func (r *resolver) checkGroups(rel *relation) {
 			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
 		}
 	}
-	// Juno's dialect has always allowed any column in HAVING and ORDER BY.
+	// Unless there are grouping sets, Juno's dialect allows any column in HAVING and ORDER BY. It
+	// allows one among the results only if sc.bare is set, by a * or by a min or max.
 	strict := !r.LooseNames || sc.hasSets
 	if !strict && !r.hasOneExtremum(sc) {
 		r.noteAnyRow(rel)
@@ -219,6 +220,7 @@ func (r *resolver) checkGroups(rel *relation) {
 	for i := range q.Select.DistinctOn {
 		r.checkGrouped(sc, &q.Select.DistinctOn[i], true)
 	}
+	// From here on, sc.bare says that the query may really read such a column.
 	sc.bare = !strict && (sc.bare || len(sc.extrema) > 0) && r.mayReadRow(rel)
 	if !strict {
 		r.chooseRow(rel)

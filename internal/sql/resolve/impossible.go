@@ -29,6 +29,8 @@ func (r *resolver) watchEquality(operator string, values []value) {
 		switch {
 		case v.Op != tree.OpConst || v.Value.IsNull():
 		case e.Op == tree.OpParam:
+			// In $1 = 'all' OR side = $1, the argument 'all' is intended and must not cause a
+			// warning.
 			r.out.Sentinels = append(r.out.Sentinels, v.Value.Text)
 		case isCallOf(e, "->") && e.Type != types.JSONB && !mayBeJSONOf(e.Args[0], v.Value):
 			r.warn("-> returns JSON, in which a text has quotation marks: " +
@@ -67,7 +69,8 @@ func (r *resolver) watchArguments(s *types.Signature, args []value) {
 	}
 }
 
-// watchDomain completes and lists a test, if its subject is a column with a fixed set of values.
+// watchDomain completes and lists a test, if its subject is a column with a fixed set of values
+// (its domain), such as side. The execution warns if a given value matches none of them.
 func (r *resolver) watchDomain(subject value, values []value, test tree.DomainTest) {
 	e := relabelledOrigin(subject.Expr)
 	if e.Op != tree.OpColumn || e.Source.Table == nil {
@@ -118,8 +121,8 @@ func relabelledOrigin(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// soleOrigin is like origin, but stops at a set operation or a collation, which can add other
-// values.
+// soleOrigin follows a column of a subquery to the expression that fills it. Unlike origin, it
+// stops at a set operation or a collation, which can add other values.
 func soleOrigin(e *tree.Expr) *tree.Expr {
 	for s := definingSelect(e); s != nil; s = definingSelect(e) {
 		e = s.Results[e.Index]

@@ -29,6 +29,8 @@ func (r *resolver) join(s *parse.Source, sc *scope) *tree.Source {
 		sc.columns = append(sc.columns[:first], columns...)
 	}
 	if s.On != nil {
+		// In PostgreSQL, ON can name only the tables of its own join. SQLite also allows earlier
+		// ones.
 		if !r.LooseNames {
 			sc.firstItem, sc.firstColumn = firstItem, first
 		}
@@ -36,6 +38,7 @@ func (r *resolver) join(s *parse.Source, sc *scope) *tree.Source {
 		sc.firstItem, sc.firstColumn = 0, 0
 	}
 	if s.Alias != nil {
+		// A join with an alias becomes one item, which replaces the items inside it.
 		it := &item{}
 		r.visit(s.Start, len(sc.columns)-first)
 		for _, c := range sc.columns[first:] {
@@ -89,6 +92,8 @@ func (r *resolver) using(
 	}
 	var merged []*column
 	var conditions []value
+	// replaced maps each column that USING names to the column that takes its position, or to nil
+	// if it is removed from there.
 	replaced := map[*column]*column{}
 	for _, name := range names {
 		a, b := r.joinColumn(left, name), r.joinColumn(right, name)

@@ -62,6 +62,7 @@ func looseLiteralError(text string, t types.Type, err error) error {
 func (r *resolver) unifyLoosely(operator string, values []value) {
 	r.readFractions(values)
 	r.beginDays(values)
+	// A contract returns its numbers as texts, which must be read as amounts beside a number.
 	if hasType(values, types.Int8, types.Float8) {
 		for i, v := range values {
 			if v.contract {
@@ -180,6 +181,8 @@ func (r *resolver) comparedOthers(values []value) types.Type {
 	if t == types.Unknown || t == types.Text {
 		return types.Text
 	}
+	// The values that have a type agree on t. It remains to check that the literals and parameters
+	// can be read as t. For example, '1.5' cannot be read as an integer.
 	for _, v := range values {
 		switch {
 		case !v.unknown() || v.isNull() || r.isOpen(v):
@@ -340,8 +343,10 @@ func (r *resolver) looseType(e *parse.Expr) types.Type {
 		return types.Text
 	case isInteger(t), isFloat(t):
 		return r.widened(t)
+	// PostgreSQL's other types keep their meaning. "point" is excluded because it contains "int".
 	case t != 0, has("point"):
 		return 0
+	// The remaining cases are SQLite's rules for the affinity of a type name.
 	case has("int"):
 		return types.Int8
 	case has("char", "clob", "text"):

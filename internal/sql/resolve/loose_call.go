@@ -45,7 +45,8 @@ var costs = map[typePair]int{
 	{types.Timestamptz, types.Dynamic}: 50, {types.Date, types.Dynamic}: 50,
 }
 
-// cost returns what it costs to pass a value as a declared type.
+// cost returns what it costs to pass a value as a declared type. The numbers serve only to rank
+// overloads: 0 is an exact match, and a lower cost is preferred.
 func (r *resolver) cost(v value, to types.Type) int {
 	from := v.Type
 	if v.unknown() {
@@ -92,7 +93,9 @@ func rank(t types.Type, preferred ...types.Type) int {
 	return 20
 }
 
-// chooseLoosely returns the overload of a call, or nil.
+// chooseLoosely returns the overload of a call, or nil. PostgreSQL's rules come first if an
+// argument has a type that is not classic. Otherwise the dialect's own overloads come first, and
+// PostgreSQL's are the fallback.
 func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signature {
 	shared := sharedOverloads(name, len(args))
 	if slices.ContainsFunc(args, func(v value) bool { return !isClassic(v.Type) }) {
@@ -142,6 +145,7 @@ func takes(overloads []*types.Signature, i int, t types.Type) bool {
 	})
 }
 
+// cheapest returns the candidate whose conversions cost least, or nil if none fits.
 func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found *types.Signature) {
 	r.step(-1, len(candidates)*(1+len(args)))
 	least := impossible
@@ -171,6 +175,8 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 		r.fail(stateNoFunction, e.At, "", "%s works on the bits of integers, not on amounts",
 			e.Text)
 	}
+	// The rest is for the arithmetic operators. It gives parameters and literals a type that suits
+	// the other operand, and refuses to add a number to a time.
 	if !strings.Contains("+-*/%", e.Text) {
 		return
 	}
@@ -238,6 +244,7 @@ func (r *resolver) prepareCall(name string, args []value) {
 // inLocalTime returns the arguments with which one of SQLite's functions prints a timestamptz in
 // local time, as casts do. It returns nil if the call chooses a zone itself or prints an instant.
 func (r *resolver) inLocalTime(s *types.Signature, at int, args []value) []value {
+	// n is the position of the time among the arguments. A call without a time means now.
 	n, prints := map[string]int{"date": 0, "time": 0, "datetime": 0, "strftime": 1}[s.Native]
 	if !prints || r.out.Env.Zone == time.UTC {
 		return nil
@@ -250,6 +257,7 @@ func (r *resolver) inLocalTime(s *types.Signature, at int, args []value) []value
 	}
 	for _, a := range args {
 		text := strings.ToLower(a.Value.Text)
+		// The directives %s and %J print seconds since 1970 and a Julian day, which have no zone.
 		if text == "localtime" || text == "utc" || strings.ContainsAny(verbs(a.Value.Text), "sJ") {
 			return nil
 		}
@@ -257,7 +265,8 @@ func (r *resolver) inLocalTime(s *types.Signature, at int, args []value) []value
 	return slices.Insert(slices.Clone(args), n+1, constant(types.Text, types.Str("localtime"), at))
 }
 
-// prepareArguments refuses a call that would read an amount as a float.
+// prepareArguments applies the rules of Juno's dialect to the arguments of the chosen overload. It
+// converts them in place, and refuses a call that would read an amount as a float.
 func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 	for i, a := range args {
 		t := parameterType(s, i)
@@ -270,6 +279,7 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 			}
 			args[i] = r.instant(a)
 		case t == types.Bytea && s.Native == "" && a.Op == tree.OpCall && a.Func.Native == "sha256":
+			// The dialect's sha256 returns hexadecimal digits, and the function wants the bytes.
 			args[i] = r.invoke("decode", at, a, constant(types.Text, types.Str("hex"), at))
 		case t == types.Bytea && s.Name == "encode" && a.Type == types.Text:
 			r.fail(stateNoFunction, a.start(),
@@ -283,6 +293,8 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 			(a.Type == types.Dynamic || a.Type == types.Text || a.isLiteral() && isFloat(t)) &&
 			(!a.money || !isFloat(t)):
 			args[i] = relabel(r.typed(a), t) // SQLite's function reads the value by its own rules
+		// The remaining cases refuse an amount that is passed as a float. This one accepts all
+		// else.
 		case !isFloat(t) || !a.money || a.isNumber():
 		case isOperator(s.Name):
 			r.fail(stateMismatch, at, "exact(x) makes an amount of a floating-point number, "+
@@ -337,6 +349,7 @@ func (r *resolver) finishCall(v value, args []value) value {
 	}
 	if v.Type == types.Int8 && s.Args[0] == types.Int8 && s.Name != "sign" &&
 		!slices.ContainsFunc(args, func(a value) bool { return !a.isNull() }) {
+		// All arguments are NULL, so nothing says that the result is an integer.
 		return relabel(v, types.Dynamic)
 	}
 	return r.force(v, r.widened(v.Type))

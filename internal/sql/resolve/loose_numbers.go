@@ -23,6 +23,7 @@ const (
 	asMillisName = "as milliseconds"
 )
 
+// readsByValue reports whether e is one of the conversions that do more than a cast.
 func readsByValue(e *tree.Expr) bool {
 	return isCallOf(e, asNumberName) || isCallOf(e, asTextName) || isCallOf(e, asMillisName) ||
 		isCallOf(e, inLayoutName)
@@ -39,7 +40,9 @@ func (r *resolver) mayBeText(v value) bool {
 		v.unknown() && !v.isNull() && !r.isOpen(v)
 }
 
-// compareByValue prepares values that are compared as Dynamic.
+// compareByValue prepares values that are compared as Dynamic. If one of them is a number, texts
+// are read as numbers. Otherwise, in a test of equality, computed Dynamic values are printed as
+// texts, so that the number 10 equals '10'.
 func (r *resolver) compareByValue(operator string, values []value) {
 	if hasNumber(values) {
 		r.readNumbers(values, !testsEquality(operator))
@@ -87,6 +90,9 @@ func (r *resolver) readNumbers(values []value, ordered bool) {
 	}
 }
 
+// readNumber is the conversion of readNumbers. Its further arguments say whether a text that is not
+// a number is an error, whether the other operands include a float, and whether they include a
+// boolean.
 func readNumber(c *types.Call, args []types.Value) (types.Value, error) {
 	v, required, floats, truths := args[0], args[1].Int != 0, args[2].Int != 0, args[3].Int != 0
 	if v.Class != types.String {
@@ -149,6 +155,8 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 	if !r.LooseTypes || testsEquality(operator) || slices.ContainsFunc(pair, holdsAmounts) {
 		return value{}, false
 	}
+	// column is true for a text column beside an integer, as in account < 2000. open is true if
+	// either operand may be a text, and one of them is Dynamic.
 	column := slices.ContainsFunc(pair, r.isTextColumn) && hasType(pair, types.Int8)
 	open := hasType(pair, types.Dynamic) && r.mayBeText(pair[0]) && r.mayBeText(pair[1]) &&
 		pair[0].Op != tree.OpCollate && pair[1].Op != tree.OpCollate

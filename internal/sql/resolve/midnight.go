@@ -72,6 +72,8 @@ func (r *resolver) standsForDay(v value) bool {
 	case !r.isMidnight(t.base):
 		return false
 	case t.days != 0:
+		// Adding one day or whole weeks gives the start of the next period, which is a correct
+		// bound.
 		addsDayOrWeeks := t.days == 1 || (t.days > 0 && t.days%7 == 0)
 		return !addsDayOrWeeks
 	case t.months != 0:

@@ -2,9 +2,10 @@ package resolve
 
 import "slices"
 
-// nameAsDefined gives the result columns of a statement the spelling with which they are defined,
-// in the dialect in which names match in any case. Unless some result is in parentheses, it also
-// records the spelling that the statement uses.
+// nameAsDefined gives each result that is a column without an alias the spelling with which that
+// column is defined. This matters in Juno's dialect, where names match in any case: the result of
+// SELECT MEMO is called memo. Unless some result is in parentheses, it also records the statement's
+// spelling in Column.Written, which the executor prefers for some plain listings of a table.
 func (rel *relation) nameAsDefined() {
 	bare := !slices.ContainsFunc(rel.outputs, func(o output) bool {
 		return o.src != nil && o.src.Parens

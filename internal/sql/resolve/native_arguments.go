@@ -20,8 +20,12 @@ func (r *resolver) convertNativeArguments(root *tree.Query) {
 			switch declared := parameterType(e.Func, i); {
 			case (declared == types.Any || declared == types.AnyNonArray) &&
 				!types.ShownAsStored(a.Type) && !a.IsLedgerColumn():
+				// SQLite would see the stored form of the value, which differs from the one that
+				// users see.
 				e.Args[i] = apply(asShown, types.Text, a.Offset, plain(a)).Expr
 			case isJSONCall(e) && r.mayBeJSON(a):
+				// SQLite's JSON functions quote a text unless it is marked as JSON, so the mark
+				// must be kept.
 				e.Args[i] = node(tree.OpRelabel, a.Type, a.Offset, plain(a)).Expr
 				e.Args[i].Name = tree.AsJSON
 			}

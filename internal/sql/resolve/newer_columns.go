@@ -68,6 +68,8 @@ type yielded struct {
 // noteYielded handles a name that means the visible column c, and not a hidden one beside it.
 func (r *resolver) noteYielded(e *parse.Expr, c *column, ref reference) {
 	warning, stored := r.otherColumnWarning(e, c, ref), entryColumnOf(ref.meaning)
+	// The warning can wait only if the visible column is the column of that name in a table of
+	// journal entries, which may turn out to be joined with the other.
 	if stored.name != c.name || stored.hidden || isPending(stored.table) {
 		r.warn(warning)
 		return

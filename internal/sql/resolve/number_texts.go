@@ -35,6 +35,7 @@ func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 		return true
 	}
 	switch e = origin(e); {
+	// Without the ledger, the texts come from the statement itself or from the catalog.
 	case !r.out.Ledger:
 	case isStored(e):
 		return slices.Contains(valueColumns, e.Source.Columns[e.Index].Name)
@@ -164,6 +165,7 @@ func warnOfSerials(c *types.Call, place int64, v types.Value) {
 		return
 	}
 	// The prefix is hashed to a slot, which is a place of its own that remembers its first text.
+	// The shift keeps its number apart from place and -place, which sortKey uses.
 	slot := int64(crc32.ChecksumIEEE([]byte(prefix))%serialPlaces) + 1
 	first, _ := c.First(-place-slot<<32, v)
 	if len(first.Text) != len(v.Text) && trimDigits(first.Text) == prefix {

@@ -98,7 +98,10 @@ func (r *resolver) accepts(s *types.Signature, args []value) bool {
 	return ok
 }
 
-// bestMatch chooses an overload by the rules of PostgreSQL's manual, or returns nil if none fits.
+// bestMatch chooses an overload by the rules in the chapter "Type Conversion" of PostgreSQL's
+// manual, or returns nil if none fits. An exact match wins. Otherwise it keeps the candidates that
+// accept the arguments, then those with the most exact matches, then those with the most preferred
+// types, and finally lets the literals decide.
 func (r *resolver) bestMatch(
 	name string, at int, candidates []*types.Signature, args []value,
 ) *types.Signature {
@@ -233,6 +236,7 @@ func shown(name string, args []value) string {
 	if !isOperator(name) {
 		return "function " + clip(name) + "(" + strings.Join(names, ", ") + ")"
 	}
+	// IS and IS NOT need the operator =.
 	if name[0] == 'I' {
 		name = "="
 	}

@@ -19,6 +19,9 @@ func (r *resolver) bindParameters() {
 	r.declareParameters()
 	params := slices.Clip(r.in.Params)
 	count, numbered := len(r.options.Args), len(params) == 0 || params[0].Number > 0
+	// optional is the number of leading arguments that need not occur in the text. If the
+	// parameters are numbered, stand-ins for these are appended below, so that parse.Bind does not
+	// report them as unused.
 	optional := min(len(r.declared), count)
 	if r.options.Describe {
 		for i, e := range params {
@@ -132,6 +135,7 @@ func (r *resolver) readParameter(v value, to types.Type) value {
 	if v = v.with(e); e.Type == to || e.Type != types.Text || !r.LooseTypes {
 		return r.force(v, to)
 	}
+	// The argument stays a text, which is read as the type when the statement runs.
 	label, at := v.Name, v.Offset
 	read := func(c *types.Call, args []types.Value) (types.Value, error) {
 		result, err := c.Input(to, args[0].Text)

@@ -2,7 +2,8 @@ package resolve
 
 import "juno/internal/sql/tree"
 
-// parts has each expression and query of a tree once, after those below it.
+// parts lists each expression and query of a tree once, with the inner ones first. The passes that
+// run after a statement is resolved, such as watchAmounts, loop over these lists.
 type parts struct {
 	exprs   []*tree.Expr // without constants, parameters and columns
 	queries []*tree.Query

@@ -10,8 +10,11 @@ import (
 // Two valid forms of SQL give a plausible result that is rarely the one that was meant. This file
 // warns of them.
 
-// watchNotIn makes x IN (query), which will be negated, warn if it is NULL although x is not.
+// watchNotIn makes x IN (query), which will be negated, warn if it is NULL although x is not. That
+// happens if the query returns a NULL, and then NOT IN is never true.
 func (r *resolver) watchNotIn(in value) value {
+	// The warning is left out for a row of several values, for a statement about the catalog, and
+	// for a query that cannot return NULL.
 	if len(in.Args) > 1 || r.out.Catalog || isNeverNull(in.Query) || !r.affords(plain(in.Args[0])) {
 		return in
 	}
@@ -20,6 +23,8 @@ func (r *resolver) watchNotIn(in value) value {
 			"add IS NOT NULL there, or use NOT EXISTS")
 		return types.Value{}, nil
 	}
+	// coalesce calls warn only if the IN is NULL. The call has no flags, so it is skipped if x is
+	// NULL.
 	return node(tree.OpCoalesce, types.Bool, in.Offset, in,
 		r.scalar("NOT IN", warn, 0, types.Bool, in.Offset, r.again(plain(in.Args[0]))))
 }
@@ -42,6 +47,9 @@ func (r *resolver) watchAccountJoins(all *parts) {
 		if s == nil || !s.Grouped || s.From == nil || s.From.Join == nil {
 			continue
 		}
+		// byName has the uses of accounts whose name is joined with something. apart has the ones
+		// whose currency or amounts the query reads, which shows that it expects a row for each
+		// currency.
 		var byName, apart []*tree.Source
 		totals := false
 		w := r.walker(func(e *tree.Expr) bool {

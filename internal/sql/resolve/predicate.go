@@ -186,6 +186,7 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	case !isComparison(operator) && !left.row:
 		return r.quantified(e, values[0], r.arrayOfQuery(e, rel))
 	}
+	// x <> ALL (query) is the same as NOT (x = ANY (query)).
 	negated := all && operator == "<>"
 	if negated {
 		operator, all = "=", false
@@ -208,6 +209,8 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 }
 
 // unifyWithQuery converts values, and returns the query that they are compared with, converted too.
+// The conversions are found with a placeholder for each column. If they are all plain casts, the
+// query's columns are retyped. Otherwise the query is wrapped in a SELECT that applies them.
 func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relation) *relation {
 	want, places := make([]value, len(values)), make([]*tree.Expr, len(values))
 	byValue := false
@@ -231,6 +234,7 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 	}
 	rel = r.wrap(r.settled(rel), at)
 	for i, o := range rel.outputs {
+		// The placeholder is inside want[i], and now becomes the real column.
 		*places[i] = *o.Expr
 		rel.outputs[i].value = want[i]
 	}
@@ -241,6 +245,8 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	all := e.Op == parse.OpAll
 	element := placeholder(array, array.Type.Element(), e.At)
+	// An array without a type takes the type of x. So does a parameter that is declared as an array
+	// of texts, if texts cannot be compared with x.
 	if array.unknown() || r.isTextParameter(array) && element.Type != 0 && isComparison(e.Text) &&
 		x.Type != types.Dynamic && comparedType(x.Type, element.Type) == 0 {
 		element = null(types.Unknown, e.At)
@@ -274,6 +280,7 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	}
 	array = r.printElements(array, element)
 	amounts := []value{x, array.in(either)}
+	// If amounts with currencies meet, the call keeps its form, so that it can be watched.
 	meets := isFraction(element.Type) && ofNumber(x) != nil && hasCurrency(amounts[1])
 	if !meets && (e.Text == "=" && !all || e.Text == "<>" && all) {
 		if v, ok := r.membership(e, x, array); ok {

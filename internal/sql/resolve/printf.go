@@ -16,6 +16,8 @@ func (r *resolver) checkDirectives(s *types.Signature, args []value) {
 	args[0] = layout.with(
 		r.fold(r.scalar("format", knownDirectives, 0, types.Text, layout.start(), layout)).Expr)
 	if !r.LooseTypes && hasType(args[1:], types.Numeric) {
+		// The format is rewritten at run time, so that amounts are printed exactly; see
+		// printAmounts.
 		operands := make([]value, len(args))
 		for i, a := range args {
 			operands[i] = r.again(r.typed(a))

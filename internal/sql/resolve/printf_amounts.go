@@ -23,6 +23,8 @@ func printAmounts(c *types.Call, args []types.Value) (_ types.Value, err error) 
 	if args[0].IsNull() {
 		return args[0], nil
 	}
+	// next is the position of the next argument that a directive consumes. A * as the width or the
+	// precision consumes one too.
 	next := 1
 	layout := directive.ReplaceAllStringFunc(args[0].Text, func(written string) string {
 		parts := directive.FindStringSubmatch(written)

@@ -179,6 +179,8 @@ func (r *resolver) retype(rel *relation, want []value) *relation {
 		func(o output, v value) bool { return o.Type == v.Type }) {
 		return r.settled(rel)
 	}
+	// The results can be converted in place only in a plain SELECT. With DISTINCT or ORDER BY, the
+	// conversion could change which rows are equal or how they sort, so an outer SELECT does it.
 	if s := rel.query.Select; s == nil || s.Distinct || rel.query.Order != nil {
 		for i := range rel.outputs {
 			if o := &rel.outputs[i]; o.unknown() {

@@ -25,6 +25,8 @@ func (r *resolver) selection(
 			rel.inheritOmitted(r.star(result.Expr, sc))
 		}
 		r.checkWidth(b.Start, len(rel.outputs))
+		// In Juno's dialect, a * here or a min or max below allows ungrouped columns in the
+		// results.
 		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
 	}
 	sc.bare = sc.bare || r.LooseNames && len(sc.extrema) > 0
@@ -212,6 +214,7 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	}
 	rel.choosesFirst = len(s.DistinctOn) > 0
 	r.checkDistinctSets(s, rel)
+	// As in PostgreSQL, all keys of DISTINCT ON must precede any other term of ORDER BY.
 	var leading []*tree.Expr
 	for _, o := range q.Order {
 		if r.position(q.Select.DistinctOn, o.Expr) < 0 {

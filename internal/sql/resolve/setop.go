@@ -13,6 +13,8 @@ import (
 func (r *resolver) setOperation(
 	b *parse.Body, outer *scope, ctes *cteScope, defining *cte,
 ) *relation {
+	// defining is the WITH query whose body this is. Only a UNION can make it recursive. The right
+	// operand then reads it with the column types of the left one.
 	if b.SetOp != "UNION" {
 		defining = nil
 	}
@@ -70,6 +72,7 @@ func (r *resolver) unifyAll(rel *relation) {
 	r.unify(rel, want)
 }
 
+// unify converts the columns of all operands of a relation to the types of want, and settles it.
 func (r *resolver) unify(rel *relation, want []value) *relation {
 	if !rel.pending() {
 		return r.retype(rel, want)

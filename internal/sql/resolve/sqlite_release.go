@@ -16,8 +16,9 @@ import (
 // results. This file keeps the behaviour of ddd072e, for statements that are resolved with the
 // columns of that release (releases.go).
 
-// followsSQLite reports whether the statement is resolved as in ddd072e. Asking makes the statement
-// depend on the rules version, so callers test for their form first.
+// followsSQLite reports whether the statement is resolved as in ddd072e, which is release 0 in
+// package schema. Asking makes the statement depend on the rules version, so callers first check
+// that the expression is one on which the releases differ.
 func (r *resolver) followsSQLite() bool {
 	const eb8a9c4 = 1
 	return !r.has(eb8a9c4)
@@ -62,8 +63,10 @@ func (r *resolver) addsDigits(name string, args []value) bool {
 		!slices.ContainsFunc(args, other)
 }
 
-// chooseArithmetic returns a shift of 64 bits, a round that takes halves away from zero, a sum of
-// printed digits, or nil.
+// chooseArithmetic returns the overload for three calls that PostgreSQL's dialect computes as
+// SQLite does, and nil for any other call. In release ddd072e, round of a float takes halves away
+// from zero, and a shift of an integer has 64 bits. In every release, the digits of a strftime can
+// be added, as in strftime('%Y', t) + 1.
 func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Signature {
 	switch {
 	case r.out.Catalog: // which is read without a ledger

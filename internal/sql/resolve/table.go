@@ -93,6 +93,7 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	call := s.Call.Call
 	name := r.folded(call.Name.Text)
+	// listed is true if package builtin has a function of this name, as it has for generate_series.
 	listed := len(builtin.Named(name)) > 0
 	if e := r.findCTE(sc.ctes, call.Name); e != nil && !listed && r.LooseNames {
 		return r.readCTE(e, s, call.Name, sc)
@@ -107,11 +108,13 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 		r.failTable(call.Schema, call.Name.Text, s.Call.Start)
 	case t == nil, t.Flags&schema.Catalog != 0, s.Ordinality && listed,
 		listed && !r.LooseNames && len(t.Args) > 0 && !hasScalar(name):
+		// The call is left to the ordinary function, if there is one.
 		return nil, nil
 	case s.Ordinality:
 		r.unsupported(s.Start, "use row_number() OVER ()", "%s WITH ORDINALITY", name)
 	}
 	args := r.list(s.Call.Args, sc)
+	// Arguments such as a numeric, a date or a json value need PostgreSQL's function of that name.
 	for _, a := range args {
 		if listed && name == "generate_series" && (a.Type == types.Numeric || !isClassic(a.Type) ||
 			a.Type.Category() == 'D') || listed && (a.Type == types.JSON || a.Type == types.JSONB) {
@@ -119,6 +122,7 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 		}
 	}
 	most := len(t.Args)
+	// A table that has a past takes the position as its one argument, as in accounts(1200).
 	if t.Flags&schema.Past != 0 {
 		most = 1
 	}
@@ -195,6 +199,7 @@ func (r *resolver) readTable(
 func (r *resolver) giveCurrencies(it *item, source *tree.Source, args []value) {
 	t := it.table
 	at := func(i int) currency { return func() *tree.Expr { return columnOf(source, i, -1) } }
+	// A table that SQLite implements, such as json_each, may unpack amounts from its arguments.
 	if t.Flags&schema.Foreign != 0 {
 		r.holdFormer(it, args...)
 	}
@@ -205,6 +210,8 @@ func (r *resolver) giveCurrencies(it *item, source *tree.Source, args []value) {
 			c.currency = at(t.CurrencyColumn())
 			r.currencies.add(c.currency())
 		case strings.Contains(t.Name, ".") && contractCurrency(t, c.name) >= 0:
+			// The table belongs to a contract, so its currency column is only a guess from the
+			// names.
 			c.former.of = at(contractCurrency(t, c.name))
 		}
 	}
@@ -291,8 +298,9 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 	return r.indexAt(v, day, e.Start)
 }
 
-// pointArgument resolves the argument of accounts(x), which is AS OF x for tools that parse their
-// SQL themselves. A date is the end of its day.
+// pointArgument resolves the argument of accounts(x), which means AS OF x. That form exists for
+// tools that parse their SQL themselves and do not know AS OF. A date stands for the end of its
+// day.
 func (r *resolver) pointArgument(v value) *tree.Expr {
 	switch moment := r.momentType(v); {
 	case r.isNow(v.src):
@@ -335,7 +343,8 @@ func (r *resolver) momentType(v value) types.Type {
 	return v.Type
 }
 
-// awaited notes a time that the executor waits for, if it is known before the statement runs.
+// awaited lists a time in Statement.Moments if it is known before the statement runs, and returns
+// it unchanged. The executor waits for the ledger to reach those times before it reads.
 func (r *resolver) awaited(v value) value {
 	if v.Type == types.Timestamptz && !r.contains(v.Expr, func(e *tree.Expr) bool {
 		return e.Op != tree.OpConst && e.Op != tree.OpParam && e.Op != tree.OpRelabel &&

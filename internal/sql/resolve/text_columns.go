@@ -11,7 +11,8 @@ import (
 )
 
 // This file has the rule of both dialects for a text column that is tested for equality with an
-// integer, as in reference = 1001.
+// integer, as in reference = 1001. If the column holds names, the integer is printed as a text, so
+// that '01001' does not match. If it holds values, as in tags, its texts are read as numbers.
 
 // isTextColumn reports whether a value is a text column of a table. In PostgreSQL's dialect, which
 // reads no text as a number, a cast to text counts too.

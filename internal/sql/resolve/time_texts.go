@@ -13,6 +13,7 @@ import (
 // itself. The result keeps the order of the texts, as in PostgreSQL, and gets a warning.
 
 var (
+	// templateFields translates the numeric fields of to_char to the directives of strftime.
 	templateFields = strings.NewReplacer("YYYY", "%Y", "YY", "%Y", "MM", "%m", "DD", "%d",
 		"HH24", "%H", "MI", "%M", "SS", "%S")
 	prefixFunctions = []string{"substr", "substring", "left"}

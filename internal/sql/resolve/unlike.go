@@ -7,8 +7,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// unlike collects the evidence for tree.Statement.Unlike. A value of mixed types may be compared
-// far from where it is made, so the flags cover the statement as a whole.
+// unlike collects the evidence for tree.Statement.Unlike, which says that the result may rest on a
+// rule peculiar to SQLite, and so be unlike what a user of PostgreSQL expects. Examples are a text
+// that is compared with a number, and a column from an arbitrary row of a group. A value of mixed
+// types may be compared far from where it is made, so the flags cover the statement as a whole.
 type unlike struct {
 	certain  bool // some finding suffices by itself
 	mixes    bool // alternatives have texts and numbers
@@ -17,7 +19,8 @@ type unlike struct {
 
 func (u *unlike) found() bool { return u.certain || u.mixes && u.compares }
 
-// isPlainText reports whether a value is a text that is not read as one of the others.
+// isPlainText reports whether a value is a text that stays a text when it is compared with others.
+// A literal such as '12' does not, because it is read as a number, unless it meets a boolean.
 func (r *resolver) isPlainText(v value, others []value) bool {
 	if !v.isLiteral() {
 		return v.Type.Category() == 'S'
@@ -35,7 +38,8 @@ func mayBeMillis(v value) bool {
 		v.Op == tree.OpConst && (v.Value.Int == 0 || v.Value.Int > secondsMax))
 }
 
-// noteCompared is called with the operands of each comparison.
+// noteCompared records whether the operands of a comparison in Juno's dialect have types that do
+// not fit together, such as a number and a text.
 func (r *resolver) noteCompared(operator string, values []value) {
 	if r.equatesTextColumn(operator, values) { // the dialects agree about these integers
 		values = slices.DeleteFunc(slices.Clone(values), r.adaptsToText)

@@ -201,8 +201,8 @@ func (r *resolver) signature(key string, build func() *types.Signature) *types.S
 	return s
 }
 
-// scalar returns a call of a function that package builtin does not list. Its name and its types
-// must identify it.
+// scalar returns a call of the Go function f, which package builtin does not list. Calls with the
+// same name and types share the first f, so the name must identify what f does.
 func (r *resolver) scalar(
 	name string, f types.Scalar, flags types.Flags, t types.Type, at int, args ...value,
 ) value {
