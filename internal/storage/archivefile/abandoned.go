@@ -78,6 +78,7 @@ func (t *Timeline) hiddenOf(
 	// the last ones there, because the next round begins a timeline. So the listing need only go
 	// back by this many parts.
 	const earlierParts = 16
+	// last is where t leaves the other timeline. It stays zero if that is not an ancestor of t.
 	var last juno.Pos
 	for _, f := range t.folders() {
 		if f.Writer == other.Writer() {
@@ -95,6 +96,8 @@ func (t *Timeline) hiddenOf(
 	if err != nil {
 		return nil, err
 	}
+	// Files that end after last are hidden in any case. Of the earlier ones, t shows only the files
+	// that lead to last.
 	parts := slices.DeleteFunc(l.Parts, func(p Part) bool { return !p.isIn(folder) })
 	early := slices.DeleteFunc(slices.Clone(parts), func(p Part) bool {
 		return p.To-1 > last.Index
@@ -111,6 +114,7 @@ func (t *Timeline) runsOf(
 	slices.SortStableFunc(parts, compareEnds)
 	// firstOf maps the entry after a run to the run's first entry.
 	firstOf := map[juno.Index]juno.Index{}
+	// continued has the entries at which some file begins. A file that ends elsewhere ends a run.
 	continued := map[juno.Index]bool{}
 	for _, p := range parts {
 		first, continues := firstOf[p.From]

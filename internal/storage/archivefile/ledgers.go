@@ -58,9 +58,9 @@ func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno
 	return nil
 }
 
-// findNewest finds the last page of a ledger's parts. It doubles the entry at which a listing
-// begins until one is empty, and then bisects. A page is as many parts as one request to a bucket
-// lists.
+// findNewest returns the last page of a ledger's parts, without listing them all. It doubles the
+// entry at which a listing begins until one is empty, and then bisects. A page is as many parts as
+// one request to a bucket lists. After an error it returns the last full page that it has found.
 func findNewest(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (page []Part, _ error) {

@@ -40,7 +40,8 @@ func (l *Listing) Has(index juno.Index) bool { return len(l.Parts) > 0 && l.Part
 // OnlyMarkers is an index beyond all parts. A listing from that entry on has only the markers.
 const OnlyMarkers = 999_999_999_999
 
-// List lists the parts that begin with an entry or a later one. S3 takes a request for every 1,000.
+// List lists the parts that begin with the entry from or a later one. S3 takes one request for
+// every 1,000 parts.
 func List(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
 ) (*Listing, error) {
@@ -77,7 +78,8 @@ func ListWhile(
 		l.Timeline = t
 		return l, nil
 	}
-	// The records were read before these files, so no file of an unknown timeline is missed.
+	// A later timeline has won, or a record is unusable, so the listing is made again for t. The
+	// records were read before these files, so no file of an unknown timeline is missed.
 	return t.list(ctx, v.Store, from, wanted)
 }
 
@@ -140,7 +142,8 @@ type (
 	}
 )
 
-// scan visits the names that begin with a folder, which may be empty, and sort after a name.
+// scan visits, in ascending order, the names that begin with folder and sort after the name after,
+// until visit returns false. folder may be empty. It uses the cheapest method that the store has.
 func scan(
 	ctx context.Context, at objects.Store, folder, after string, visit func(string) bool,
 ) (err error) {

@@ -80,6 +80,8 @@ func (t *Timeline) NoteEpochs(
 		}
 		return Put(ctx, at, name, juno.AppendEpochChanges(nil, epochs))
 	}
+	// The first timeline is marked up to where t leaves it, and t's own changes only if there are
+	// some after its branch point. note stores nothing unless there are more than known changes.
 	inherited := len(g.Epochs(nil)) // every record has the changes that its genesis has
 	if first := t.folders()[0]; first.Writer.First == 0 {
 		if err := note(rank{}, upTo(first.Last.Index), inherited); err != nil {
@@ -105,7 +107,7 @@ func (t *Timeline) Members(
 	return c.proven(ctx, g, parts, rank{number: t.NextNumber()})
 }
 
-// provenFor returns the memberships that a record must have.
+// provenFor returns the memberships that a record must have in order not to be overruled.
 func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships, error) {
 	first := c.timeline(r).folders()[0]
 	parts, err := c.endOfFirst(ctx, first)
@@ -148,6 +150,8 @@ func (c *chooser) proven(
 	slices.SortFunc(markers, func(a, b membershipMarker) int {
 		return cmp.Or(a.rank.compare(b.rank), cmp.Compare(b.count, a.count))
 	})
+	// junk counts the invalid markers that were read, so that forged ones cannot delay a reader
+	// without limit. A marker with no more changes than are proven already is not read.
 	junk := 0
 	for _, m := range markers {
 		if m.count <= int(proven.Newest().Config().Epoch) || junk == recordsReadMax {
@@ -182,6 +186,8 @@ func (c *chooser) membersInNewest(
 		_, _, err := relay.Prologue(func(to relay.Receiver) error {
 			return p.Read(ctx, c.at, to, nil)
 		}, t)
+		// A file that is cold or forbidden stays so, and is skipped like a damaged one. Any other
+		// failure of the store may pass, and skipping the file could hide a change.
 		if IsUndelivered(err) && !IsCold(err) && !errors.Is(err, fs.ErrPermission) {
 			return nil, err
 		}

@@ -4,7 +4,9 @@
 // indexes of the first and the last entry in at least twelve digits. The name of a part that begins
 // with a snapshot ends in .state.juno. A name is only a claim about the contents. A marker is any
 // other small object, such as the record of a writer or a halt. A file is cold if it must be
-// restored from its storage class before it can be read. A round is one run of the archiver.
+// restored from its storage class before it can be read. A round is one run of the archiver. A
+// ledger that juno recover has made continues the entries of its predecessor, whose files stay in
+// the predecessor's folder.
 //
 // Read name.go first, then list.go, timeline.go and view.go.
 //
@@ -12,16 +14,22 @@
 //
 // After a failover an archive can hold several histories of one ledger. Each promotion begins a
 // [Timeline] with a signed [Record], and its files are in the folder timelines/LEDGER/WRITER, where
-// WRITER identifies the promoted directory (package lineage). The first timeline has no record, and
-// its files are in the folder LEDGER. The earlier timelines that a timeline continues are its
-// ancestors, and the last entry that they supply is its branch point. Their later files are
-// abandoned.
+// WRITER identifies the promoted directory (package lineage). The first timeline has no record, its
+// writer is the zero lineage.Writer, whose First is 0, and its files are in the folder LEDGER. The
+// earlier timelines that a timeline continues are its ancestors, and the last entry that they
+// supply is its branch point. Their later files are abandoned. A late file is an upload of a
+// replaced writer that arrives after the failover.
 //
-// The rank of a timeline is the number of its record, and then the id of its writer. The valid
-// record of the highest rank is the winner. Every listing shows one timeline and its ancestors as
-// if they were the whole archive, so no reader needs to know of the others. That is the winner,
-// unless the store comes from a function of view.go such as [Pin] or [Through]. See
-// docs/adr/0133-timelines.md.
+// The rank of a timeline is the number of its record, and then the id of its writer. A record is
+// overruled if it lacks a change of membership that a timeline of lower rank has archived
+// (members.go). The winner is the valid record of the highest rank that is not overruled. Every
+// listing shows one timeline and its ancestors as if they were the whole archive, so no reader
+// needs to know of the others. That is the winner, unless the store comes from a function of
+// view.go such as [Pin] or [Through].
+//
+// Releases without timelines would read only the first one. An archive with a record therefore also
+// has the gap marker, which is named like a part far beyond the last entry, and makes those
+// releases report a gap. See docs/adr/0133-timelines.md.
 package archivefile
 
 import (

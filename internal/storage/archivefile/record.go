@@ -54,7 +54,7 @@ type Record struct {
 }
 
 // Ancestor is an earlier timeline, and the last entry of its folder that counts. That entry ends a
-// file. Its hash is zero if the log had dropped it.
+// file. Its hash is zero if the log of the record's writer had dropped the entry.
 type Ancestor struct {
 	// Writer is zero for the ledger's first timeline.
 	Writer lineage.Writer

@@ -92,8 +92,8 @@ func (t *Timeline) Locate(marker string) string {
 // Has reports whether the ledger's own folder had an object when the timeline was chosen.
 func (t *Timeline) Has(name string) bool { return slices.Contains(t.shared, name) }
 
-// IsDamaged reports whether the timeline's record is remembered, and the archive has other bytes
-// under its name.
+// IsDamaged reports whether the timeline's record came from a directory's memory (see Winner), and
+// the archive has an invalid object under its name.
 func (t *Timeline) IsDamaged() bool { return t.unusable[t.rank()] != nil }
 
 // IsStored reports whether the archive had the timeline's record, if it needs one.
@@ -125,7 +125,8 @@ func gapMarker(ledger juno.ClusterID) string {
 	return New(ledger, gapEntry, gapEntry+1, false).Name
 }
 
-// Announce uploads whatever must precede the files of a timeline, unless the archive had it.
+// Announce uploads the record and the gap marker, which must precede the files of a timeline. It
+// skips whichever the archive had when the timeline was chosen.
 func (t *Timeline) Announce(ctx context.Context, at objects.Store) error {
 	if t.Record == nil {
 		return nil
@@ -176,6 +177,7 @@ func (c *chooser) timeline(r *Record) *Timeline {
 // first timeline. remembered, unless nil, counts even if the archive has lost or damaged it.
 func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, error) {
 	t, ranks := c.timeline(nil), claims(c.ledger, c.shared)
+	// The gap marker is uploaded after a record, so without any record one must have been lost.
 	if len(ranks) == 0 && t.Has(gapMarker(c.ledger)) {
 		t.Fault = faultError{fmt.Errorf("the archive has lost its promotion record, so its newest "+
 			"entries are hidden (%s). The primary's next round uploads the record again",
@@ -213,6 +215,7 @@ func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, er
 	return t, nil
 }
 
+// noteInvalid notes that the object of a rank is no valid record. The first one sets Fault.
 func (t *Timeline) noteInvalid(claim rank, reason error) {
 	t.unusable[claim] = reason
 	if t.Fault == nil {
@@ -316,6 +319,7 @@ func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
 		if p.isIn(folderOf(t.ledger, f.Writer)) {
 			return append(ancestors, Ancestor{f.Writer, last})
 		}
+		// An ancestor before the folder of p must not supply entries after the new branch point.
 		if f.Last.Index >= last.Index {
 			f.Last = last
 		}

@@ -158,6 +158,7 @@ func (t *Timeline) list(
 	ctx context.Context, at objects.Store, from juno.Index, wanted func(*Listing, Part) bool,
 ) (*Listing, error) {
 	all := &Listing{Timeline: t}
+	// own ends up with the markers of the last folder, which is the timeline's own.
 	var own []string
 	for _, f := range t.folders() {
 		if f.Last.Index < from && f.Writer != t.Writer() {
@@ -184,8 +185,8 @@ func (t *Timeline) list(
 	return l, err
 }
 
-// listFolder lists the parts of one folder that end early enough, and the markers of the timeline's
-// own. It may return some parts that are not wanted.
+// listFolder lists the parts in the folder of f that end no later than f.Last, and the markers that
+// its scan reaches. It may return some parts that are not wanted.
 func (t *Timeline) listFolder(
 	ctx context.Context, at objects.Store, f Ancestor, from juno.Index,
 	wanted func(*Listing, Part) bool,
@@ -199,10 +200,13 @@ func (t *Timeline) listFolder(
 			l.Markers = append(l.Markers, name)
 			return true
 		case p.To-1 > f.Last.Index:
+			// The part is left out. The scan of an ancestor stops at the first part that begins
+			// after f.Last. In the timeline's own folder it goes on, to reach the markers.
 			return p.From <= f.Last.Index || f.Writer == t.Writer()
 		}
 		// In a folder that counts only up to some entry, selectParts needs all parts that overlap a
-		// wanted one, and the part after them. So the scan goes on past the first unwanted part.
+		// wanted one, and the part after them. So the scan goes on past the first unwanted part,
+		// until one begins at or after end, where all parts so far have ended.
 		enough := l.Cut && p.From >= end
 		if !l.Cut && !wanted(l, p) {
 			l.Cut, enough = true, f.Last.Index == unlimited
@@ -293,8 +297,9 @@ type selection struct {
 	next map[juno.Index]*Part
 }
 
-// choose returns the parts of an overlapping group that lead to the group's end. It reads files
-// only where several parts end with the same entry.
+// choose returns the parts of an overlapping group that lead to the group's end. It goes backwards,
+// and keeps a part if the history is known to go on right after it. It reads files only where
+// several parts end with the same entry.
 func (s *selection) choose(ctx context.Context, parts []Part) (selected []Part, _ error) {
 	slices.SortStableFunc(parts, compareEnds)
 	for i, p := range slices.Backward(parts) {

@@ -21,13 +21,15 @@ const (
 	acceptedMarker  = "/loss-accepted-"
 )
 
+// restarts returns the names of the markers of restarts.
 func restarts(l *archivefile.Listing) []string {
 	return slices.DeleteFunc(slices.Clone(l.Markers), func(name string) bool {
 		return !strings.Contains(name, restartedMarker)
 	})
 }
 
-// marked returns the entries that the markers of a kind name.
+// marked returns the entries that the markers of one kind name. For example, LEDGER/lost-5-9 has
+// the kind lostMarker, and names entries 5 to 9.
 func marked(l *archivefile.Listing, kind string) (all Ranges) {
 	for _, name := range l.Markers {
 		var r Range
@@ -39,6 +41,8 @@ func marked(l *archivefile.Listing, kind string) (all Ranges) {
 	return all.With()
 }
 
+// mark stores a marker of one kind for each range of entries that the listing shows no such marker
+// for.
 func (t *Tracker) mark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, kind string, entries Ranges,
 ) error {

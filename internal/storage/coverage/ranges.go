@@ -24,7 +24,9 @@ func (rs Ranges) With(more ...Range) (union Ranges) {
 	slices.SortFunc(all, func(a, b Range) int { return cmp.Compare(a.First, b.First) })
 	for _, r := range all {
 		switch last := len(union) - 1; {
+		// An empty range adds nothing.
 		case r.Last < r.First:
+		// r overlaps or touches the last range of the union.
 		case last >= 0 && r.First <= union[last].Last+1:
 			union[last].Last = max(union[last].Last, r.Last)
 		default:

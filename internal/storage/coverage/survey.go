@@ -107,7 +107,9 @@ func (t *Tracker) Survey(
 			return !slices.Contains(a.Restarts, name)
 		})
 		a.Had, a.Bases = a.Had.With(has...), s.bases
-		if t.LogKept == datadir.KeepUncertified && len(own) > 0 { // old history may expire
+		// A log that drops entries without waiting for the archive does not depend on it, so an
+		// operator may let the archive's oldest files expire. That is not a loss.
+		if t.LogKept == datadir.KeepUncertified && len(own) > 0 {
 			expired := Range{1, own[0].First - 1}
 			a.Had, a.GivenUp = a.Had.Without(Ranges{expired}), a.GivenUp.With(expired)
 		}

@@ -17,7 +17,7 @@ const CheckCheckpoints = "checkpoint"
 // concurrent use, and its zero value has no checkpoints.
 //
 // A certificate counts only if a quorum has signed it for an entry of the executed chain. Any other
-// proves nothing, and whoever could add it could also have removed the right one.
+// is ignored. It proves nothing, and whoever could add it could also have removed the right one.
 type Checkpoints struct {
 	mu      sync.Mutex
 	signed  map[juno.Index]*juno.CheckpointCertificate
@@ -57,8 +57,8 @@ func (c *Checkpoints) Reached(at juno.Pos, state juno.Hash) {
 	}
 }
 
-// Finding compares the checkpoints among the entries [from, to). It comes last, because the voters
-// of an epoch are known only once the log before it has been read.
+// Finding compares the checkpoints among the entries [from, to). Call it after the execution,
+// because the voters of an epoch are known only once the log before it has been read.
 func (c *Checkpoints) Finding(m *verify.Memberships, from, to juno.Index) juno.Finding {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -13,7 +13,8 @@ import (
 	"juno/vfs"
 )
 
-// Copy makes a folder, calls copyFile for each name in another one, ascending, and syncs the names.
+// Copy creates the folder to, calls copyFile for each name in the folder from, in ascending order,
+// and then syncs the new folder. copyFile must sync the files themselves.
 func Copy(fsys vfs.FS, from, to string, copyFile func(from, to string) error) error {
 	names, err := fsys.List(from)
 	if err == nil {

@@ -26,8 +26,9 @@ type State struct {
 	Unsigned string
 }
 
-// Or returns other if it is newer, and otherwise s. The permanent halt of a superseded ledger is
-// not passed on, because its copies are the sources of recoveries and rehearsals.
+// Or returns other if it is newer, and otherwise s. The permanent halt of a superseded ledger,
+// whose number is juno.FinalNonce, is not passed on, because that ledger's copies are the sources
+// of recoveries and rehearsals.
 func (s State) Or(other State) State {
 	if other.Number > s.Number && other.Number != juno.FinalNonce {
 		return other

@@ -33,7 +33,8 @@ const (
 	writersMax = 64
 )
 
-// Writer is one takeover. For example, "5-00c0ffee00c0ffee" has written the entries from 5 on.
+// Writer is one takeover. For example, "5-00c0ffee00c0ffee" has written the entries from 5 on. The
+// zero Writer, whose First is 0, stands for the ledger's first writer or for none.
 type Writer struct {
 	First juno.Index
 	ID    uint64
@@ -46,12 +47,13 @@ const resumedSuffix = "-resumed"
 // Draw returns a new writer.
 func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uint64(), resumed} }
 
-// directoryBits of an id name the directory, and are zero for the ledger's first.
+// directoryBits are the upper half of an id. They identify the directory, and are zero for the
+// directory in which the ledger was created.
 const directoryBits = 0xffffffff << 32
 
 // Confirmed returns a new, resumed writer in the same directory as w, for a resume of a directory
-// that has written before. It keeps the directoryBits of the id, and draws the other bits. Those
-// tell it from copies made with cp, which it fences.
+// that has written before. It keeps the directoryBits of the id, and draws the other bits. A copy
+// that was made with cp keeps the old id, so the new writer can fence it.
 func (w Writer) Confirmed(first juno.Index) Writer {
 	return Writer{first, w.ID&directoryBits | uint64(rand.Uint32()), true}
 }
@@ -173,7 +175,8 @@ func (ws Writers) Takeovers() (all Writers) {
 	return all
 }
 
-// Confirming returns the resumes in the directory of a writer, which may be zero.
+// Confirming returns the resumed writers that are in the same directory as writer, which may be
+// zero. The result is empty if no operator has resumed that directory.
 func (ws Writers) Confirming(writer Writer) Writers {
 	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool {
 		return !w.Resumed || !w.sameDirectory(writer)

@@ -28,7 +28,8 @@ type Order struct {
 	// Replaces has the writers that the directory knew of when it got the order. A promotion or
 	// resume that is neither here nor in the directory's own history fences the directory.
 	Replaces Writers
-	// Promoted says that the order needs a promotion record, even if no entry is in its way.
+	// Promoted says that the order is from juno promote, and so needs a promotion record even if no
+	// archived entry conflicts with the log.
 	Promoted bool
 }
 

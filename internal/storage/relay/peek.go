@@ -25,6 +25,8 @@ func Prologue(read Reader, to Receiver) (_ *juno.Genesis, start juno.Index, _ er
 
 var errPeeked = errors.New("the beginning is enough")
 
+// peeker is the receiver of Prologue. It stops the reader with errPeeked at the snapshot or the
+// first entries.
 type peeker struct {
 	Discard
 	to      Receiver

@@ -8,7 +8,8 @@ import (
 	"juno/snapshot"
 )
 
-// Tracer hands on a history, and notes how far it has come. It verifies nothing.
+// Tracer passes a history on to its Receiver, and notes how far the history has come. It verifies
+// nothing.
 type Tracer struct {
 	Receiver
 	// Given, unless zero, is a position that the caller knows. The chain hashes of later entries
@@ -29,12 +30,12 @@ type Tracer struct {
 	Failed error
 }
 
-// Trace returns a Tracer that hands nothing on.
+// Trace returns a Tracer that passes nothing on.
 func Trace(visit func(juno.Pos, *juno.Entry)) *Tracer {
 	return &Tracer{Receiver: Discard{}, Visit: visit}
 }
 
-// Reach moves the chain to a position.
+// Reach sets At to a position, or to Given if that has the same index, and tells Visit.
 func (t *Tracer) Reach(at juno.Pos, e *juno.Entry) {
 	t.At = at
 	if at.Index > 0 && at.Index == t.Given.Index {

@@ -53,7 +53,7 @@ func load(fsys vfs.FS, file string) (r record) {
 }
 
 // Last fills in a report from a directory's file, for a reader of a ledger that another process
-// runs. It returns what the last pass could not read at all.
+// runs. It returns the message about a part that the last pass could not read, or "".
 func Last(fsys vfs.FS, file string, to *juno.StorageReport) (problem string) {
 	r := load(fsys, file)
 	r.report(to)
@@ -68,6 +68,7 @@ func (r *record) save(fsys vfs.FS, file string) error {
 	return vfs.WriteFile(fsys, file, append(b, '\n'))
 }
 
+// report fills in the progress. An age of -1 means that no pass has been completed.
 func (r *record) report(to *juno.StorageReport) {
 	to.Scrubs, to.ScrubAgeMillis, to.ScrubbedBytes = r.Passes, -1, 0
 	if r.Passes > 0 {
@@ -78,7 +79,9 @@ func (r *record) report(to *juno.StorageReport) {
 	}
 }
 
-// next returns the pass that is due, or else how long to wait before asking again.
+// next returns the pass that is due, or else how long to wait before asking again. A pass that
+// nobody has requested does not run before earliest. A request replaces such a pass if one is under
+// way.
 func (r *record) next(now, earliest time.Time, period time.Duration) (*pass, time.Duration) {
 	requested := r.Wanted > r.Passes
 	if !requested {

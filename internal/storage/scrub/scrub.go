@@ -93,7 +93,8 @@ func (s *Scrubber) Request() uint64 {
 	return r.Wanted
 }
 
-// Report fills in the progress, and returns what the last pass could not read at all.
+// Report fills in the progress. It returns the message about a part that the last pass could not
+// read, or "".
 func (s *Scrubber) Report(to *juno.StorageReport) (problem string) {
 	to.ScrubBytes = s.bytes()
 	s.mu.Lock()
@@ -193,7 +194,9 @@ func (s *Scrubber) note(p *pass) {
 	s.record.advance(*p, p.Part == len(s.o.Parts), time.Now())
 }
 
-// pacer returns the Pace of a pass. Time that is lost elsewhere is not made up for in a burst.
+// pacer returns the Pace of a pass. Unless the pass is requested, the Pace pauses to keep the rate,
+// and calls abandon as soon as a request has come. At most one second that was lost elsewhere is
+// made up for, so that there is no long burst.
 func (s *Scrubber) pacer(ctx context.Context, abandon func(), requested bool) Pace {
 	rate := float64(bytesPerSecondMin)
 	if s.o.Period > 0 {

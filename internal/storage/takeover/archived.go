@@ -13,9 +13,11 @@ import (
 	"juno/objects"
 )
 
-// The file with a takeover may get lost, and the name of a writer proves nothing. So a round that
-// has archived a takeover also stores the fence file LEDGER/fence-WRITER-HASH, with the chain hash
-// of the writer's first entry. It counts only where the archive's entries no longer do.
+// An archive can lose the part in which a takeover begins. The replaced directory would then agree
+// with the archive again, and the unsigned marker of the new writer cannot fence it. So a round
+// that has archived a takeover also stores the signed fence file LEDGER/fence-WRITER-HASH, with the
+// chain hash of the writer's first entry. That file fences a directory only if the archive has lost
+// the takeover (see lostTakeovers).
 
 // archivedTakeover is what the name of such a file says.
 type archivedTakeover struct {
@@ -24,6 +26,7 @@ type archivedTakeover struct {
 	name string
 }
 
+// archivedTakeovers returns the fence files of that form among the markers. It verifies none.
 func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedTakeover) {
 	for _, name := range markers {
 		text, ok := strings.CutPrefix(name, fencePrefix(ledger))
@@ -90,7 +93,10 @@ func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archived
 			if err == nil && at.Hash != t.hash {
 				return false
 			}
-			// Two writers can begin with the same entry, but a copy may just not know its writer.
+			// The log has the writer's first entry too, or has dropped it. That alone does not make
+			// the takeover part of its history, because two writers can begin with the same entry.
+			// It is left out if the archive still has it, if the directory is a copy, which may
+			// just not know its writer, or if the directory's own writer began no earlier.
 			return t.First <= s.Claimed || s.copied || writer.First >= t.First
 		})
 }
@@ -103,8 +109,9 @@ func (g *Guard) mayBeReplaced(ctx context.Context, at objects.Store) bool {
 		func(t archivedTakeover) bool { return !own.MayInclude(t.Writer) })
 }
 
-// LostTakeover describes a takeover that an archive has had after its last entry, or returns "".
-// Like the other markers, the name is enough for an alarm.
+// LostTakeover returns a message if a fence file names a takeover after the archive's last entry,
+// so that the archive must have lost files. Otherwise it returns "". last is the last entry that
+// the caller has read. The signature is not verified, because the result only raises an alarm.
 func LostTakeover(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, last juno.Index,
 ) (string, error) {

@@ -11,8 +11,8 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// Intent is why a directory is opened. For example, juno resume opens a standby to Prepare it,
-// lists the overdue entries, and opens it again to Resume it.
+// Intent is why a directory is opened. For example, juno resume opens a standby with Prepare, lists
+// the overdue entries, and opens it again with Resume.
 type Intent int
 
 // Ordinary is the intent of any other start.
@@ -58,6 +58,7 @@ func (g *Guard) Readmit(failure error) error {
 // once more whether the directory may write, records a new writer if one is needed, and removes the
 // mark of a copy.
 func (g *Guard) Begin(last juno.Index) error {
+	// From now until its first comparison, a cluster's node defers its deadlines.
 	g.comparing.Store(g.Archive != "" && !g.Alone())
 	if g.Archive == "" && g.address() != "" {
 		// Without the setting, the start has not asked whether the stored fence has ended.
@@ -96,6 +97,8 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error 
 	g.noting.Lock()
 	defer g.noting.Unlock()
 	before := lineage.Read(g.FS, g.Dir)
+	// A directory that has written before stays the same directory under a new id. A copy becomes a
+	// new one.
 	after := withConfirmation(before, first, intent.Has(Promote))
 	if copymark.IsSet(g.FS, g.Dir) {
 		after = c.withTakeover(before, first, next == fence)
@@ -114,13 +117,15 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error 
 // has resumed or promoted it. Each promotion needs an id of its own, which names its timeline.
 func withConfirmation(known lineage.Writers, first juno.Index, promoted bool) lineage.Writers {
 	own, _ := known.Of(first)
+	// An earlier resume begins at the same entry, so its writer can serve again.
 	if own.First == first && own.Resumed && !promoted {
 		return known
 	}
 	return append(known.UpTo(first), own.Confirmed(first))
 }
 
-// withTakeover returns the writers of a copy after it has taken over.
+// withTakeover returns the writers of a copy after it has taken over at the entry first. known has
+// the copy's writers so far, and resumed says that an operator has ordered the takeover.
 func (c *Comparison) withTakeover(
 	known lineage.Writers, first juno.Index, resumed bool,
 ) lineage.Writers {

@@ -26,7 +26,8 @@ const (
 	proveWithin = time.Minute
 	// triesMax bounds the damaged or forged files that one search reads.
 	triesMax = 8
-	// recentEntries is a number of entries whose files fit one page.
+	// recentEntries limits how far before the end of the log the first listing begins. Even with
+	// one file for each entry, that many fit in one page of a bucket's listing.
 	recentEntries = 500
 	// agreedName is a file in the ledger's directory. It names the newest file of the archive that
 	// agrees with the log, so that short-lived processes need not each read that file.
@@ -49,8 +50,8 @@ type search struct {
 	// members are the memberships that the directory and the files read so far prove.
 	members *verify.Memberships
 
-	// seen counts the listed files that examine has had. tries counts the files that it has read
-	// without finding agreement.
+	// seen counts the listed files that earlier calls of examine have dealt with. tries counts the
+	// files that it has read without finding agreement.
 	seen, tries int
 	// silent says that the read of a file has timed out, so that no further part is read.
 	silent bool
@@ -82,6 +83,8 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 		return s
 	}
 	store := archivefile.Remembering(s.store, g.Ledger, g.remembered(address))
+	// If the file that agreed last time is recent, the first listing begins with it. The listing
+	// then usually needs no extension.
 	name, _, _ := strings.Cut(strings.TrimPrefix(s.agreed, c.archive+"/"), " ")
 	_, known, _ := archivefile.Parse(name)
 	from := c.Tip
@@ -140,6 +143,7 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 		}
 	}
 	// The newest files may be signed by a later membership, which only the files before them prove.
+	// So the files from the fork, or from the end of the log, are now read in ascending order.
 	for _, p := range parts {
 		if p.To > cmp.Or(s.Fork, s.Tip+1) && (!prove(p) || failure != nil) {
 			break
@@ -174,6 +178,8 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 	}
 	s.Claimed = l.Last()
 	s.Other = s.otherWriter()
+	// ListBack adds earlier files at the front. Of those, only files that overlap or continue the
+	// log can be compared. They are tried newest first.
 	parts := slices.DeleteFunc(slices.Clone(l.Parts[:len(l.Parts)-s.seen]),
 		func(p archivefile.Part) bool { return p.From > s.Tip+1 || p.To <= s.start })
 	slices.SortStableFunc(parts, func(a, b archivefile.Part) int { return cmp.Compare(b.To, a.To) })
@@ -192,7 +198,8 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 			return true
 		}
 	}
-	// As a side effect, comparePart notes the earliest difference in Fork.
+	// If a fork was found, the remaining files are searched for the newest one that does not
+	// differ. As a side effect, comparePart notes the earliest difference in Fork.
 	agreeing := sort.Search(len(parts), func(n int) bool {
 		differs, _ := s.comparePart(ctx, parts[n])
 		return !differs
@@ -217,6 +224,8 @@ func (s *search) comparePart(ctx context.Context, p archivefile.Part) (differs, 
 	}
 	first, decided := e.firstDifference(s.guard, s.start, s.Tip)
 	if first > 0 {
+		// If the file also proves the hash of an earlier entry, then that entry agrees, and the
+		// difference is the very first.
 		s.Fork, s.exact = min(cmp.Or(s.Fork, first), first), first > e.first
 	}
 	return first > 0, decided

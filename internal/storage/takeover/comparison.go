@@ -80,9 +80,10 @@ type Comparison struct {
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
 
-// otherWriter computes Other. That writer can begin within the log, because two directories that
-// start at the same ledger time write the same first entry. A copy is exempt from that rule,
-// because it may just not know the writer of its own entries.
+// otherWriter computes Other. The other writer can begin within the log, because two directories
+// that start at the same ledger time write the same first entry. The loop finds such a writer: one
+// that is later than the directory's own. A copy is exempt from that rule, because it may just not
+// know the writer of its own entries.
 func (c *Comparison) otherWriter() lineage.Writer {
 	own, _ := c.own.Of(c.Tip + 1)
 	for _, w := range c.writers.UpTo(c.Tip + 1) {
@@ -109,8 +110,11 @@ func (c *Comparison) NeedsResume() bool {
 	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
 }
 
-// stopped reports whether a takeover keeps the directory from writing, also after a resume.
+// stopped reports whether a takeover keeps the directory from writing, even after juno resume. That
+// is so if it is fenced, or if another writer has continued its log and it may lack entries of its
+// own writer.
 func (c *Comparison) stopped() bool {
+	// If the other writer begins after the next entry, this directory's writer wrote that entry.
 	lacksOwn := c.copied || c.Other.First > c.Tip+1
 	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn && !c.awaitsRecord())
 }

@@ -35,7 +35,9 @@ const (
 	fence         // become a new writer that stops all others
 )
 
-// decide is the table "If a directory refuses to write" in docs/FAILOVER.md.
+// decide returns the next step of a directory. It implements the table "If a directory refuses to
+// write" in docs/FAILOVER.md. An empty case means that the directory may write, and the second
+// switch then says as which writer.
 func decide(f facts) step {
 	switch {
 	case f.barred:
@@ -58,10 +60,11 @@ func decide(f facts) step {
 	case !f.otherWriter && !f.tried:
 		return catchUp
 	case f.otherWriter && !f.copied && !f.lacksOwn:
-		// It has all that it ever acknowledged, and a stray copy must not stop it.
+		// Another writer has continued directly after its log. It has every entry that it ever
+		// acknowledged, and a stray copy must not stop it.
 	case f.behind, f.copied:
-		// A write would fork the ledger. An original goes on if the later files prove nothing,
-		// because otherwise anybody who can write to the archive could stop it.
+		// A write would fork the ledger. A directory that is not a copy goes on if the later files
+		// prove nothing, because otherwise anybody who can write to the archive could stop it.
 		return refuse
 	}
 	switch {

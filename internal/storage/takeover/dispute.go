@@ -16,6 +16,7 @@ func (g *Guard) isOwn(address string) bool {
 	return own != "" && archivefile.Same(location(address), location(own))
 }
 
+// isConfigured reports whether the setting archive names an address.
 func (g *Guard) isConfigured(address string) bool { return g.Archive != "" && g.isOwn(address) }
 
 // CheckRound runs before a round. It fails if a replaced directory would begin its archive again,
@@ -66,9 +67,9 @@ func (g *Guard) searchAgain(ctx context.Context, address string) *search {
 	return s
 }
 
-// dispute describes a proven fork or takeover. If the archive's entries are of a copy that no
-// operator has resumed, it records the fork there. A restore after the loss of this directory would
-// otherwise take test payments for real ones.
+// dispute returns an error that describes a proven fork or takeover. If the archive's entries at
+// the fork come from a stray writer, it also stores a marker that disputes them. A restore after
+// the loss of this directory would otherwise take test payments for real ones.
 func (c *Comparison) dispute(ctx context.Context, at objects.Store) error {
 	fork := errors.New(c.Describe())
 	w, taken := c.writers.Of(c.Fork)

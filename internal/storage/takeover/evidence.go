@@ -10,7 +10,8 @@ import (
 	"juno/internal/storage/relay"
 )
 
-// hashesMax bounds the memory for one file, at several times the entries that an archiver puts in.
+// hashesMax bounds the hashes that are kept of one file. It is several times the number of entries
+// that an archiver puts into a file.
 const hashesMax = 1 << 20
 
 // evidence is the chain hashes of consecutive entries that a certificate in an archive proves.
@@ -58,6 +59,8 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	}
 	e := &evidence{}
 	t := relay.Trace(e.add)
+	// Hashing begins at the log's position before the file, or at the start of the log if that is
+	// later. A file that begins beyond the log has no such position.
 	if from := max(p.From-1, s.start); err == nil && from <= s.Tip {
 		t.Given, err = s.guard.Pos(from)
 		e.first, e.hashes = from, []juno.Hash{t.Given.Hash}
@@ -65,7 +68,8 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	if err != nil {
 		return nil, err
 	}
-	// A certificate of an unproven epoch fails below.
+	// The file's changes of membership extend the known ones. The error is ignored, because a
+	// certificate that depends on an invalid change fails below.
 	t.Ended = func(end juno.EpochChange) { _ = s.members.ExtendAll([]juno.EpochChange{end}) }
 	if err := p.Read(ctx, s.store, t, nil); err != nil {
 		s.silent = ctx.Err() != nil

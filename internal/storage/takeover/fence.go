@@ -12,10 +12,12 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// A promotion stores a fence file for the releases that know no promotion record. Release 0.8.0
-// stored it when the archive could not take the entries of a resumed writer. It is named
-// LEDGER/fence-WRITER, and holds the node's signature of fenceMessage, so write access to the
-// archive is not enough to make one.
+// A fence file says that an operator has chosen a writer, and fences the directories that do not
+// know that writer. It is named LEDGER/fence-WRITER, and holds the node's signature of
+// fenceMessage, so write access to the archive is not enough to make one. A promotion stores one
+// for the releases that cannot read promotion records. Release 0.8.0 stored one when the archive
+// could not take the entries of a resumed writer. archived.go describes a second kind, whose name
+// ends with a hash.
 
 func fencePrefix(ledger juno.ClusterID) string { return ledger.String() + "/fence-" }
 
@@ -27,7 +29,8 @@ func (c *Comparison) HasTakeover(w lineage.Writer) bool {
 	return slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
 }
 
-// putSigned stores a fence file in an object, which may be in the folder of a timeline.
+// putSigned signs the name of a fence file, and stores the signature in an object. That object
+// differs from the name if it is in the folder of a timeline.
 func (r Round) putSigned(ctx context.Context, name, object string) error {
 	key, err := r.NodeKey()
 	if err != nil {
@@ -76,6 +79,8 @@ func (s *search) obey(ctx context.Context, name string, w lineage.Writer) bool {
 	return signed
 }
 
+// isSigned reports whether a fence file has the signature of the node's key. A file of the wrong
+// size is unsigned, and is no error.
 func (s *search) isSigned(ctx context.Context, name string) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, archivefile.AnswerWithin)
 	defer cancel()

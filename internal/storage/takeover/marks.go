@@ -57,9 +57,9 @@ func hasLeft(path string, k lineage.Known) bool {
 	return err == nil && !appliesTo(k, settings.Archive, relative)
 }
 
-// InheritMarks gives a copy the fence of a directory that it is made from, and tells it whether the
-// archive has had files. It also gets the retirement, unless an operator has brought a node key to
-// continue the superseded ledger.
+// InheritMarks gives a copy the fence of the directory that it is made from, and tells it whether
+// the archive has had files. The copy of a retired directory is retired too, unless writable says
+// that an operator has brought a node key to continue the superseded ledger.
 func (g *Guard) InheritMarks(source string, writable bool) error {
 	if err := g.inheritKnown(source); err != nil {
 		return err
@@ -124,8 +124,8 @@ func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.W
 	return own.With(all.Confirming(original))
 }
 
-// NewestHalt returns a state of the directory, or a newer halt or resume that the administrators
-// have signed and the archive has.
+// NewestHalt returns own, which is the directory's newest halt or resume, unless the archive has a
+// newer one that the administrators have signed.
 func (c *Comparison) NewestHalt(
 	ctx context.Context, own halt.State, members *juno.EpochConfig,
 ) (halt.State, error) {
@@ -150,7 +150,8 @@ func (g *Guard) InheritHalt(
 	if warning := archive.Claimed(s).Warning(); warning != "" && !s.Halted {
 		warn(warning + ", and is ignored. If the ledger is meant to be halted, run juno freeze")
 	}
-	// The only voter does not commit a resume again that it has appended from another source.
+	// A halt is stored. So is a resume in the log of the only voter that ends the directory's halt:
+	// that entry was appended from another source, and the node does not commit it again.
 	if s.Halted || own.Halted && s.Number == logged && g.Alone() {
 		return s.Store(log, members.Epoch)
 	}

@@ -19,6 +19,7 @@ func (g *Guard) decidePromotion(
 	refused := func(format string, args ...any) (step, error) {
 		return refuse, &refusal{reason: fmt.Sprintf(format, args...)}
 	}
+	// force and abandon are the command lines that the refusals suggest.
 	force, abandon := g.promotion(intent|Force), g.promotion(intent|Abandon)
 	switch stray := c.stray(c.Tip + 1); {
 	case !g.Alone():

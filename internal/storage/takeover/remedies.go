@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+// This file has the remedies, which are the parts of messages that tell an operator what to run.
+
 // promote returns the command that makes a directory the primary of the compared archive.
 func (c *Comparison) promote(dir string) string {
 	if c.configured {
@@ -17,7 +19,8 @@ func (c *Comparison) promote(dir string) string {
 // abandon returns the command that keeps the directory's history, whatever the archive has.
 func (c *Comparison) abandon() string { return c.promote(c.dir) + " --abandon" }
 
-// keep is the remedy that keeps this history. A cluster has no timelines.
+// keep is the remedy that keeps the directory's history and gives up the archive's. A cluster has
+// no timelines, so it needs a new archive instead.
 func (c *Comparison) keep() string {
 	if c.alone {
 		return "stop both directories and run: " + c.abandon()
@@ -43,6 +46,7 @@ func (c *Comparison) catchUp() string {
 	return c.switchOver(c.dir)
 }
 
+// scrub returns the command that appends the archive's later entries, whoever has written them.
 func (c *Comparison) scrub() string { return "juno scrub " + c.dir + " --from " + c.archive }
 
 // adopt is the remedy for a directory that has entries which the archive's history lacks.
@@ -51,10 +55,12 @@ func (c *Comparison) adopt() string {
 		return "juno recover, with the archive as the only source"
 	}
 	keys := c.dir
+	// An overruled directory has a key that was replaced, so the keys must come from the other one.
 	if c.overruled {
 		keys = "OTHER"
 	}
 	restore := "juno restore " + c.archive + " NEWDIR --keys " + keys
+	// If the archive's history is a stray writer's, the restore must name that writer.
 	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
 		restore += " --writer " + w.String()
 	}

@@ -17,26 +17,32 @@ import (
 	"juno/snapshot"
 )
 
-// Round is the destination of one round of the only voter's archiver.
+// Round is the archive to which one round of the only voter's archiver uploads. The archiver calls
+// Guard.Enter before its uploads, and Guard.NoteRound after them. If they fail, it calls
+// Guard.Resolve, which may begin a new timeline in which it can try again.
 type Round struct {
 	Address string
 	// Store is the open store at Address. All uploads use it, because a store in a folder locks out
 	// any other.
-	Store   objects.Store
+	Store objects.Store
+	// NodeKey returns the key that signs records and fence files. It fails if the archiver has
+	// none.
 	NodeKey func() (juno.PrivateKey, error)
 	// Note is told when the round begins a timeline.
 	Note func(text string)
 }
 
-// Enter returns the store for the files of a round, which shows the directory's timeline. It first
-// begins a timeline if the directory's order needs one. It fails if a promotion has fenced the
-// directory.
+// Enter returns the store for the uploads of a round. Its listings show only the timeline to which
+// the directory adds its files. Enter first begins a timeline if the directory's order needs one.
+// It fails if a promotion has fenced the directory.
 func (g *Guard) Enter(ctx context.Context, r Round) (objects.Store, error) {
 	t, err := archivefile.Winner(ctx, r.Store, g.Ledger, g.remembered(r.Address))
 	if err != nil {
 		return nil, err
 	}
 	own, order := lineage.Read(g.FS, g.Dir), lineage.ReadOrder(g.FS, g.Dir)
+	// A promotion may have fenced the directory if the winner's writer is not part of its history,
+	// or if an earlier comparison has stored a fence, which Proven > 0 says.
 	mayBeFenced := t.Record != nil && (!own.MayInclude(t.Writer()) || g.known().Proven > 0)
 	if mayBeFenced || needsRecord(t, own, order, g.Ledger, g.isConfigured(r.Address)) {
 		// An ordinary round does without this comparison, because it compares its own files.
@@ -44,6 +50,7 @@ func (g *Guard) Enter(ctx context.Context, r Round) (objects.Store, error) {
 		case s.fenced():
 			return nil, errors.New(s.Describe())
 		case !s.listed:
+			// The archive has not answered, so the directory may still be fenced.
 			return nil, s.Err
 		case s.awaitsRecord():
 			return s.branch(ctx, r)
@@ -60,7 +67,9 @@ func (g *Guard) View(store objects.Store, address string) objects.Store {
 	return archivefile.Remembering(store, g.Ledger, g.remembered(address))
 }
 
-// enter uploads whatever must precede the files of a timeline.
+// enter uploads whatever must precede the files of a timeline: its record, the gap marker and the
+// fence file, which both stop earlier releases, and the marker of identify. It returns a store
+// whose listings show that timeline.
 func (g *Guard) enter(
 	ctx context.Context, r Round, t *archivefile.Timeline,
 ) (objects.Store, error) {
@@ -85,14 +94,16 @@ func (g *Guard) canSign(r Round) bool {
 	return err == nil
 }
 
-// Resolve follows a round that has failed. If entries of another writer were in the way, a
-// directory with an order abandons them, and the round is to be repeated with the returned store.
-// Otherwise the error explains the failure.
+// Resolve is called after a round has failed. If the archive has entries of another writer that
+// conflict with the log, a directory with an order begins a timeline that abandons them. The caller
+// then repeats the round with the returned store. Otherwise the error explains the failure.
 func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.Store, error) {
 	s := g.searchAgain(ctx, r.Address)
 	late, isLate := errors.AsType[*archivefile.LateError](failure)
 	if isLate && s.Fork == 0 && s.listed {
-		// The comparison has stopped at the newest file, which is the directory's own.
+		// The round has found late files: uploads of a replaced writer that overlap the directory's
+		// own files. The comparison has missed them, because it stops at the newest file that
+		// agrees with the log.
 		for _, p := range late.Parts {
 			s.comparePart(ctx, p)
 		}
@@ -107,20 +118,21 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 	return nil, failure
 }
 
-// identityPrefix begins the name of the marker LEDGER/writer-WRITER-wrote-INDEX-HASH, which
-// identifies the work of a resumed writer.
-//
-// A writer's id does not tell a directory from a clone of it. Its first entry does not even tell it
-// from its predecessor, because two directories can begin with the same term start. So the marker
-// has the position of the writer's first other entry. A history with that entry is the work of this
-// writer, in whichever directory.
+// A round may abandon the entries of the writer that it replaces, but not the entries of a clone of
+// its own directory. The writer id does not tell the two apart, because both histories may be in
+// one folder. Neither does the writer's first entry: that is a term start, and two directories can
+// write identical ones. So a resumed writer stores the position of its first entry that is not a
+// term start, in the marker LEDGER/writer-WRITER-wrote-INDEX-HASH. isOwnConflict uses that entry
+// and that marker.
 
+// identityPrefix returns the name of that marker up to its INDEX.
 func identityPrefix(ledger juno.ClusterID, w lineage.Writer) string {
 	return w.ObjectName(ledger) + "-wrote-"
 }
 
-// identify stores the marker of identityPrefix for a directory with an order, unless its writer has
-// one or has begun the archive's timeline.
+// identify stores the marker of identityPrefix for a directory with an order, once its writer has
+// an entry that is not a term start. A writer that has begun the archive's timeline needs no
+// marker, because it has a folder of its own.
 func (g *Guard) identify(ctx context.Context, r Round) error {
 	w := lineage.ReadOrder(g.FS, g.Dir).Writer
 	if w == g.identified || w.First == 0 {
@@ -167,13 +179,17 @@ func (g *Guard) firstOwnEntry(w lineage.Writer) (_ juno.Pos, found bool) {
 // The applications may be using that history, so only an operator may abandon those entries.
 func (s *search) isOwnConflict() bool {
 	w := s.order.Writer
+	// The files of a timeline that this writer has begun count as its own. And if the log has
+	// dropped the writer's first entry, the tests below cannot be made.
 	if s.timeline.Writer() == w || w.First <= s.start {
 		return true
 	}
+	// If the histories part only after an entry that identifies the writer, both are its work.
 	first, found := s.guard.firstOwnEntry(w)
 	if found && cmp.Or(s.Fork, s.Tip+1) > first.Index {
 		return true
 	}
+	// If the archive identifies the writer by an entry that this log lacks, a clone wrote it.
 	prefix := identityPrefix(s.ledger, w)
 	return slices.ContainsFunc(s.markers, func(name string) bool {
 		position, ok := strings.CutPrefix(name, prefix)
@@ -181,7 +197,8 @@ func (s *search) isOwnConflict() bool {
 	})
 }
 
-// branch signs and stores a record for the directory's order, and enters its timeline.
+// branch begins a timeline for the directory's order. It signs and uploads a record, checks that
+// the record has won, and returns the store for the timeline's files.
 func (s *search) branch(ctx context.Context, r Round) (objects.Store, error) {
 	g, w := s.guard, s.order.Writer
 	record := &archivefile.Record{
@@ -244,14 +261,16 @@ func (g *Guard) sign(record *archivefile.Record, r Round) (err error) {
 	return record.Sign(key)
 }
 
-// findAncestors returns the timelines that supply the entries up to the last file that agrees with
-// the log.
+// findAncestors chooses the branch point of a new record, which is the end of the last file that
+// agrees with the log. It returns the timelines that supply the entries up to there.
 func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, error) {
 	ancestors, compared, err := s.ancestorsIn(ctx, archivefile.Pin(s.store, s.timeline))
 	if err != nil || compared || s.start == 0 {
 		return ancestors, err
 	}
-	// The log may have dropped entries that only its own timeline has.
+	// No file of the winning timeline connects to the log. The log may have dropped entries that
+	// only the directory's own timeline has, so the search is repeated in the timeline that has the
+	// start of the log.
 	start, err := s.guard.Pos(s.start)
 	if err != nil {
 		return nil, err
@@ -272,7 +291,9 @@ func (s *search) ancestorsIn(
 			return cmp.Compare(b.To, a.To)
 		})
 		for _, p := range parts {
-			// After a long fork, the newest files say nothing that the comparison has not found.
+			// A file that reaches the fork can still agree with the log, because the files of two
+			// writers can overlap. But after several that differ, the rest are skipped, so that a
+			// long fork is not read file by file.
 			forked := s.Fork > 0 && p.To > s.Fork && differing >= triesMax
 			if tried[p.Name] || p.To-1 > s.Tip || forked {
 				continue
@@ -305,7 +326,8 @@ func (s *search) agreesAtEnd(ctx context.Context, p archivefile.Part) (juno.Pos,
 	t := relay.Trace(nil)
 	switch err := p.Read(ctx, s.store, t, nil); {
 	case archivefile.IsCold(err):
-		// It cannot be read for hours, and an old file was compared when it was new.
+		// A cold file cannot be read for hours. It is old, and was compared when it was new, so it
+		// is taken to agree unless it reaches a known fork.
 		return last, s.Fork == 0 || p.To <= s.Fork, nil
 	case errors.Is(err, snapshot.ErrCorrupt):
 		return last, false, nil

@@ -9,24 +9,46 @@
 // Read decide.go first, which has the decision, and then begin.go. compare.go makes a [Comparison],
 // and round.go prepares an archiver's uploads.
 //
-// # Terms
+// # Writers
 //
-// A copy is a backup or a restored directory that has not written yet (package copymark). Its first
-// write is a takeover, which makes it a new writer (package lineage). The backup of one voter among
-// several never takes over. A writer is resumed if an operator has chosen it, with juno resume or
-// juno promote. Those commands store an order in the directory. A stray writer has taken over by a
-// mere write, and may be a test copy.
+// A copy is a backup or a restored directory that has not written yet. A file in it, the mark, says
+// so (package copymark). Its first write is a takeover, which makes it a new writer: a random id
+// and the index of its first entry (package lineage). That index, First, is 0 only in the zero
+// Writer, so First > 0 means that there is a writer. The backup of one voter among several never
+// takes over. A clone is a directory that was duplicated with a tool such as cp. It has no mark,
+// and has the same writer id as its original.
+//
+// A writer is resumed if an operator has chosen it, with juno resume or juno promote. Those
+// commands store an order in the directory, which names the new writer and the writers that it
+// replaces. A stray writer has taken over by a mere write, and may be a test copy. A directory
+// knows a writer if it continues that writer's entries, or if its order replaces that writer.
 //
 // A directory is fenced, and refuses to write, once it learns that an operator has chosen another
 // writer in its place. It learns that from the writer's archived entries, from a promotion record,
-// or from a signed fence file. A round is one run of the archiver. Package archivefile explains
-// timelines, records and markers.
+// or from a signed fence file. It stores the fence in its lineage.Known, so that the fence outlasts
+// an outage of the archive. A directory is retired once juno recover has replaced its ledger by a
+// successor.
 //
-// A directory knows a writer if it continues that writer's entries, or if its order replaces that
-// writer. The names of an archive's files only claim entries. An entry is proven once a certificate
-// for it has been verified.
+// # The archive
 //
-// See docs/adr/0099-one-writer.md, docs/adr/0120-one-takeover.md and docs/adr/0133-timelines.md.
+// A round is one run of the archiver. It uploads parts, which are files with entries, and markers,
+// which are small objects such as the name of a writer. The names of the parts only claim entries.
+// An entry is proven once a certificate for it has been verified.
+//
+// A failover can leave two histories in one archive. As in PostgreSQL, a promotion therefore begins
+// a timeline, which has a folder of its own. A signed promotion record, or record for short, names
+// the timeline's writer and its branch point: the last entry that it takes from earlier timelines,
+// its ancestors. Their later entries are abandoned. Each record has a number, and the valid record
+// with the highest number is the winner, whose timeline readers see. The ledger's first timeline
+// has no record. A record is overruled, and cannot win, if it lacks a change of membership that an
+// earlier timeline has archived, because it may be signed with a key that was replaced.
+//
+// For example, the archive has entries 1 to 4 when a standby is promoted, so the record branches at
+// entry 4. The standby archives its entry 5 in its own folder. If the old primary's upload of
+// another entry 5 arrives after that, it is abandoned.
+//
+// Package archivefile has the details. See also docs/adr/0099-one-writer.md,
+// docs/adr/0120-one-takeover.md and docs/adr/0133-timelines.md.
 package takeover
 
 import (
@@ -87,8 +109,9 @@ func (g *Guard) Problem() string {
 	return c.Problem()
 }
 
-// lacking returns the first entry that the archive had at the node's start, and that neither the
-// node nor a peer has; 0 if there is none. sure says that a quorum was heard.
+// lacking returns the first entry that the archive had at the start of a cluster's node, and that
+// neither the node nor a peer has; 0 if there is none. sure says that a quorum was heard. Until
+// then, a peer that has not answered may still have the entry.
 func (g *Guard) lacking() (first juno.Index, sure bool) {
 	c := g.atStart.Load()
 	if c == nil || c.alone || !c.Behind() || !g.Last().Behind() {
@@ -116,7 +139,8 @@ func (g *Guard) CheckWrite() error {
 	return nil
 }
 
-// CheckFence refuses the entries of administrators in a fenced directory.
+// CheckFence returns an error if the directory is fenced. It is the check for the entries of
+// administrators, which a mere difference from the archive does not stop.
 func (g *Guard) CheckFence() error {
 	if g.Last().fenced() {
 		return errDiffers
@@ -124,8 +148,9 @@ func (g *Guard) CheckFence() error {
 	return nil
 }
 
-// DefersDeadlines reports whether a node must append nothing by itself, because entries that only
-// the archive has may have voided the payments that are due here. It does not call the ledger.
+// DefersDeadlines reports whether a node must not append entries by itself when deadlines pass.
+// Entries that only the archive has may have voided the payments that are due here. It does not
+// call the ledger.
 func (g *Guard) DefersDeadlines() bool {
 	c := g.last.Load()
 	if c == nil {

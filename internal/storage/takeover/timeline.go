@@ -15,10 +15,14 @@ import (
 	"juno/vfs"
 )
 
-// This file decides who the primary is in an archive with timelines. docs/adr/0133-timelines.md
-// gives the rules and their reasons.
+// This file decides who the primary is in an archive with timelines. The writer of the winning
+// timeline is the primary, unless an operator has resumed another writer in that timeline since. A
+// directory that does not know the primary is fenced. A directory with an order may have to sign a
+// record of its own to become the primary. See docs/adr/0133-timelines.md.
 
 // storedTimeline is the control file with the newest promotion record that a directory has seen.
+// With it, the directory still uses the right timeline if the archive loses the record. Name is the
+// record's name in Archive, and is empty if that archive has no record.
 type storedTimeline struct {
 	Archive string `json:"archive"`
 	Name    string `json:"name,omitempty"`
@@ -46,7 +50,7 @@ func (g *Guard) remembered(address string) *archivefile.Record {
 	return r
 }
 
-// rememberTimeline stores the winner of the directory's own archive.
+// rememberTimeline stores the record of t, the winning timeline of the directory's own archive.
 func (g *Guard) rememberTimeline(t *archivefile.Timeline) error {
 	next := storedTimeline{Archive: location(g.address())}
 	if t.Record != nil {
@@ -62,6 +66,7 @@ func (g *Guard) rememberTimeline(t *archivefile.Timeline) error {
 	return controlfile.WriteJSON(g.FS, filepath.Join(g.Dir, lineage.TimelineName), next)
 }
 
+// isBranched reports whether the winning timeline was begun by a promotion.
 func (c *Comparison) isBranched() bool { return c.timeline != nil && c.timeline.Record != nil }
 
 // fault returns the error of a lost or invalid record that may hide the real winner, or nil.
@@ -81,7 +86,8 @@ func (c *Comparison) knows(w lineage.Writer) bool {
 // timeline: by its first entry, and then by its id. It is zero if there is none.
 func (c *Comparison) lastResume() (last lineage.Writer) {
 	for _, w := range c.writers.UpTo(c.Proven) {
-		// Whoever was resumed in a timeline has seen its record, and so outranks its writer.
+		// The record lists the timeline's own writer and the writers before it. They are left out,
+		// because any writer that was resumed within the timeline outranks them.
 		inherited := c.isBranched() && slices.Contains(c.timeline.Record.Writers, w)
 		higher := cmp.Or(cmp.Compare(w.First, last.First), cmp.Compare(w.ID, last.ID)) > 0
 		if w.Resumed && !inherited && higher {
@@ -91,7 +97,8 @@ func (c *Comparison) lastResume() (last lineage.Writer) {
 	return last
 }
 
-// IsPrimary reports whether a stored promotion record names the directory as the primary.
+// IsPrimary reports whether the winning record is in the archive and names the writer of the
+// directory's order, and no other writer has been resumed in that timeline since.
 func (c *Comparison) IsPrimary() bool {
 	return c.listed && c.isBranched() && c.timeline.IsStored() &&
 		c.timeline.Writer() == c.order.Writer && c.lastResume().First == 0
@@ -108,24 +115,34 @@ func (c *Comparison) awaitsRecord() bool {
 	return c.HasFiles() && needsRecord(c.timeline, c.own, c.order, c.ledger, c.configured)
 }
 
-// needsRecord is awaitsRecord for an archive that has files. configured says that it is the archive
-// of the settings: a copy for an auditor gets a record only if entries are in the way.
+// needsRecord is awaitsRecord for an archive that has files. t is its winning timeline, own has the
+// directory's writers, and o is its order. configured says that the setting archive names this
+// archive.
 func needsRecord(
 	t *archivefile.Timeline, own lineage.Writers, o lineage.Order, ledger juno.ClusterID,
 	configured bool,
 ) bool {
 	switch {
 	case o.Writer.First == 0:
+		// Only a directory with an order signs a record.
 		return false
 	case t.IsDamaged():
+		// The archive has other bytes under the name of the winning record. Objects are never
+		// replaced, so only a record with a higher number repairs that.
 		return true
 	case t.Writer() == o.Writer:
+		// The order has been carried out.
 		return false
 	case t.IsClaimedBy(o.Writer), t.Record != nil && !own.MayInclude(t.Writer()):
-		// A late record of a writer that the order replaces has outranked the directory's.
+		// The directory's own record has not won, or the winner belongs to a writer outside the
+		// directory's history. For example, a late record of a writer that the order replaces has
+		// outranked the directory's.
 		return true
 	}
-	// An archive that the promoted directory has begun itself has no other writer to replace.
+	// A resume continues the present timeline, and a promotion begins a new one. There are two
+	// exceptions. If the promoted directory has begun the archive itself, there is no other writer
+	// to replace. And an archive that is not configured, such as one for an auditor, gets a record
+	// only if its entries conflict with the log (see Resolve).
 	begun := t.Record == nil && t.Has(o.Writer.ObjectName(ledger))
 	return o.Promoted && configured && !begun
 }
@@ -140,6 +157,9 @@ func (s *search) obeyTimeline(ctx context.Context) {
 			s.fencedBy = w
 		}
 	}
+	// signs says that the directory's next round would sign a record. That record would be
+	// overruled if the log lacked a change of membership that the archive has. juno promote needs
+	// the archive's memberships too, for checkSigner.
 	signs := s.order.Writer.First > 0 && (s.Fork > 0 || s.awaitsRecord())
 	if !signs && !s.guard.Intent.Has(Promote) {
 		return
@@ -170,6 +190,7 @@ func (g *Guard) loggedMembers() (*verify.Memberships, error) {
 // and that the directory does not know. It returns zero if there is none.
 func (c *Comparison) stray(since juno.Index) lineage.Writer {
 	for _, w := range c.writers.UpTo(c.Claimed) {
+		// Confirming is empty if no operator has ever resumed the directory of w.
 		if w.First >= since && !c.knows(w) && len(c.writers.Confirming(w)) == 0 {
 			return w
 		}
@@ -182,11 +203,13 @@ func (c *Comparison) stray(since juno.Index) lineage.Writer {
 func (c *Comparison) FirstAbandoned() juno.Index {
 	switch w := c.fencedBy; {
 	case w.First == 0 || (c.listed && !c.isBranched()):
+		// No writer has fenced the directory, or it was fenced without a promotion.
 		return 0
 	case c.Fork > 0 && c.exact:
 		return c.Fork
 	case c.Fork > 0:
-		// The log may have dropped the first entries that differ.
+		// Fork is only an upper bound, because the log may have dropped the first entries that
+		// differ. The histories may differ from the first entry of the first foreign writer on.
 		return min(c.Fork, cmp.Or(c.writers.Other(c.own, 0, c.Fork), w).First)
 	case c.Tip >= w.First && c.Tip > c.Proven:
 		// The new primary's entries from w.First on are its own, even if they are not archived yet.
@@ -207,6 +230,8 @@ func (g *Guard) Abandoned(ctx context.Context) (notes []string, _ error) {
 		return nil, err
 	}
 	all, err := c.timeline.Abandoned(ctx, store)
+	// named has the writers that an earlier note names. --writer alone selects a writer's first run
+	// of files, so the notes for its further runs add --to.
 	named := map[string]bool{}
 	for _, a := range all {
 		if at, err := g.Pos(a.Last.Index); err == nil && at == a.Last && !c.differs() {

@@ -32,8 +32,8 @@ type anchors struct {
 	saved  int // how many the file has
 }
 
-// loadAnchors reads the file. A lost one only costs a pass over the archive. Anchors after the
-// start of the log are left out, because that log may have been put back from a backup.
+// loadAnchors reads the file. If that is lost, reads only have to hash more of the archive. Anchors
+// after the start of the log are left out, because that log may have been put back from a backup.
 func loadAnchors(o *Options, start juno.Pos) *anchors {
 	a := &anchors{o: o, all: []juno.Pos{{Hash: o.Genesis.Origin()}}}
 	if o.AnchorsPath != "" {
@@ -97,7 +97,7 @@ func (a *anchors) search(index juno.Index) (int, bool) {
 	})
 }
 
-// add reports whether one of the positions is new.
+// add makes anchors of some positions, and reports whether any of them is new.
 func (a *anchors) add(all ...juno.Pos) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

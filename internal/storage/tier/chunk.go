@@ -134,7 +134,8 @@ func (b *builder) finish() []byte {
 	return b.data
 }
 
-// checkProof requires a record to be a valid certificate of a position.
+// checkProof returns an error unless a record is a commit certificate of the position at. It
+// verifies the signatures only if signatures is set.
 func checkProof(o *Options, r *juno.Record, at juno.Pos, signatures bool) error {
 	c, err := juno.ParseProof(r.Bytes)
 	if err == nil && c.Pos != at {

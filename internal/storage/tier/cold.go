@@ -8,8 +8,9 @@ import (
 // Files become cold by age, so the later ones may all be readable. It returns the whole span if it
 // finds no such beginning.
 //
-// The new beginning is only claimed, by a certificate in the entry's file or an earlier one. That
-// is as safe as an anchor, because no other hash leads to the anchor at the span's end.
+// The new beginning is not an anchor, but the position in a certificate of the entry's file or an
+// earlier one. That is as safe as an anchor, because no other hash leads to the anchor at the
+// span's end.
 func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 	for inside := index; inside > s.after.Index; {
 		p, err := f.choose(inside, s.last.Index)
@@ -23,6 +24,7 @@ func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 		if claimed.Index > s.after.Index && claimed.Index < index {
 			return span{claimed, s.last}, nil
 		}
+		// This file has no certificate before the entry, so the file before it is tried.
 		inside = min(inside, p.From) - 1
 	}
 	return s, nil

@@ -54,6 +54,7 @@ func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, err
 	if err != nil {
 		return nil, unreachableError{err}
 	}
+	// Decode needs the range in the file's name, and f.From may have been raised since.
 	_, named, _ := archivefile.Parse(f.Name)
 	pull, stop := iter.Pull2(func(yield func(frame, error) bool) {
 		err := named.Decode(ctx, r, &framer{yield: yield}, nil)
@@ -117,6 +118,7 @@ func (f *framer) Record(r juno.Record) error {
 	if r.Kind != juno.RecordProof || len(f.entries) == 0 {
 		return nil
 	}
+	// recordBytes is charged for each record, so that many empty ones reach the limit too.
 	const recordBytes = 64
 	if f.bytes += recordBytes + len(r.Bytes); f.bytes > frameProofBytesMax {
 		return fmt.Errorf("more than %d bytes of certificates in a row", frameProofBytesMax)

@@ -10,9 +10,10 @@ import (
 	"juno/objects"
 )
 
-// With an anchor at the end of each file, one file proves its own entries. The hashes must be taken
-// before the log drops them, by the goroutine that writes the log, which cannot wait long for an
-// archive. So the names are listed ahead of time.
+// If there is an anchor at both ends of a file, a read needs only that file. The hashes for those
+// anchors must be taken before the log drops the entries, which is called a drop. The goroutine
+// that writes the log does that, and cannot wait long for an archive. So another goroutine lists
+// the names of the files ahead of time.
 
 const (
 	// listEvery is how often the new files are listed. A drop then needs one request.
@@ -32,10 +33,11 @@ type fileEnds struct {
 	all []juno.Index // ascending
 }
 
-// followEnds lists the files that begin after an entry, until the tier is closed. Failures are left
-// to reads to report: without the anchors a read only takes more requests.
+// followEnds keeps listing the files that begin after an entry, until the tier is closed. It
+// ignores failures, which reads report: without the anchors a read only takes more requests.
 func (t *Tier) followEnds(after juno.Index) {
 	var store objects.Store
+	// The first listing comes soon after the start, and the later ones every listEvery.
 	for pause := idleAfter; ; pause = listEvery {
 		listed := make(chan struct{})
 		select {
@@ -81,7 +83,9 @@ func (e *fileEnds) take(after, last juno.Index) []juno.Index {
 		case <-listed:
 		case <-time.After(listWithin):
 		}
-	default: // the archive has not answered since the last drop
+	default:
+		// The channel is full, because followEnds is still busy with a listing and has not taken
+		// the last drop's request.
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()

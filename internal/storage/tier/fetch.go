@@ -47,6 +47,8 @@ func (f *fetcher) fetch(index juno.Index) error {
 		case f.ctx.Err() != nil:
 			return errClosed
 		case errors.As(err, new(unreachableError)):
+			// The empty subject stands for the archive as a whole. A success clears its warning, so
+			// that the next outage is reported again.
 			f.warn("", err.Error())
 			return err
 		case err == nil:
@@ -74,6 +76,8 @@ func (f *fetcher) attempt(index juno.Index) error {
 	if err != nil {
 		return err
 	}
+	// The earlier spans are collected backwards, while they lie wholly ahead of the cursor, are not
+	// cached, and are few enough for the cache.
 	capacity := f.cache.bytesMax / chunkBytesMax
 	for len(spans) <= int(min(passedSpansMax, capacity)) {
 		before := spans[len(spans)-1].after.Index
@@ -94,7 +98,8 @@ func (f *fetcher) attempt(index juno.Index) error {
 	return nil
 }
 
-// locate returns the span to load for an entry, once it is known that the archive has its files.
+// locate returns the span to load for an entry, after checking that the archive has files for it.
+// If a cold file is in the way, the span may be only the end of one.
 func (f *fetcher) locate(index juno.Index) (s span, err error) {
 	if f.store == nil {
 		if f.store, err = f.openStore(); err != nil {
@@ -131,7 +136,8 @@ func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	return err == nil, err
 }
 
-// covered requires files for all of a span, so that none is read in vain.
+// covered returns an error unless the archive has files for all of a span. A span is proven only as
+// a whole, so none of its files is read in vain.
 func (f *fetcher) covered(s span) error {
 	for next := s.after.Index + 1; next <= s.last.Index; {
 		p, err := f.choose(next, s.last.Index)
@@ -158,6 +164,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 			}
 		}
 	}()
+	// One span may fill about half of the cache. Its other chunks are only hashed.
 	b, bytesLeft := &f.builder, f.cache.bytesMax/2
 	var source *file
 	for at := s.after; at.Index < s.last.Index; at = b.last {
@@ -191,6 +198,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 // file that the newest came from.
 func (f *fetcher) fill(last juno.Index) (*file, error) {
 	b, step := &f.builder, f.o.spanEntries
+	// A chunk also ends at each multiple of spanEntries, where the regular anchors are.
 	end := min(last, b.last.Index-b.last.Index%step+step)
 	bytesMax := int(min(chunkBytesMax, f.cache.bytesMax/4))
 	for {
@@ -214,9 +222,9 @@ func (f *fetcher) fill(last juno.Index) (*file, error) {
 	}
 }
 
-// takeProofs adds the certificates of the builder's newest entry. The last of a frame and of a file
-// are compared with the chain at once. That proves nothing, but tells which file is wrong when a
-// span has several.
+// takeProofs moves the cursor past the certificates of the builder's newest entry, and adds the
+// first of them to the builder. The last certificate of a frame and of a file is compared with the
+// chain at once. That proves nothing, but tells which file is wrong when a span has several.
 func (f *fetcher) takeProofs(c *cursor) error {
 	b, proven := &f.builder, false
 	ends := c.next == c.To && !c.cut
@@ -250,7 +258,9 @@ func (f *fetcher) seek(index, last juno.Index) (*cursor, error) {
 		} else if err != nil {
 			return nil, err
 		}
-		c.next = c.To // cursorFor closes it
+		// The file begins with a snapshot after the entry. This marks the cursor as finished, so
+		// that cursorFor closes it and chooses another file.
+		c.next = c.To
 	}
 }
 

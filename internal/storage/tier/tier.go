@@ -100,9 +100,10 @@ type Tier struct {
 
 	mu      sync.Mutex
 	running *job
-	failed  *job              // the last one, if it failed
-	wrong   map[string]bool   // files that were found to be wrong; others are preferred
-	warned  map[string]string // the last warning about each subject
+	// failed is the last job if that has failed, and otherwise nil.
+	failed *job
+	wrong  map[string]bool   // files that were found to be wrong; others are preferred
+	warned map[string]string // the last warning about each subject
 }
 
 // job is the fetch of the chunk that has an entry.
@@ -227,8 +228,8 @@ func (t *Tier) chunk(
 	}
 }
 
-// jobFor returns the job to wait for: one that has just failed, the one that runs, or a new one.
-// It also reports whether the job was already running.
+// jobFor returns the job to wait for: one that has just failed (see retryAfter), the one that is
+// running, or a new one. It also reports whether the job was already running.
 func (t *Tier) jobFor(index juno.Index) (*job, bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -263,7 +264,8 @@ func (t *Tier) unavailable(index juno.Index, cause error) error {
 	}
 }
 
-// warn reports something about a subject, unless that was the last thing said about it.
+// warn reports a text about a subject, unless that was the last text about it. An empty text is not
+// reported, and only lets the same warning be given again.
 func (t *Tier) warn(subject, text string) {
 	t.mu.Lock()
 	known := t.warned[subject] == text
