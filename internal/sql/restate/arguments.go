@@ -12,8 +12,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// declare converts the arguments to their declared types. A time stays a text, which a node
-// compares to the microsecond.
+// declare converts the arguments to their declared types, for a node that cannot be told those
+// types. names has the name of each parameter's type. A time stays a text, which a node compares to
+// the microsecond. Such a node has no arrays either, so declare also expands array parameters.
 func (e *editor) declare(names []string) {
 	declared := make([]types.Type, len(e.args))
 	for i, name := range names[:min(len(names), len(declared))] {
@@ -45,14 +46,17 @@ func isMembership(x *parse.Expr) bool {
 	return x.Op == parse.OpAny && x.Text == "=" || x.Op == parse.OpAll && x.Text == "<>"
 }
 
-// spread rewrites a comparison with an array parameter as an IN list. The parameter stays as the
-// first element, because a node refuses an argument that is not used.
+// spread rewrites a comparison with an array parameter as an IN list. For example, a = ANY ($1)
+// with the array {1,2} becomes a IN ($1, 2) with the argument 1. The parameter stays as the first
+// element, because a node refuses an argument that is not used. arg is its position.
 func (e *editor) spread(x *parse.Expr, arg int, array juno.Value, element types.Type) {
+	// A NULL array makes the comparison NULL, as a list with one NULL does.
 	items := []types.Item{{}}
 	if array.Kind != juno.Null {
 		items = elements(array.Text)
 	}
 	param := x.Args[1].Text
+	// This subquery without rows remains only if the array is empty.
 	list := []string{"SELECT " + param + " WHERE 0"}
 	for i, item := range items {
 		v := juno.Value{}
@@ -71,6 +75,7 @@ func (e *editor) spread(x *parse.Expr, arg int, array juno.Value, element types.
 	e.edits = append(e.edits, edit{x.Args[0].End, x.End, text})
 }
 
+// elements returns the items of an array's text form.
 func elements(text string) []types.Item {
 	items, err := arrays.Elements(text)
 	if err != nil {
@@ -104,11 +109,13 @@ func typed(v juno.Value, t types.Type) juno.Value {
 	return value
 }
 
+// truths maps PostgreSQL's spellings of a boolean to "true" and "false".
 var truths = map[string]string{
 	"t": "true", "true": "true", "yes": "true", "y": "true", "on": "true", "1": "true",
 	"f": "false", "false": "false", "no": "false", "n": "false", "off": "false", "0": "false",
 }
 
+// literal returns a value as a literal of the dialect juno.
 func literal(v juno.Value) string {
 	switch v.Kind {
 	case juno.Null:

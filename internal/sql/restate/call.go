@@ -51,7 +51,7 @@ var renamedCalls = map[string]string{
 }
 
 // templates has the functions that the dialect juno computes in another way, by name and number of
-// arguments.
+// arguments. The text of each term is a template for fill.
 var templates = map[string]term{
 	"left/2": {"substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))", types.Text},
 	"right/2": {
@@ -67,6 +67,7 @@ var templates = map[string]term{
 	"clock_timestamp/0":     {"clock_timestamp()", types.Timestamptz},
 }
 
+// call translates the call of a function.
 func (w *writer) call(x *parse.Expr) term {
 	c, name := x.Call, cmp.Or(renamedCalls[callName(x)], callName(x))
 	if c.Variadic || c.Within || c.ArgNames != nil || c.Schema != "" && c.Schema != "pg_catalog" {
@@ -94,12 +95,14 @@ func (w *writer) call(x *parse.Expr) term {
 	case templated:
 		return fill(resultType(t.typ, args), t.text, args...)
 	case name == "sha256" && len(args) == 1:
+		// The dialect juno returns the hash in hexadecimal, and PostgreSQL returns bytes.
 		if x.Args[0].Op == parse.OpString || args[0].typ == types.Bytea {
 			return fill(types.Bytea, "unhex(sha256($1))", args...)
 		}
 	case name == "concat" || name == "concat_ws":
 		for i, a := range args {
 			args[i] = w.asText(a, x.Start)
+			// PostgreSQL's concat writes a boolean as t or f.
 			if a.typ == types.Bool {
 				args[i] = fill(types.Text, "substr($1, 1, 1)", args[i])
 			}

@@ -31,6 +31,7 @@ var (
 // fixClock replaces everything that reads the clock by the caller's time.
 func (e *editor) fixClock() (err error) {
 	defer parse.Catch(&err)
+	// An AS OF that means the present stays as it is, so that it still reads the newest entry.
 	present := map[*parse.Expr]bool{}
 	(&parse.Walker{
 		Source: func(s *parse.Source) {
@@ -49,6 +50,7 @@ func isPresent(x *parse.Expr) bool {
 	return x.Op == parse.OpWord && x.Text == "current_timestamp" || callName(x) == "now"
 }
 
+// callName returns the name of the called function in lower case, or "" if x is no call.
 func callName(x *parse.Expr) string {
 	if x.Op != parse.OpCall {
 		return ""
@@ -56,7 +58,8 @@ func callName(x *parse.Expr) string {
 	return strings.ToLower(x.Call.Name.Text)
 }
 
-// fix edits one expression, and reports whether it has replaced all of it.
+// fix replaces the uses of the clock in one expression. It reports whether the caller must skip the
+// expression's operands, because the whole expression has been replaced.
 func (e *editor) fix(x *parse.Expr) bool {
 	if text := e.reading(x); text != "" {
 		e.replace(x, text)
@@ -67,29 +70,35 @@ func (e *editor) fix(x *parse.Expr) bool {
 	first, takes := takeTimes[name]
 	switch {
 	case isClock && len(x.Args) == 0 && n == 1:
+		// date() becomes date(NOW).
 		e.replace(x, name+"("+e.now()+")")
 	case isClock && len(x.Args) == 1 && n == 2:
+		// strftime(format) becomes strftime(format, NOW).
 		e.insert(x.Args[0].End, ", "+e.now())
 	case isClock && len(x.Args) >= n:
 		e.fixNamed(x.Args[n-1])
 	case name == "age" && len(x.Args) == 1:
+		// age(x) counts until today.
 		e.insert(x.Args[0].Start, e.day("+0")+", ")
 		e.fixNamed(x.Args...)
 	case takes && first < len(x.Args):
 		e.fixNamed(x.Args[first:]...)
 	case x.Op == parse.OpCast && isTimeType(x.Type.Name):
+		// In TIMESTAMP 'now', only a literal can follow the type, so the whole form is replaced.
 		if x.Text == "literal" && e.named(x.Args[0].Text) != "" {
 			e.replace(x, "CAST("+e.named(x.Args[0].Text)+" AS "+x.Type.Name+")")
 			return true
 		}
 		e.fixNamed(x.Args[0])
 	case slices.ContainsFunc(x.Args, isTime):
+		// Beside a time, as in committed_at < 'today', a text is read as a time too.
 		e.fixNamed(x.Args...)
 	}
 	return false
 }
 
-// reading returns the value of a keyword or function of the clock, and "" for other expressions.
+// reading returns the replacement for a keyword or function that reads the clock, such as
+// current_date or now(). It returns "" if x is left to the caller.
 func (e *editor) reading(x *parse.Expr) string {
 	name := callName(x)
 	if x.Op == parse.OpWord {
@@ -127,7 +136,8 @@ func (e *editor) reading(x *parse.Expr) string {
 	return ""
 }
 
-// fixNamed replaces 'now', 'today' and the like among expressions that are read as times.
+// fixNamed replaces 'now', 'today' and the like among expressions that are read as times. In the
+// argument of a parameter it replaces 'now', and refuses the names of days.
 func (e *editor) fixNamed(all ...*parse.Expr) {
 	for _, x := range all {
 		if x == nil {
@@ -147,7 +157,7 @@ func (e *editor) fixNamed(all ...*parse.Expr) {
 	}
 }
 
-// named returns the time or date that a text names, or "".
+// named returns an expression for the time or date that a text such as "today" names, or "".
 func (e *editor) named(text string) string {
 	text = folded(text)
 	if days, isNamed := namedDays[text]; isNamed {
@@ -159,10 +169,13 @@ func (e *editor) named(text string) string {
 // folded returns a text as it is compared with the words that name times and truth values.
 func folded(text string) string { return strings.ToLower(strings.TrimSpace(text)) }
 
+// time returns the time of the transaction, or else of the statement.
 func (e *editor) time() juno.Millis { return cmp.Or(e.clock.Transaction, e.clock.Statement) }
 
+// now returns an expression for that time.
 func (e *editor) now() string { return e.instant(e.time()) }
 
+// instant returns an expression for a time, in a form that the node can read.
 func (e *editor) instant(t juno.Millis) string {
 	if e.node == WithoutSettings {
 		return "instant(" + quote(t.String()) + ")"
@@ -170,7 +183,7 @@ func (e *editor) instant(t juno.Millis) string {
 	return "CAST(" + quote(t.String()) + " AS timestamptz)"
 }
 
-// day returns the date some days from today.
+// day returns an expression for the date some days from today. distance has a sign, as in "+0".
 func (e *editor) day(distance string) string {
 	if e.node == WithoutSettings {
 		return "date(" + e.now() + ", '" + distance + " days')"

@@ -1,11 +1,21 @@
 // Package restate rewrites a query for a node or resolver that lacks some of its settings.
 //
+// The settings of a query, such as its dialect, its time zone, the types of its parameters and the
+// caller's clock, are sent in a prefix of its text (package query). The dialect postgres is
+// PostgreSQL's SQL. The dialect juno is the default, and resembles SQLite, which executed the
+// queries of the first releases.
+//
 // [ForNode] is for nodes of earlier releases, which refuse a prefix that they do not know: it
-// writes the clock, the dialect and the types of parameters into the statement itself. [InJuno] is
-// the part that translates the dialect postgres. The PostgreSQL port also uses it for the forms of
-// SQLite that only the dialect juno resolves.
+// writes the clock, the dialect and the types of parameters into the statement itself. For example,
+// now() becomes a literal with the caller's time. [InJuno] is the part that translates the dialect
+// postgres. The PostgreSQL server also uses it for the forms of SQLite that only the dialect juno
+// resolves. [Receipt] asks for a signed result, and adds what a human reader needs to the query.
 //
 // Only listed forms are translated, and every other one is an error: a query never gets another
-// meaning. The package is pure, and needs no resolver, so that network clients stay small. Read
-// node.go first, then query.go for the translation.
+// meaning. Inside the package an error is a panic, which parse.Catch recovers. The package is pure,
+// and needs no resolver, so that network clients stay small. The type of an expression is therefore
+// known only as far as its form shows it, and the type 0 means unknown.
+//
+// Read node.go first. An editor (editor.go) changes pieces of a statement in place, and a writer
+// (query.go) translates a whole one.
 package restate

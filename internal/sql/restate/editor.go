@@ -19,6 +19,7 @@ type editor struct {
 	edits []edit // the replacements, which do not overlap
 }
 
+// edit replaces the bytes [start, end) of the statement by a text.
 type edit struct {
 	start, end int
 	text       string
@@ -43,7 +44,8 @@ func (e *editor) text(at int) string {
 	return b.String() + e.Text[at:]
 }
 
-// keepNames gives an edited result column the name that its original text implies.
+// keepNames gives each edited result column without an alias the name that its original text
+// implies. The edit could otherwise change the name of the column.
 func (e *editor) keepNames() {
 	var starts []int
 	for _, d := range e.edits {

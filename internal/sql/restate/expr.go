@@ -11,7 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// term is a translated expression, which can stand beside any operator.
+// term is a translated expression. Its text has any parentheses that it needs to stand beside an
+// operator.
 type term struct {
 	text string
 	typ  types.Type // its type in PostgreSQL, as far as its form tells; 0: not known
@@ -85,6 +86,8 @@ func (w *writer) condition(x *parse.Expr) term {
 	return w.expr(x)
 }
 
+// expr translates an expression. A form that the switch does not translate is left to predicate,
+// which refuses the unknown ones.
 func (w *writer) expr(x *parse.Expr) term {
 	switch x.Op {
 	case parse.OpNull:
@@ -107,6 +110,7 @@ func (w *writer) expr(x *parse.Expr) term {
 		if !alias {
 			t = columnType(name)
 		}
+		// A schema before the table is dropped.
 		return term{identifiers(x.Names[max(len(x.Names)-2, 0):], "."), t}
 	case parse.OpStar:
 		table := identifiers(x.Names[max(len(x.Names)-1, 0):], "")
@@ -125,7 +129,8 @@ func (w *writer) expr(x *parse.Expr) term {
 		text, of := w.query(x.Query)
 		return term{"(" + text + ")", append(of, 0)[0]}
 	case parse.OpRow:
-		// ROW makes a value, and the other row decides the type of a quoted number.
+		// ROW(…) is a value of its own, which SQLite lacks. The type of a quoted number would
+		// depend on the row that this one is compared with.
 		if x.Text == "row" || slices.ContainsFunc(x.Args, isQuotedNumber) {
 			w.refuseForm(x)
 		}
@@ -147,14 +152,18 @@ func (w *writer) expr(x *parse.Expr) term {
 	return term{"(" + w.predicate(x) + ")", types.Bool}
 }
 
+// otherInstant gives the type of x AT TIME ZONE 'UTC' by the type of x.
 var otherInstant = map[types.Type]types.Type{
 	types.Timestamptz: types.Timestamp, types.Timestamp: types.Timestamptz,
 }
 
+// refuseForm refuses an expression, and quotes it in the error.
 func (w *writer) refuseForm(x *parse.Expr) {
 	parse.Refuse(x.Start, "", "%.60q is not supported", w.Text[x.Start:x.End])
 }
 
+// predicate translates a test such as EXISTS, BETWEEN, LIKE or IN, and refuses any other
+// expression.
 func (w *writer) predicate(x *parse.Expr) string {
 	not := when(x.Not || x.Op == parse.OpAll, " NOT")
 	switch {
@@ -169,6 +178,7 @@ func (w *writer) predicate(x *parse.Expr) string {
 	case x.Op == parse.OpBetween && x.Text == "":
 		return fill(0, "$1"+not+" BETWEEN $2 AND $3", w.compared(x.Args)...).text
 	case x.Op == parse.OpBetween:
+		// This is BETWEEN SYMMETRIC.
 		return fill(0, "$1"+not+" BETWEEN min($2, $3) AND max($2, $3)", w.compared(x.Args)...).text
 	case x.Op == parse.OpLike && x.Text == "like":
 		return not + fill(0, " like_case($1, $2, $3)", w.pattern(x.Args)...).text
@@ -182,6 +192,8 @@ func (w *writer) predicate(x *parse.Expr) string {
 	case x.Op == parse.OpIn:
 		return w.inList(not, x.Args)
 	}
+	// What remains is = ANY or <> ALL with an array. A literal array becomes an IN list. A
+	// parameter stays an array, which editor.spread expands if the node needs that.
 	array := x.Args[1]
 	for array.Op == parse.OpCast && array.Type.Array {
 		array = array.Args[0]
@@ -202,11 +214,13 @@ func (w *writer) inList(not string, list []*parse.Expr) string {
 	return terms[0].text + not + " IN (" + joined(terms[1:]) + ")"
 }
 
-// pattern returns the operands of LIKE, and its escape character.
+// pattern returns the operands of LIKE, followed by the backslash. That is the third term, and so
+// the escape character, unless the statement names one.
 func (w *writer) pattern(args []*parse.Expr) []term {
 	return append(w.terms(args), term{text: `'\'`})
 }
 
+// elements returns the elements of ARRAY[…] or of a quoted array, and refuses any other array.
 func (w *writer) elements(array *parse.Expr) (all []*parse.Expr) {
 	switch {
 	case array.Op == parse.OpArray && array.Query == nil:
@@ -233,7 +247,8 @@ var (
 
 func isQuotedNumber(x *parse.Expr) bool { return x.Op == parse.OpString && isNumber(x.Text) }
 
-// quotedNumber writes a quoted literal that meets a number.
+// quotedNumber writes a quoted literal that is compared with a number. It may be a decimal, or a
+// fraction such as '1%3'.
 func (w *writer) quotedNumber(x *parse.Expr) string {
 	if isRatio(x.Text) {
 		return "exact(" + quote(x.Text) + ")"
@@ -281,6 +296,7 @@ func (w *writer) binary(x *parse.Expr) term {
 		return fill(types.Text, "CAST(iif(typeof($1 ->> $2) IN ('text', 'null'), $1 ->> $2, "+
 			"$1 -> $2) AS text)", w.terms(x.Args)...)
 	case "~", "!~", "~*", "!~*":
+		// The flag s makes a dot match a newline, as it does in PostgreSQL.
 		flags := "'(?s" + when(strings.HasSuffix(x.Text, "*"), "i") + ")'"
 		return fill(types.Bool, "($1"+when(x.Text[0] == '!', " NOT")+" REGEXP ("+flags+" || $2))",
 			w.terms(x.Args)...)
@@ -289,6 +305,8 @@ func (w *writer) binary(x *parse.Expr) term {
 	return term{}
 }
 
+// arithmetic translates an arithmetic operator. plain is the template of the same operator in the
+// dialect juno, which serves unless the types of the operands need another.
 func (w *writer) arithmetic(x *parse.Expr, plain string) term {
 	left, right, adds := x.Args[0], x.Args[1], x.Text == "+" || x.Text == "-"
 	if adds && right.Op == parse.OpCast && right.Type.Name == "interval" {
@@ -317,6 +335,7 @@ func (w *writer) arithmetic(x *parse.Expr, plain string) term {
 	return fill(0, plain, a, b)
 }
 
+// choice translates CASE.
 func (w *writer) choice(x *parse.Expr) term {
 	var conditions []term
 	text := "CASE"
@@ -353,6 +372,8 @@ func commonType(terms []term) types.Type {
 	return 0
 }
 
+// cast translates a cast. Of the modifiers it supports only varchar(n) and numeric(p, s), whose
+// precision p is not checked.
 func (w *writer) cast(x *parse.Expr) term {
 	to, modifier := types.Named(x.Type.Name), x.Type.Modifier.Args
 	if to == 0 || to.Element() != 0 || x.Type.Array ||
@@ -369,7 +390,7 @@ func (w *writer) cast(x *parse.Expr) term {
 	return fill(to, "round($1, "+strconv.Itoa(append(modifier[1:], 0)[0])+")", t)
 }
 
-// convert writes an expression as a value of a type.
+// convert writes an expression as a value of a type, or refuses the conversion.
 func (w *writer) convert(x *parse.Expr, to types.Type) term {
 	t, word := w.expr(x), when(x.Op == parse.OpString, folded(x.Text))
 	switch {
@@ -381,6 +402,7 @@ func (w *writer) convert(x *parse.Expr, to types.Type) term {
 	case hasDate(to):
 		return w.asTime(x, t, word, to)
 	case hasDate(t.typ):
+		// A date or timestamp converts to none of the remaining types.
 	case isInteger(to) && (isInteger(t.typ) || t.typ == types.Bool):
 		return fill(to, "CAST($1 AS integer)", t)
 	case isInteger(to) && !strings.Contains(word, "."):

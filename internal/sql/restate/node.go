@@ -17,9 +17,11 @@ type Node uint8
 
 // The kinds of nodes.
 const (
-	Current         Node = iota
-	WithoutClock         // release eb8a9c4
-	WithoutSettings      // release ddd072e, and the one before it
+	Current Node = iota
+	// WithoutClock is release 0.3.0, which has settings but does not accept the caller's clock.
+	WithoutClock
+	// WithoutSettings is releases 0.1.0 and 0.2.0, which accept no settings.
+	WithoutSettings
 )
 
 // Refuser returns the kind of node that an error comes from, if it is the refusal of a prefix, and
@@ -77,6 +79,7 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 		refuse(-1, "a query within a scope")
 	}
 	checkZone(s, args)
+	// The statement is in the dialect juno already.
 	if s.Profile.SQLiteTokens {
 		checkCasts(s)
 		return s, nil
@@ -101,8 +104,8 @@ func checkCasts(s *parse.Statement) {
 
 const upgradeHint = "upgrade the nodes"
 
-// tooOld adds to a refusal that it is due to the release of the nodes, since the manual does have
-// the refused form.
+// tooOld adds to a refusal that it is due to the release of the nodes, because the manual lists the
+// refused form as supported.
 func tooOld(err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok {

@@ -9,10 +9,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Translation is a query in the dialect juno, in forms that release ddd072e had.
+// Translation is a query in the dialect juno. It uses the forms of release 0.2.0 where it can.
 type Translation struct {
 	Text string // without a prefix
-	// Types has the types of the first columns in PostgreSQL, 0 where they are not known.
+	// Types has PostgreSQL's types of the columns before the first *, with 0 where one is not
+	// known.
 	Types []types.Type
 }
 
@@ -43,6 +44,7 @@ type writer struct {
 
 func refuse(at int, what string) { parse.Refuse(at, "", "%s is not supported", what) }
 
+// when returns the text if the condition holds, and otherwise "".
 func when(condition bool, text string) string {
 	if condition {
 		return text
@@ -61,7 +63,8 @@ func identifiers(names []parse.Ident, separator string) string {
 	return strings.Join(all, separator)
 }
 
-// columnList returns the names in parentheses, and gives them the types of a query.
+// columnList returns the names in parentheses, or "" if there are none. It notes in w.named that
+// they have the given types.
 func (w *writer) columnList(names []parse.Ident, of []types.Type) string {
 	for i, t := range of[:min(len(of), len(names))] {
 		w.named[names[i].Text] = t
@@ -69,6 +72,8 @@ func (w *writer) columnList(names []parse.Ident, of []types.Type) string {
 	return when(len(names) > 0, "("+identifiers(names, ", ")+")")
 }
 
+// query translates a query, and returns the types of its first columns as Translation.Types has
+// them. So do body, selection and results.
 func (w *writer) query(q *parse.Query) (string, []types.Type) {
 	var with []string
 	for _, c := range q.With {
@@ -95,7 +100,8 @@ func (w *writer) query(q *parse.Query) (string, []types.Type) {
 	return text, of
 }
 
-// count writes the number of LIMIT or OFFSET. SQLite takes a negative one for none.
+// count writes the number of a LIMIT, an OFFSET or a frame's bound, or none if that is absent or
+// NULL. It refuses a number with a sign, because SQLite takes a negative limit for no limit.
 func (w *writer) count(x *parse.Expr, none string) string {
 	switch {
 	case x == nil || x.Op == parse.OpNull:
@@ -125,8 +131,9 @@ func isIndexed(b *parse.Body) bool {
 		!slices.ContainsFunc(b.Select.Results, hides)
 }
 
-// order writes ORDER BY. A column of keys gets no NULLS FIRST or NULLS LAST, so that the node still
-// reads the table in its order.
+// order writes ORDER BY with an explicit position of NULL, because the dialects have opposite
+// defaults. If indexed is set, a column of keys gets none, so that the node can still read the
+// table in its order without sorting.
 func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	var all []string
 	for _, t := range terms {
@@ -186,6 +193,7 @@ func (w *writer) body(b *parse.Body) (text string, of []types.Type) {
 	if b.Right.SetOp != "" {
 		right = "SELECT * FROM (" + right + ")"
 	}
+	// The type of a column is known only if both operands agree on it.
 	for i := range min(len(of), len(others)) {
 		if of[i] != others[i] {
 			of[i] = 0
@@ -194,6 +202,7 @@ func (w *writer) body(b *parse.Body) (text string, of []types.Type) {
 	return text + " " + b.SetOp + when(b.All, " ALL") + " " + right, of
 }
 
+// selection translates one SELECT. at is its offset.
 func (w *writer) selection(c *parse.Select, at int) (string, []types.Type) {
 	if c.DistinctOn != nil || c.GroupDistinct || len(c.Results) == 0 {
 		refuse(at, "this form of SELECT")
@@ -204,6 +213,8 @@ func (w *writer) selection(c *parse.Select, at int) (string, []types.Type) {
 		from = append(from, w.source(s))
 		for ; s.Join != ""; s = s.Left {
 			merged := s.Natural || s.Using != nil
+			// SQLite gives a comma the same precedence as JOIN, so such a join would take the items
+			// before the comma as its left side.
 			if i > 0 && (merged || s.Join == "RIGHT" || s.Join == "FULL") {
 				refuse(s.Start, "this join after a comma")
 			}
@@ -224,6 +235,8 @@ func (w *writer) selection(c *parse.Select, at int) (string, []types.Type) {
 	return text + when(len(windows) > 0, " WINDOW "+strings.Join(windows, ", ")), of
 }
 
+// results translates the result columns, and names them as PostgreSQL does. merges says that a join
+// has USING or NATURAL, for which SQLite's * has another order of columns.
 func (w *writer) results(results []parse.Result, merges bool) (_ string, of []types.Type) {
 	var all []string
 	starred := false
@@ -284,6 +297,7 @@ func (w *writer) source(s *parse.Source) (text string) {
 	return text + " AS " + alias
 }
 
+// moment translates what follows AS OF, which is a log index or a time.
 func (w *writer) moment(a *parse.AsOf) string {
 	t := w.expr(a.Moment)
 	switch {
@@ -334,6 +348,7 @@ func (w *writer) tableCall(s *parse.Source) string {
 		when(s.Alias == nil, " AS "+name)
 }
 
+// tableCalls lists the functions in FROM that are translated, besides those named verify_….
 var tableCalls = strings.Fields(`generate_series json_each json_tree statement trial accounts
 	currencies trial_balance`)
 

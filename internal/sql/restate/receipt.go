@@ -7,9 +7,10 @@ import (
 	"juno/internal/query"
 )
 
-// Receipt gets the receipt of a query for a human reader. If the query has warnings, it is asked
-// again with them as comments, so that the nodes sign them and verifiers of every release show
-// them. Programs must not use Receipt: they compare the statement, and need it back unchanged.
+// Receipt gets the receipt of a query, which is its result signed by the nodes, for a human reader.
+// If the query has warnings, it is asked again with them as comments, so that the nodes sign them
+// and verifiers of every release show them. Programs must not use Receipt: they compare the
+// statement, and need it back unchanged.
 func Receipt(
 	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
 ) (*juno.QueryReceipt, error) {
@@ -26,7 +27,9 @@ func Receipt(
 	if comments == "" {
 		return r, nil
 	}
-	if r.Settings["scope"] == "" { // a limited client cannot name another's entry
+	// The second query reads at the same entry as the first, unless it has a scope: a client that
+	// is limited to some accounts may not name another client's entry.
+	if r.Settings["scope"] == "" {
 		q.At = r.At
 	}
 	_, start, _ := query.Cut(q.Text) // the query has been answered, so its prefix is valid

@@ -10,8 +10,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Times are written with SQLite's functions, in UTC: see checkZone.
+// This file translates dates and times into SQLite's functions. Those compute in UTC, so checkZone
+// refuses a statement whose result may depend on another time zone.
 
+// clockWord translates a keyword such as current_date.
 func clockWord(x *parse.Expr) term {
 	t, known := map[string]term{
 		"current_timestamp": {"now()", types.Timestamptz},
@@ -49,6 +51,7 @@ func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term 
 	return fill(to, "instant($1)", t)
 }
 
+// truncations has the templates of date_trunc, by unit.
 var truncations = map[string]string{
 	"second": "strftime('%Y-%m-%dT%H:%M:%S', $1)", "minute": "strftime('%Y-%m-%dT%H:%M', $1)",
 	"hour": "strftime('%Y-%m-%dT%H:00', $1)", "day": "date($1)",
@@ -59,6 +62,7 @@ var truncations = map[string]string{
 
 const secondFraction = " + exact('0' || substr(strftime('%f', $1), 3))"
 
+// extractions has the templates of extract, by field.
 var extractions = map[string]string{
 	"year": part("Y"), "month": part("m"), "day": part("d"), "hour": part("H"),
 	"minute": part("M"), "second": part("S") + secondFraction, "epoch": part("s") + secondFraction,
@@ -68,6 +72,8 @@ var extractions = map[string]string{
 
 func part(directive string) string { return "CAST(strftime('%" + directive + "', $1) AS integer)" }
 
+// timePatterns converts the patterns of to_char to the directives of strftime. A percent sign
+// becomes a character that toChar refuses.
 var timePatterns = strings.NewReplacer("YYYY", "%Y", "IYYY", "%G", "HH24", "%H", "DDD", "%j",
 	"MM", "%m", "DD", "%d", "MI", "%M", "SS", "%S", "IW", "%V", "ID", "%u", "%", "?")
 
@@ -110,6 +116,8 @@ func (w *writer) unit(x *parse.Expr, templates map[string]string) string {
 
 func (w *writer) extract(x *parse.Expr) term {
 	template, of := w.unit(x, extractions), x.Args[1]
+	// A translation has no values of the type interval, so the epoch of a difference of two times
+	// becomes the difference of their epochs.
 	if template == extractions["epoch"] && of.Op == parse.OpBinary && of.Text == "-" &&
 		isTime(of.Args[1]) {
 		return fill(0, "($1) - ($2)", fill(0, template, w.expr(of.Args[0])),
@@ -118,6 +126,8 @@ func (w *writer) extract(x *parse.Expr) term {
 	return fill(0, template, fill(0, "instant($1)", w.expr(of)))
 }
 
+// toChar translates to_char of a date or timestamp, if its template is a literal that has only
+// timePatterns and punctuation.
 func (w *writer) toChar(x *parse.Expr) term {
 	if len(x.Args) != 2 || x.Args[1].Op != parse.OpString {
 		w.refuseForm(x)

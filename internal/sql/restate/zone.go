@@ -22,6 +22,7 @@ var (
 
 func isUTC(zone string) bool { return slices.Contains(utcNames, strings.ToLower(zone)) }
 
+// isLocalTime reports whether a text looks like a time whose meaning depends on the time zone.
 func isLocalTime(text string) bool {
 	_, named := namedDays[folded(text)]
 	return named || beginsWithDate.MatchString(text) && !endsWithOffset.MatchString(text)
@@ -55,13 +56,14 @@ func checkZone(s *parse.Statement, args []juno.Arg) {
 
 func inUTC(s *parse.Statement) bool { return isUTC(cmp.Or(s.Settings.TimeZone, "utc")) }
 
-// needUTC refuses a statement that has another time zone.
+// needUTC refuses a statement whose time zone is not UTC. at is the offset for the error.
 func needUTC(s *parse.Statement, at int) {
 	if !inUTC(s) {
 		parse.Refuse(at, "", "the time zone %.40s is not supported", s.Settings.TimeZone)
 	}
 }
 
+// isLocal reports whether the value of an expression may depend on the time zone.
 func isLocal(x *parse.Expr) bool {
 	switch x.Op {
 	case parse.OpString:

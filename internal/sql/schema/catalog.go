@@ -31,8 +31,8 @@ var relations = sync.OnceValue(func() map[string]*Table {
 func Relation(schema, name string) *Table { return relations()[schema+"."+name] }
 
 // CatalogType returns the type as which a catalog column is read, given the name of its type in
-// pg_type. If Juno lacks that type, the result is text or an array of texts, and declared is the
-// oid of the original type.
+// pg_type. If Juno lacks that type or it is a pseudo-type, the result is text or an array of texts,
+// and declared is the oid of the original type.
 func CatalogType(name string) (t types.Type, declared uint32) {
 	switch t = types.Named(name); {
 	case t != 0 && t.Category() != 'P':

@@ -3,8 +3,8 @@
 // There are three kinds: the ledger's own tables, the tables of contracts, and the relations of
 // PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway
 // can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
-// db/sql generates from their implementations; releases.txt says which release added each
-// column. Callers must not modify the descriptions. Read schema.go first.
+// db/sql generates from their implementations; releases.txt says which release added each column.
+// Callers must not modify the descriptions. Read schema.go first.
 package schema
 
 import (

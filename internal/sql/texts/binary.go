@@ -41,6 +41,7 @@ func binaries() list {
 	)
 }
 
+// digest returns the SQL function of a hash. A result of the type text is in hexadecimal.
 func digest(newHash func() hash.Hash) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		h := newHash()
@@ -61,6 +62,7 @@ func encode(c *types.Call, a []value) (value, error) {
 		}
 		return types.Str(hex.EncodeToString([]byte(s))), nil
 	case "base64":
+		// PostgreSQL ends a line after 76 characters, which encode 57 bytes.
 		const lineBytes = 57
 		for ; len(s) >= lineBytes; s = s[lineBytes:] {
 			b.add(base64.StdEncoding.EncodeToString([]byte(s[:lineBytes])) + "\n")
@@ -109,6 +111,7 @@ func decodeBase64(s string) (value, error) {
 	return null, invalid("invalid base64 sequence")
 }
 
+// convert implements convert_to and convert_from. The only encoding is UTF-8, so the bytes stay.
 func convert(c *types.Call, a []value) (value, error) {
 	s := a[0].Text
 	switch strings.ToLower(a[1].Text) {
@@ -138,6 +141,7 @@ func getByte(_ *types.Call, a []value) (value, error) {
 func randomUUID(*types.Call, []value) (value, error) {
 	var id [16]byte
 	_, _ = rand.Read(id[:]) // it never fails
+	// These bits are the version and the variant of RFC 4122.
 	id[6], id[8] = id[6]&0x0f|0x40, id[8]&0x3f|0x80
 	return uuidOf(id), nil
 }

@@ -124,6 +124,7 @@ func advance(s string, n int64) int {
 	return len(s)
 }
 
+// readName reads the type name, which cuts a text to nameBytesMax at the start of a character.
 func readName(s string) (types.Value, error) {
 	if len(s) > nameBytesMax {
 		end := nameBytesMax
@@ -151,6 +152,7 @@ func NameSubscript() *types.Signature {
 	}
 }
 
+// readChar reads the type "char": an octal escape, or else the first byte.
 func readChar(s string) (types.Value, error) {
 	if b, ok := octalEscape(s, '7'); ok && len(s) == 4 {
 		return charOf(b)
@@ -207,6 +209,8 @@ func decodeHex(s string) (types.Value, error) {
 	}
 }
 
+// decodeEscape reads the escape format of bytea, in which a backslash begins three octal digits or
+// is doubled.
 func decodeEscape(s string) (types.Value, error) {
 	out := make([]byte, 0, len(s))
 	for s != "" {

@@ -54,6 +54,7 @@ type builder struct {
 	err  error
 }
 
+// add appends a text. It counts twice the length, because the buffer grows by doubling.
 func (b *builder) add(s string) {
 	if b.err != nil {
 		return
@@ -129,6 +130,7 @@ func countNulls(nulls bool) types.Scalar {
 	}
 }
 
+// stringAgg is the state of string_agg. started says that it has had a text, which may be empty.
 type stringAgg struct {
 	text    strings.Builder
 	started bool

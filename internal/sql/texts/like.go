@@ -28,6 +28,7 @@ func predicate(symbol string, f types.Scalar) *overloads {
 		is(types.Bool, f, types.Name, text).is(types.Bool, f, types.Bpchar, text)
 }
 
+// likeOperator returns LIKE, or ILIKE if fold is set. If want is false, it returns the negation.
 func likeOperator(fold, want bool) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		s, pattern := a[0].Text, a[1].Text
@@ -66,6 +67,7 @@ func like(c *types.Call, s, pattern string) (bool, error) {
 			}
 		}
 		if strings.HasPrefix(pattern, "%") {
+			// In a run of % and _, each _ takes one character, and the % signs act as one.
 			rest := strings.TrimLeft(pattern, "%_")
 			for range strings.Count(pattern[:len(pattern)-len(rest)], "_") {
 				if s == "" {
@@ -76,6 +78,7 @@ func like(c *types.Call, s, pattern string) (bool, error) {
 			if rest == "" {
 				return true, nil
 			}
+			// The rest needs a character. A lone backslash is not a mismatch, but the error below.
 			if pattern, retryText, retryPattern = rest, s, rest; s == "" && rest != `\` {
 				return false, nil
 			}
@@ -90,6 +93,7 @@ func like(c *types.Call, s, pattern string) (bool, error) {
 		case retryPattern == "":
 			return false, nil
 		default:
+			// After a mismatch, the last % takes one more character.
 			retryText = retryText[u.offset(retryText, 1):]
 			s, pattern = retryText, retryPattern
 		}
@@ -99,6 +103,7 @@ func like(c *types.Call, s, pattern string) (bool, error) {
 
 const longEscape = "invalid escape string: it must be empty or one character"
 
+// likeEscape rewrites a pattern with the escape character a[1] as one with the backslash.
 func likeEscape(c *types.Call, a []value) (value, error) {
 	u, pattern, escape := unitsOf(c), a[0].Text, a[1].Text
 	if u.count(escape) > 1 {
@@ -132,6 +137,7 @@ func similarTo(c *types.Call, a []value) (value, error) {
 	if utf8.RuneCountInString(escape) > 1 {
 		return null, badEscape(longEscape)
 	}
+	// marks are the translations of the first and the second escaped quotation mark.
 	b, marks, set := builder{call: c}, []string{"){1,1}?(", "){1,1}(?:"}, brackets{}
 	b.add("^(?:")
 	for escaped := false; pattern != ""; {
@@ -169,6 +175,7 @@ type brackets struct {
 	read  string // "[" or "[^" while a closing bracket would be a member; then "x"
 }
 
+// step takes the next character of a bracket expression, and returns its translation.
 func (b *brackets) step(one string) string {
 	switch {
 	case b.depth == 0:

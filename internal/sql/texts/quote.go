@@ -157,6 +157,7 @@ func (f *formatter) specifier() {
 	for f.take("-") {
 		left = true
 	}
+	// With *, an argument gives the width. Until that is read below, width holds its position.
 	indirect, width := f.take("*"), 0
 	if indirect {
 		width = f.position()
@@ -193,6 +194,7 @@ func (f *formatter) specifier() {
 	}
 }
 
+// width returns the argument at a position as a width. NULL counts as 0.
 func (f *formatter) width(position int) int {
 	s, isNull := f.argument(position)
 	if isNull {

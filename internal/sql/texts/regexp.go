@@ -79,6 +79,7 @@ func newScan(c *types.Call, a []value, flags string) *scan {
 	return s
 }
 
+// forgetLarge removes the expression from the call's cache if it has grown too large.
 func (s *scan) forgetLarge() {
 	const cachedBytesMax = 64 << 10
 	if s.expression != nil && s.expression.Bytes() > cachedBytesMax {
@@ -86,7 +87,8 @@ func (s *scan) forgetLarge() {
 	}
 }
 
-// from makes the search begin at a character position, counted from 1.
+// from makes the search begin at a character position, counted from 1. The position right after the
+// last character can still have an empty match. A later one finds nothing.
 func (s *scan) from(position int64) *scan {
 	s.at = advance(s.text, position-1)
 	if s.at == len(s.text) && position-1 > int64(utf8.RuneCountInString(s.text)) {
@@ -95,6 +97,7 @@ func (s *scan) from(position int64) *scan {
 	return s
 }
 
+// next finds the next match. After an empty match it skips one character, so that it advances.
 func (s *scan) next() (found bool) {
 	if s.err != nil || s.at > len(s.text) {
 		return false
@@ -165,6 +168,8 @@ type options struct {
 	err  error
 }
 
+// number returns argument i, or standard if that is absent. A value below least is an error, and so
+// is a value above 1 for the argument named end.
 func (o *options) number(i int, name string, standard, least int64) int64 {
 	if i >= len(o.args) {
 		return standard
@@ -190,6 +195,8 @@ func (o *options) scan(c *types.Call, i int) *scan {
 	return newScan(c, o.args, flags)
 }
 
+// matchOperator returns a function that reports whether a pattern matches, or the opposite if want
+// is false. A third argument, as regexp_like has it, replaces flags.
 func matchOperator(flags string, want bool) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		var s *scan
@@ -289,6 +296,7 @@ func regexpMatches(c *types.Call, a []value) (types.Iterator, error) {
 // regexpFields returns the fields of a text between the matches of a pattern. It ignores an empty
 // match at either end of the text or directly after another match.
 func regexpFields(c *types.Call, a []value) (types.Iterator, error) {
+	// start is where the next field begins, or -1 after the last field.
 	s, start := (&options{args: a}).scan(c, 2), 0
 	return func() ([]value, error) {
 		if start < 0 {
@@ -316,6 +324,7 @@ func regexpReplace(c *types.Call, a []value) (value, error) {
 	if o.err != nil {
 		return null, o.err
 	}
+	// n selects the match that is replaced, and 0 means all. An explicit n overrides the flag g.
 	if len(o.args) < 5 && strings.Contains(flags, "g") {
 		n = 0
 	}

@@ -54,6 +54,8 @@ func collected(f source) types.Scalar {
 		if next == nil || err != nil {
 			return null, err
 		}
+		// itemBytes is the memory that is counted for an item, and encodedBytes about what an item
+		// adds to the array's encoding besides its text.
 		const itemBytes, encodedBytes = 192, 12
 		var items []value
 		for size := 0; size <= types.TextBytesMax; {
@@ -73,6 +75,8 @@ func collected(f source) types.Scalar {
 	}
 }
 
+// fields is the source of string_to_array. A NULL separator splits the text into characters, and an
+// empty one does not split it. A field that equals the third argument becomes NULL.
 func fields(_ *types.Call, a []value) (types.Iterator, error) {
 	if a[0].IsNull() {
 		return nil, nil

@@ -154,6 +154,7 @@ func character(_ *types.Call, a []value) (value, error) {
 
 func toHex(c *types.Call, a []value) (value, error) {
 	n := uint64(a[0].Int)
+	// A negative integer has 32 bits in two's complement, and a bigint 64.
 	if c.Args[0] == integer && a[0].Int == int64(int32(n)) {
 		n = uint64(uint32(n))
 	}
@@ -315,6 +316,7 @@ func translate(c *types.Call, a []value) (value, error) {
 	if err := c.Borrow(len(a[1].Text)*entryBytes + len(a[0].Text)*utf8.UTFMax); err != nil {
 		return null, err
 	}
+	// into maps a character to its replacement, or to -1, which makes strings.Map drop it.
 	into, to := map[rune]rune{}, a[2].Text
 	for _, from := range a[1].Text {
 		r, size := utf8.DecodeRuneInString(to)

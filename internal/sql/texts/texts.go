@@ -1,11 +1,13 @@
 // Package texts implements the string types of SQL, bytea and uuid, with their functions.
 //
-// Every result is the same as in PostgreSQL 15 with the locale C.UTF-8: texts are ordered bytewise,
-// and case and character classes follow Unicode. Regular expressions come from package regex. A
-// function whose running time or result can be much larger than its arguments charges the budget of
-// the statement before it does the work.
+// The results are meant to be the same as in PostgreSQL 15 with the locale C.UTF-8: texts are
+// ordered bytewise, and case and character classes follow Unicode. Rare forms are refused as not
+// supported. Regular expressions come from package regex. A function whose running time or result
+// can be much larger than its arguments charges the budget of the statement (types.Budget): Work
+// counts time, Borrow and Keep count memory, and Reserve also checks the size limit of a value.
 //
-// Read texts.go first: it has the builder with which the other files list their functions.
+// Most files begin with a list of their SQL functions, followed by their implementations. In those,
+// c is the call and a has the arguments. Read texts.go first: it has the builder of those lists.
 package texts
 
 import (

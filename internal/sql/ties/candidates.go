@@ -30,6 +30,7 @@ type candidates struct {
 	first  int   // the column of the first added key
 }
 
+// edit replaces the bytes [start, end) of a statement by a text.
 type edit struct {
 	start, end int
 	text       string
@@ -61,7 +62,8 @@ func parseNumbered(text string) (*parse.Statement, error) {
 	return parse.Parse(apply(text, edits...), nil)
 }
 
-// flatten joins the clauses inside and outside of the parentheses around a query.
+// flatten returns the query inside any parentheses, with the ORDER BY, LIMIT and OFFSET from both
+// inside and outside of them.
 func flatten(q *parse.Query) parse.Query {
 	if q.Body.Query == nil {
 		return *q
@@ -72,6 +74,8 @@ func flatten(q *parse.Query) parse.Query {
 	return in
 }
 
+// newCandidates rewrites the query q, which is parsed as s and has the given result columns. The
+// error is an ErrOrder if it cannot.
 func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*candidates, error) {
 	c, top := &candidates{Statement: s, query: q}, flatten(s.Query)
 	edits, err := c.liftLimits(top)
@@ -84,7 +88,8 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 			c.shown = append(c.shown, i)
 			continue
 		}
-		// Another column would make more rows distinct.
+		// The key has to be added to the results. That needs a plain SELECT, and a key that means
+		// the same there. After DISTINCT, a further column would make more rows distinct.
 		if list == nil || len(list.Results) == 0 || hidesLaterColumn(s, list, term.Expr) ||
 			list.Distinct && s.Profile.LooseNames && !selects(s, list, term.Expr) {
 			return nil, undecided("an ORDER BY whose keys are not selected")
@@ -120,7 +125,8 @@ func hidesLaterColumn(s *parse.Statement, list *parse.Select, key *parse.Expr) (
 	return found
 }
 
-// liftLimits sets c.offset, and returns the edits that bring back the rows around the result.
+// liftLimits sets c.offset, and returns the edits that raise the LIMIT to searchedRows and lower
+// the OFFSET to 0.
 func (c *candidates) liftLimits(top parse.Query) (edits []edit, err error) {
 	// The expression e stays in the text, because an unused argument is an error.
 	replace := func(e *parse.Expr, n int) {
@@ -139,6 +145,7 @@ func (c *candidates) liftLimits(top parse.Query) (edits []edit, err error) {
 		return edits, nil
 	}
 	replace(e, 0)
+	// The OFFSET must be a literal, or a parameter whose argument gives the number.
 	number := source(c.Statement, e)
 	for i, a := range c.query.Args {
 		if e.Op != parse.OpParam || e.Number != i+1 && a.Name != e.Text[1:] {
@@ -198,7 +205,8 @@ func (c *candidates) open(run Runner) (juno.Rows, error) {
 	return nil, undecided("an ORDER BY whose keys are not selected")
 }
 
-// sortKey returns a function that gives tied candidates the same text.
+// sortKey returns a function that gives tied candidates the same text. It also sets c.first from
+// the columns of the candidates.
 func (c *candidates) sortKey(columns []juno.Column) func([]juno.Value) string {
 	// The added columns need not be last: after a *, the columns of later releases follow them.
 	for i, column := range columns {

@@ -1,10 +1,15 @@
 // Package ties decides whether recorded rows are a valid result of a query, whichever plan has
-// produced them.
+// produced them. The rows come from a receipt, which is a query's result that nodes have signed,
+// and which a later release may have to verify with another plan.
 //
 // Rows are tied if the top-level ORDER BY does not tell them apart; without one, all are. Tied rows
 // may come in any order, and a top-level LIMIT or OFFSET may keep any of them. Their values must be
-// equal byte for byte. The package needs only the statement and a ledger that runs it. Read
-// compare.go first.
+// equal byte for byte. The candidates of a query are its rows without that LIMIT and OFFSET, among
+// which the recorded rows are sought.
+//
+// If the rows differ, but the order of rows could explain that elsewhere in the statement, the
+// comparison is undecided and returns [ErrOrder]. The package needs only the statement and a ledger
+// that runs it. Read compare.go first.
 package ties
 
 import (
@@ -32,6 +37,7 @@ const (
 // ErrOrder means that a difference may come from the order in which a plan reads rows.
 var ErrOrder = errors.New("verify it with the release that signed it")
 
+// undecided returns an ErrOrder. cause names the part of the statement that depends on the order.
 func undecided(cause string) error {
 	return fmt.Errorf("the rows differ, but another plan can change the result of %s; %w", cause,
 		ErrOrder)
@@ -81,7 +87,8 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 }
 
 // compare checks recorded rows against the candidates. The caller has checked that the query
-// returns as many rows.
+// returns as many rows. Rows that match only approximately are not accepted, but leave the
+// comparison undecided.
 func (c *candidates) compare(run Runner, recorded [][]juno.Value) (Verdict, error) {
 	found, err := c.include(run, recorded, exactly)
 	if found {
@@ -97,8 +104,9 @@ func (c *candidates) compare(run Runner, recorded [][]juno.Value) (Verdict, erro
 	return Different, err
 }
 
-// include reports whether each recorded row is among the candidates that are tied with the one at
-// its position. No candidate stands for two rows.
+// include reports whether each recorded row is among the candidates that are tied with the
+// candidate at its position. No candidate stands for two rows. Rows are equal if encode gives them
+// the same text.
 func (c *candidates) include(
 	run Runner, recorded [][]juno.Value, encode func([]juno.Value) string,
 ) (bool, error) {
@@ -114,7 +122,11 @@ func (c *candidates) include(
 		relevant[texts[i]] = true
 	}
 	keyOf, group := c.sortKey(rows.Columns()), ""
-	surplus, missing := map[string]int{}, 0 // candidates minus recorded rows, within the tied group
+	// The candidates are read in groups of tied rows. surplus counts, for each text, the group's
+	// candidates minus its recorded rows so far. missing counts the recorded rows that still lack a
+	// candidate, which must come before the group ends. i is the position in the result, and is
+	// negative for the rows that OFFSET skips.
+	surplus, missing := map[string]int{}, 0
 	for i := -c.offset; i < len(recorded) || missing > 0; i++ {
 		row, ok := rows.Next()
 		if !ok && i+c.offset >= searchedRows {

@@ -41,7 +41,8 @@ func Note(r *juno.QueryReceipt) string {
 }
 
 // dependence names a part of a statement in which the order of tied rows can decide values, or
-// returns "". It knows no unique keys, and it never decides whether rows are accepted.
+// returns "". It knows no unique keys, so it may name a part that has no ties. Its result only
+// selects a message, and never makes rows acceptable.
 func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause string) {
 	top := flatten(s.Query)
 	note := func(found bool, what string) {
@@ -125,6 +126,7 @@ func readsAnyRow(s *parse.Statement, args []juno.Arg, warnings []string) bool {
 	}
 	resolved, err := resolve.Statement(s,
 		resolve.Options{Args: resolve.Arguments(args), Rules: juno.RulesVersion()})
+	// With WarningsMax warnings, the one about tied rows may have been dropped.
 	return err == nil &&
 		(resolved.AnyRow || resolved.ExtremeRow && len(warnings) >= types.WarningsMax)
 }
@@ -146,13 +148,15 @@ func sortsResults(s *parse.Statement, q *parse.Query) bool {
 	return true
 }
 
-// sorts reports whether an expression is a sort key or a constant.
+// sorts reports whether an expression is a sort key or a constant. The operators up to OpParam are
+// the literals and the parameters.
 func sorts(s *parse.Statement, order []parse.OrderTerm, e *parse.Expr) bool {
 	return e.Op <= parse.OpParam || slices.ContainsFunc(order, func(t parse.OrderTerm) bool {
 		return source(s, t.Expr) == source(s, e)
 	})
 }
 
+// selects reports whether an expression, as it is written, is among the results.
 func selects(s *parse.Statement, list *parse.Select, e *parse.Expr) bool {
 	return slices.ContainsFunc(list.Results, func(r parse.Result) bool {
 		return source(s, r.Expr) == source(s, e)

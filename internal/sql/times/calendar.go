@@ -100,6 +100,8 @@ func byOffset(sign int64) func(*types.Env, Interval, int64) (int64, error) {
 	}
 }
 
+// truncationUnit returns the unit of date_trunc that a name means. The fields that only extract has
+// are unknown here, and the fields of a zone are known but not supported.
 func truncationUnit(name string, t types.Type) (unit, error) {
 	switch u := unitOf(name); {
 	case u == 0 || u >= epochUnit:
@@ -140,6 +142,7 @@ func truncate(z *time.Location, t types.Type, name string, at int64) (int64, err
 		start -= int64(isoWeekday(civil(local))-1) * microsPerDay
 	} else if u > weekUnit {
 		year, month, _ := civil(local).Date()
+		// The period is counted in months since the year 0, from the month origin on.
 		var origin int64
 		if u >= centuryUnit { // these begin with a year that ends in 1
 			origin = 12
@@ -153,6 +156,7 @@ func truncate(z *time.Location, t types.Type, name string, at int64) (int64, err
 // isoWeekday counts from Monday, 1, to Sunday, 7.
 func isoWeekday(t time.Time) int { return (int(t.Weekday())+6)%7 + 1 }
 
+// dateBin returns the start of the period with at, among the periods of length stride from origin.
 func dateBin(stride Interval, at, origin int64) (int64, error) {
 	micros, fits := addProduct(stride.Micros, int64(stride.Days), microsPerDay)
 	switch {
@@ -198,6 +202,7 @@ func age(z *time.Location, later, earlier int64) (Interval, error) {
 	return newInterval(int64(months), int64(days), micros)
 }
 
+// series returns generate_series for a kind of timestamp.
 func series(k kind[int64]) *types.Signature {
 	rows := func(c *types.Call, args []types.Value) (types.Iterator, error) {
 		at, errStart := readInstant(args[0])
@@ -212,6 +217,7 @@ func series(k kind[int64]) *types.Signature {
 		}
 		var row [1]types.Value
 		return func() (_ []types.Value, err error) {
+			// row is NULL only before the first row, which is the start itself.
 			if !row[0].IsNull() {
 				at, err = shift(zoneOf(c.Env, k.t), at, step)
 			}

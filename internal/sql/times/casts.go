@@ -50,6 +50,7 @@ func casts() (all []*types.Cast) {
 // conversionFunctions returns date(x) and the other casts in the form of a call.
 func conversionFunctions() []*types.Signature {
 	implicit, explicit := conversions()
+	// precision returns a function such as time(x, 3), which rounds x to so many decimal places.
 	precision := func(t types.Type, modify modifier) *types.Signature {
 		return scalar(t.Name(), t, func(c *types.Call, args []types.Value) (types.Value, error) {
 			if p := args[1].Int; p < 0 || p > 6 {

@@ -55,6 +55,7 @@ func zoneOf(e *types.Env, t types.Type) *time.Location {
 	return time.UTC
 }
 
+// output returns the text form of a date or a timestamp. The year 0 is printed as 0001 BC.
 func output(e *types.Env, t types.Type, v types.Value) (string, error) {
 	at, err := readInstant(v)
 	if err != nil || !finite(at) || t == types.Date && at >= year1 {

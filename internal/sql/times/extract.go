@@ -74,6 +74,7 @@ func (q quantity) numeric(p *types.Profile) (types.Value, error) {
 	}
 	var s string
 	if n, fits := addProduct(q.part, q.whole, q.per); fits && n >= 0 && q.per != microsPerDay {
+		// per is a power of ten. Adding it and cutting off its 1 pads the fraction with zeros.
 		s = strconv.FormatInt(n/q.per, 10) + "." + strconv.FormatInt(q.per+n%q.per, 10)[1:]
 	} else {
 		sum := big.NewRat(q.part, q.per)
@@ -101,6 +102,7 @@ func (q quantity) scale() int {
 	return scale
 }
 
+// extract returns the field of a value of type t that a name means.
 func extract(e *types.Env, t types.Type, name string, v types.Value) (quantity, error) {
 	u := unitOf(name)
 	if u == 0 && isKeyword(strings.ToLower(name)) {
@@ -129,7 +131,8 @@ func extract(e *types.Env, t types.Type, name string, v types.Value) (quantity, 
 	return q, err
 }
 
-// clockField returns a field of a time of day, or of the time of an interval.
+// clockField returns a field of a time of day, or of the time of an interval, and whether u is such
+// a field.
 func clockField(u unit, micros int64) (quantity, bool) {
 	seconds, fraction := micros/microsPerSecond%60, micros%microsPerSecond
 	switch u {
@@ -191,6 +194,7 @@ func instantField(
 	}
 	if !finite(at) { // only the fields that grow with time have a value
 		grows := yearUnit <= u && u <= millenniumUnit || u == epochUnit || u >= isoyearUnit
+		// The shift and the bit give the sign of at: -1 or 1.
 		return quantity{infinite: int(at>>63) | 1, null: !grows}, true, nil
 	}
 	offset := offsetAt(z, at)

@@ -24,7 +24,9 @@ type literal struct {
 	// part was read as the number of the month.
 	separated, monthFirst bool
 
-	micros   int64 // since midnight
+	// micros is the time of day, meridiem is "am", "pm" or empty, and weekday says that the text
+	// has the name of a day, which is ignored.
+	micros   int64
 	hasClock bool
 	meridiem string
 	weekday  bool
@@ -34,6 +36,7 @@ type literal struct {
 	hasOffset bool
 }
 
+// commaFraction matches a decimal comma after the seconds, which the dialect juno accepts.
 var commaFraction = pattern(`(:\d\d:\d\d),(\d)`)
 
 // parseInstant reads the text form of a date, timestamp or timestamptz.
@@ -188,6 +191,7 @@ func (l *literal) finish() problem {
 			l.micros += 12 * microsPerHour
 		}
 	}
+	// There is no date to check if the text has none, or if a word such as today has set it.
 	if l.count == 0 || l.year > 0 {
 		return none
 	}
@@ -243,6 +247,7 @@ func (l *literal) incomplete() problem {
 // nearYear returns the year of 1970 to 2069 that ends in two digits.
 func nearYear(year int) int { return 1970 + (year+30)%100 }
 
+// addPart adds a number or the name of a month to the parts of the date.
 func (l *literal) addPart(part string) problem {
 	if l.hasDate() || l.timeOnly || digits(part) < 0 && monthOf(part) == 0 {
 		return unrecognized
@@ -307,6 +312,7 @@ func (l *literal) compound(s string) problem {
 	return none
 }
 
+// word reads a token of letters: a keyword, a zone, or the name of a month or a day.
 func (l *literal) word(s string) problem {
 	switch s {
 	case "am", "pm":
@@ -341,6 +347,7 @@ func (l *literal) word(s string) problem {
 	return unrecognized
 }
 
+// relativeDay sets the date to some days from today.
 func (l *literal) relativeDay(days int64) problem {
 	if l.count > 0 || l.timeOnly {
 		return malformed
@@ -366,6 +373,7 @@ func (l *literal) clock(s string) problem {
 	} else if !hasSeconds {
 		second = 0
 	}
+	// digits returns -1 for an invalid number, which makes the union of the bits negative.
 	if hour|minute|second < 0 || strings.ContainsAny(fraction, ".:") {
 		return unrecognized
 	}

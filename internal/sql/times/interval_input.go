@@ -34,6 +34,7 @@ func parseInterval(text, fields string) (Interval, error) {
 	return newInterval(sum.years*12+sum.months, sum.days, sum.micros)
 }
 
+// addTo adds n × scale to a field, and notes an overflow. All fields but micros must fit 32 bits.
 func (s *intervalSum) addTo(field *int64, n, scale int64) {
 	total, ok := addProduct(*field, n, scale)
 	*field, s.overflowed = total, s.overflowed || !ok || field != &s.micros && !fits32(total)
@@ -86,6 +87,8 @@ func (s *intervalSum) mark(least, most unit) problem {
 func (s *intervalSum) read(text, fields string) problem {
 	tokens, p := tokenize(make([]token, 0, 8), text)
 	ago := len(tokens) > 1 && tokens[len(tokens)-1].text == "ago"
+	// next is the unit of the number that is read next, or 0 if that needs a unit of its own. named
+	// says that the last token was the name of that unit.
 	next, named := lastField(fields), false
 	if ago {
 		tokens, next = tokens[:len(tokens)-1], 0
@@ -103,6 +106,7 @@ func (s *intervalSum) read(text, fields string) problem {
 		case isLetter(t.text[0]):
 			return malformed
 		case strings.Contains(t.text, ":"):
+			// A number before a time of day counts days, as in '3 04:05:06'.
 			p, next = s.readClock(t.text, fields == "minute to second"), dayUnit
 		default:
 			next, p = s.readQuantity(t.text, next)
@@ -159,6 +163,7 @@ func (s *intervalSum) readQuantity(text string, u unit) (unit, problem) {
 	s.add(u, whole, fraction)
 	switch {
 	case u == secondUnit && fraction != 0:
+		// A fraction of a second also gives the milliseconds and the microseconds.
 		return u, s.mark(microsecondUnit, u)
 	case u == hourUnit:
 		return dayUnit, s.mark(u, u)
@@ -168,6 +173,8 @@ func (s *intervalSum) readQuantity(text string, u unit) (unit, problem) {
 
 var intervalClock = pattern(`^([-+]?)(\d{1,18}):(\d{1,9})(?::(\d{1,9}))?(\.\d*)?$`)
 
+// readClock reads the time part of an interval, such as -4:05:06.5. Two fields are hours and
+// minutes, unless they have a fraction or minutesFirst is set. Then they are minutes and seconds.
 func (s *intervalSum) readClock(text string, minutesFirst bool) problem {
 	m := intervalClock().FindStringSubmatch(text)
 	if m == nil {

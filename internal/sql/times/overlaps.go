@@ -61,6 +61,9 @@ func periodEnd(e *types.Env, t types.Type, start int64, length types.Value) (int
 	return shift(zoneOf(e, t), start, v)
 }
 
+// overlaps implements OVERLAPS for two results of period. A period includes its start and excludes
+// its end, but two periods with the same start overlap even if they are empty. The result is NULL
+// if the known endpoints do not decide it.
 func overlaps(p, q [2]endpoint) types.Value {
 	if q[0].at < p[0].at {
 		p, q = q, p

@@ -55,6 +55,7 @@ type cachedTemplate struct {
 	elements []element
 }
 
+// template returns the elements of a template. It keeps them in the call's cache for the next row.
 func template(c *types.Call, text string) ([]element, error) {
 	if len(text) > templateBytesMax {
 		return nil, types.Unsupported("a template of more than %d bytes", templateBytesMax)
@@ -109,6 +110,7 @@ func parseTemplate(text string) (elements []element) {
 // or month with a capital.
 func patternAt(text string) string {
 	for _, key := range patterns {
+		// Clearing the bit 0x20 gives the upper case of a letter.
 		if len(text) < len(key) || text[0]&^0x20 != key[0] {
 			continue
 		}

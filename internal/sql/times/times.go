@@ -1,5 +1,6 @@
 // Package times implements date, time, timestamp, timestamptz and interval as PostgreSQL 15 does,
-// with DateStyle ISO, MDY and IntervalStyle postgres.
+// with DateStyle ISO, MDY and IntervalStyle postgres. Many of its rules exist only to give
+// PostgreSQL's result or its error.
 //
 // Finite dates lie in the years 1 to 9999, except that a result may fall into 1 BC (see encode).
 // Other years, and rare input forms, are refused with SQLSTATE 0A000 (not supported). Time zones
@@ -8,7 +9,14 @@
 //
 // A date or timestamp is stored as a text that sorts in time order, and is computed as an int64 of
 // microseconds since 1970, which the code calls an instant. instant.go converts between the two;
-// read it after times.go.
+// read it after times.go. A local time is the instant at which a clock in UTC shows the same
+// fields. A time of day, which the code calls a clock, is the microseconds since midnight.
+//
+// The parsers of literals work with a problem (tokens.go), which becomes an error at the end. A
+// problem tells a text that PostgreSQL refuses too, which is malformed, from one that PostgreSQL
+// may accept, which is unrecognized. The units (units.go) are ordered from the microsecond to the
+// millennium, so that the code can compare them, and the fields that are no lengths of time follow
+// those.
 package times
 
 import (
@@ -68,6 +76,7 @@ func (k kind[T]) result(v T, err error) (types.Value, error) {
 	return k.write(v)
 }
 
+// scalar returns the signature of a function with the result r.
 func scalar(name string, r types.Type, f types.Scalar, args ...types.Type) *types.Signature {
 	return &types.Signature{Name: name, Args: args, Result: r, Scalar: f}
 }
@@ -121,6 +130,7 @@ func first(errs ...error) error {
 	return nil
 }
 
+// documented sets the usage and the description of a signature, and returns it.
 func documented(s *types.Signature, usage, doc string) *types.Signature {
 	s.Usage, s.Doc = usage, doc
 	return s

@@ -18,6 +18,7 @@ type formatted struct {
 	offset int // seconds east of Greenwich
 }
 
+// format implements to_char. The result is NULL for an empty template or an infinite timestamp.
 func format(c *types.Call, t types.Type, v types.Value, text string) (types.Value, error) {
 	elements, err := template(c, text)
 	if err != nil || text == "" {
@@ -53,6 +54,7 @@ func format(c *types.Call, t types.Type, v types.Value, text string) (types.Valu
 	return types.Str(string(b)), nil
 }
 
+// append appends the text of one element of the template.
 func (f *formatted) append(b []byte, e element) ([]byte, error) {
 	switch e.key {
 	case "":
@@ -106,6 +108,7 @@ func (f *formatted) number(key string) (n int64, width int, ok bool) {
 		if n = f.micros / microsPerHour % 12; n == 0 {
 			n = 12
 		}
+		// PostgreSQL widens the hour of a negative interval for a sign, even if it prints 12.
 		if n > 0 && f.micros <= -microsPerHour {
 			return n, 3, true
 		}

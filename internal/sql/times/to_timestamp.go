@@ -19,7 +19,9 @@ type scanned struct {
 
 	year, month, day, dayOfYear, weekday, julian int
 	isoYear, isoWeek                             int
-	gregorian, iso                               bool
+	// gregorian and iso say that the template has a pattern of the usual calendar, or of ISO weeks.
+	// It may not have both.
+	gregorian, iso bool
 
 	hour, minute, second, secondOfDay, millis, micros int
 	twelveHours                                       bool
@@ -92,7 +94,9 @@ func (s *scanned) skipCharacter() {
 	s.at += size
 }
 
-// character skips the input that a literal character of the template stands for.
+// character skips the input that a literal character of the template stands for. Without FX, a
+// separator matches any one separator or none, and a space that was already skipped counts as the
+// match of any character.
 func (s *scanned) character(e element) {
 	separator := !e.quoted && isSeparator(e.text[0])
 	switch {
@@ -107,6 +111,7 @@ func (s *scanned) character(e element) {
 	}
 }
 
+// field reads the input of one pattern. greedy is passed on to number.
 func (s *scanned) field(e element, greedy bool) error {
 	switch e.key {
 	case "YYYY", "YYY", "YY", "Y", "MM", "MON", "MONTH", "DD", "DDD", "D":
@@ -164,6 +169,7 @@ func (s *scanned) invalid(e element) error {
 	return types.Errorf(invalidFormat, "invalid value %.20q for %q", s.text[s.at:], e.text)
 }
 
+// set assigns a field, and refuses a second, different value for it.
 func set(e element, field *int, n int) error {
 	if *field != 0 && *field != n {
 		return types.Errorf(invalidFormat, "conflicting values for %q field in formatting string",
@@ -247,6 +253,7 @@ func (s *scanned) number(e element, greedy bool) error {
 	if err := set(e, field, int(n)); err != nil {
 		return err
 	}
+	// The digits of MS and US are a fraction, so .5 is 500 milliseconds.
 	switch length := s.at - start; {
 	case field == &s.millis:
 		s.millis *= int(powerOfTen(max(3-length, 0)))
@@ -283,7 +290,7 @@ func (s *scanned) clock() (int64, error) {
 }
 
 // date returns the midnight of the date that was read. Without a year, the date is in 1 BC, as in
-// PostgreSQL.
+// PostgreSQL. The empty cases are combinations of fields that are not supported.
 func (s *scanned) date() (int64, error) {
 	month, day := cmp.Or(s.month, 1), cmp.Or(s.day, 1)
 	switch {

@@ -126,6 +126,8 @@ func (s *scanner) numeric(afterT bool) token {
 	return token{kind, s.text[start:s.at]}
 }
 
+// word reads a field that begins with a letter. With punctuation or digits it is a compoundToken,
+// unless a keyword stands before the digits or the plus sign, as in t1015.
 func (s *scanner) word() token {
 	start := s.at
 	word := s.skip(isLetter, "")
@@ -137,6 +139,8 @@ func (s *scanner) word() token {
 	return token{wordToken, word}
 }
 
+// signed reads a field that begins with a sign. It returns the zero token if neither a digit nor a
+// letter follows.
 func (s *scanner) signed() token {
 	sign := s.text[s.at : s.at+1]
 	s.at++

@@ -6,7 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// unit is a unit of an interval, or a field of extract and date_trunc.
+// unit is a unit of an interval, or a field of extract and date_trunc. The zero unit is none. The
+// order of the constants matters: the lengths of time ascend, and the other fields follow them.
 type unit uint8
 
 const (

@@ -45,6 +45,7 @@ func LoadZone(name string) (*time.Location, error) {
 	return nil, err
 }
 
+// pattern returns a regular expression that is compiled at its first use.
 func pattern(expression string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expression) })
 }
@@ -76,6 +77,8 @@ func offsetText(seconds int) string {
 func ruleZone(name, abbreviation string, offset int, rule string) *time.Location {
 	var b []byte
 	put32 := func(n int) { b = append(b, byte(n>>24), byte(n>>16), byte(n>>8), byte(n)) }
+	// The file has its data twice, for versions 1 and 2 of the format. Each has a header in which
+	// all counts are 0 but for one type of local time and its abbreviation.
 	for range 2 {
 		b = append(append(b, "TZif2"...), make([]byte, 15+4*4)...)
 		put32(1)
@@ -90,6 +93,7 @@ func ruleZone(name, abbreviation string, offset int, rule string) *time.Location
 	return z
 }
 
+// zones caches the results of findZone. It is emptied when it is full.
 var zones struct {
 	sync.RWMutex
 	byName map[string]*time.Location
@@ -243,6 +247,7 @@ func zoneAt(z *time.Location, at int64) (string, int) {
 	return time.UnixMicro(at).In(z).Zone()
 }
 
+// toLocal returns the local time of an instant.
 func toLocal(z *time.Location, at int64) int64 {
 	if !finite(at) {
 		return at

@@ -1,9 +1,9 @@
 // Package tree defines a resolved query: what it means, apart from how it was written.
 //
 // Every name is bound, every expression has a type, every conversion is explicit, and every call
-// names its signature. The differences between the dialects are decided, so that a consumer needs
-// no profile. Package resolve builds the tree, and package execute runs it.
-// Expressions may be shared, and a consumer does not change them.
+// names its signature. The differences between the dialects are decided, so that a consumer need
+// not test the dialect. Package resolve builds the tree, and package execute runs it. Expressions
+// may be shared, and a consumer does not change them.
 package tree
 
 import (
@@ -28,9 +28,9 @@ type Statement struct {
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
 	ByRules bool // it may mean something else under another rules version
-	// Unlike is set if the result may rest on SQLite's order of types, in which every number is
-	// less than every text, on a text that is taken for a condition, or on an arbitrary row of a
-	// group.
+	// Unlike is set if the result may differ from anything that PostgreSQL would accept, because it
+	// rests on SQLite's order of types, in which every number is less than every text, on a text
+	// that is taken for a condition, or on an arbitrary row of a group.
 	Unlike bool
 	// AnyRow is set if an ungrouped column is read from an arbitrary row of its group. ExtremeRow
 	// is set if one is read from the row of a single min or max, which is arbitrary only if there
@@ -129,8 +129,8 @@ type Select struct {
 	Having     *Expr
 	Distinct   bool
 	DistinctOn []*Expr
-	// Extreme is the min or max whose row has the ungrouped columns, as in SELECT rate, max(date).
-	// Without one they come from the first row of the group.
+	// Extreme is the call of min or max that chooses the row from which ungrouped columns are read,
+	// as in SELECT rate, max(date). Without one they come from the first row of the group.
 	Extreme *Expr
 	// ReadsRow is set if the statement has such ungrouped columns, and WarnsOfTies if it relies on
 	// Extreme to choose one row.

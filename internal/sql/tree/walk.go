@@ -11,7 +11,7 @@ type Walker struct {
 	AfterExpr  func(*Expr)
 
 	// Once skips a query or an expression that was visited before. Parts may be shared, so a walk
-	// without it needs a budget.
+	// without it can take exponential time, and its caller must limit the work.
 	Once bool
 	// ReadCTEs visits a WITH query where it is read, and not where it is defined. It needs Once.
 	ReadCTEs bool
@@ -19,6 +19,7 @@ type Walker struct {
 	seen map[any]bool
 }
 
+// repeats reports whether Once requires skipping a part, and notes the part as visited.
 func (w *Walker) repeats(part any) bool {
 	if !w.Once || w.seen[part] {
 		return w.Once

@@ -9,7 +9,7 @@ const currencySeparator = " and "
 const CurrencyUnlessZero = "currency unless zero"
 
 // MixedCurrency returns the text that stands for the currency of a sum of amounts in two
-// currencies, such as "EUR and USD".
+// currencies, such as "EUR and USD". If a is such a text already, it is returned unchanged.
 func MixedCurrency(a, b string) string {
 	if IsMixedCurrency(a) {
 		return a

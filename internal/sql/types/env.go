@@ -99,6 +99,7 @@ func (e *Env) Output(t Type, v Value) (string, error) {
 func (e *Env) Compare(t Type, a, b Value) int {
 	switch {
 	case a.IsNull() != b.IsNull():
+		// Null is the lowest class, so the reversed comparison puts it last.
 		return cmp.Compare(b.Class, a.Class)
 	case a.Class != b.Class:
 		return cmp.Compare(a.Class, b.Class)

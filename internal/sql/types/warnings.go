@@ -7,10 +7,10 @@ import (
 	"sync"
 )
 
-// WatchedAmount is the name of an internal function that takes an amount, a number for its place in
-// the statement, a currency and any keys. It returns the amount, and warns once a place has had two
-// currencies under the same keys. Unless the amounts are ranked, the function's name continues with
-// words that say what is done with them.
+// WatchedAmount is the name of an internal function that takes an amount, a number that identifies
+// the call within the statement, a currency and any keys. It returns the amount, and warns once one
+// call has had two currencies under the same keys. Unless the amounts are ranked, the function's
+// name continues with words that say what is done with them.
 const WatchedAmount = "watched amount"
 
 // The warnings for an ungrouped column whose row the statement does not determine.
@@ -23,7 +23,8 @@ const (
 const (
 	// WarningsMax bounds the warnings of one execution.
 	WarningsMax = 8
-	// rememberedMax bounds the values that an execution remembers under keys.
+	// rememberedMax bounds the values that Env.First remembers under keys, and rememberedBytes is
+	// the memory that is counted for each.
 	rememberedMax   = 1 << 14
 	rememberedBytes = 128
 )
@@ -36,6 +37,7 @@ type Warnings struct {
 	first    map[firstKey]Value
 }
 
+// firstKey identifies a value of Env.First: by its place, and by a hash of its keys.
 type firstKey struct {
 	place int64
 	keys  uint64
@@ -59,9 +61,10 @@ func (w *Warnings) All() []string {
 	return slices.Sorted(slices.Values(w.warnings))
 }
 
-// First returns the first value that a place in the statement has had under some keys. If there was
-// none, it remembers and returns v. ok is false if there is no memory for further keys, which never
-// happens without keys.
+// First returns the first value that it was given in this execution for the same place and keys.
+// place is a number that identifies the caller within the statement. If there was none, First
+// remembers and returns v. ok is false if there is no memory for further keys, which never happens
+// without keys. e.Warnings must not be nil.
 func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
 	key := firstKey{place: place}
 	for _, k := range keys {

@@ -39,7 +39,7 @@ func IsCommand(text string) (is bool) {
 }
 
 // calledCommand returns the command of such a CALL, and its offset. SQL's rules for quotes and
-// comments do not apply to the command.
+// comments do not apply to the command. ok is false if the statement is left to the SQL parser.
 func calledCommand(text string) (called string, start int, ok bool) {
 	l := parse.Tokens(text)
 	call := l.Next()
@@ -47,9 +47,11 @@ func calledCommand(text string) (called string, start int, ok bool) {
 		return "", 0, false
 	}
 	t := l.Next()
+	// A journal command with values is a template.
 	if t.Kind == parse.TokenPiece {
 		return "", 0, false
 	}
+	// The lexer has recognized a whole command. Only semicolons may follow it.
 	if t.Kind == parse.TokenCommand {
 		for rest := l.Next(); rest.Kind != parse.TokenEnd; rest = l.Next() {
 			if !rest.Is(parse.TokenSymbol, ";") {
@@ -59,6 +61,8 @@ func calledCommand(text string) (called string, start int, ok bool) {
 		}
 		return t.Text, t.Start, true
 	}
+	// Anything else is a command if its text looks like one. A command may begin with a memo, which
+	// juno.CodeMark ends, so a comment after CALL is skipped only in the dialect postgres.
 	start = call.End
 	if s, _, _ := query.Cut(text); s.Dialect == juno.DialectPostgres {
 		start = t.Start // drivers add comments
@@ -67,11 +71,15 @@ func calledCommand(text string) (called string, start int, ok bool) {
 	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
 		return "", 0, false // the mark is in a SQL string or comment, and ends no memo
 	}
+	// If the mark is inside a quoted string, it alone does not make the text a command. The SQL
+	// parser then reports the mistake that checkCall has found.
 	_, quoted := syntax.MarkIsText(called)
 	if quoted && juno.CommandLanguage(called) == juno.LanguageHoplite &&
 		!strings.HasPrefix(called, juno.VerbTransfer) {
-		return "", 0, false // a mistake before a string does not make a command of its text
+		return "", 0, false
 	}
+	// CommandLanguage takes CALL name(arguments) for Hopper, the language of contracts. So Hopper
+	// counts as a command only if it begins with a parenthesis.
 	return called, start + strings.Index(text[start:], called), strings.HasPrefix(called, "(") ||
 		called != "" && juno.CommandLanguage(called) != juno.LanguageHopper
 }
@@ -85,8 +93,8 @@ func checkCall(text string) (err error) {
 	return nil
 }
 
-// readCommand parses a command. It refuses a text with two readings, and a journal command with a
-// syntax error. The text begins at offset start of the statement.
+// readCommand parses a command. It refuses a text whose language is ambiguous, and a journal
+// command with a syntax error. The text begins at offset start of the statement.
 func readCommand(text string, start int) command.Parsed {
 	c, err := command.Read(text)
 	if err != nil {
@@ -116,6 +124,8 @@ func (p *parser) callArgument() *callNode {
 	p.Enter()
 	defer p.Leave()
 	t := p.Peek()
+	// A word begins a value if it is a keyword of one, or a type as in TIMESTAMP '…' and TIMESTAMP
+	// WITH TIME ZONE '…'. Any other word is a name.
 	if t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted ||
 		p.PeekAt(1).Kind == parse.TokenString ||
 		p.IsWord(0, "cast") || p.IsWord(0, "true") || p.IsWord(0, "false") || p.IsWord(0, "null") ||

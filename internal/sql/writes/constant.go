@@ -127,18 +127,23 @@ var castKinds = map[types.Type]juno.ValueKind{
 }
 
 // cast reads a text or a number as a value of a type. It refuses an invalid time, and returns false
-// for anything else that it cannot read, which is left to the query.
+// for anything else that it cannot read, which is left to the query. The first switch deals with
+// values that need no conversion and gives the others a text, which the rest then parses.
 func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) (juno.Value, bool) {
 	kind, loose := castKinds[to], c.Profile.LooseTypes
 	switch {
 	case kind == juno.Null:
+		// castKinds does not have the type.
 		return v, false
 	case v.Kind == kind && (loose || m.Args == nil && to != types.Date && to != types.Int2 &&
 		to != types.Int4 && to != types.Bpchar):
+		// The value has the right kind, and the cast neither rounds, cuts nor checks a range.
 		return v, true
 	case v.Kind == juno.Integer:
 		v.Text = strconv.FormatInt(v.Integer, 10)
-	case v.Kind == juno.Exact && (loose || kind != juno.Text || c.inProgram): // its scale is lost
+	// A number has lost its trailing zeros by now, which PostgreSQL's cast to a text would show. So
+	// the dialect postgres leaves that cast to the query, except in the arguments of a call.
+	case v.Kind == juno.Exact && (loose || kind != juno.Text || c.inProgram):
 	case v.Kind != juno.Text:
 		return v, false
 	}
@@ -146,6 +151,7 @@ func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) 
 	case kind == juno.Instant:
 		return c.instant(v.Text, to, m, at)
 	case loose || kind == juno.Exact && m.Args == nil && strings.Contains(v.Text, "%"):
+		// The ledger's own parser reads the dialect juno, and a fraction such as '1%3'.
 		v, err := juno.ParseValue(kind, v.Text)
 		return v, err == nil && kind != juno.Blob
 	}
@@ -171,8 +177,10 @@ func input(env *types.Env, text string, t types.Type, m types.Modifier) (types.V
 	return v, err
 }
 
-// instant reads a time. A time without a zone is in the statement's zone. The exception is an
-// INSERT, where it can only be a date, which is read as midnight in UTC.
+// instant reads a text as a time of the type t. A timestamptz that names no zone is in the
+// statement's zone, and so is any time among the arguments of a call. Elsewhere a date or a
+// timestamp is taken as UTC, so that a date keeps its day. The result is false if only a query can
+// read the text.
 func (c *constants) instant(
 	text string, t types.Type, m types.Modifier, at int,
 ) (juno.Value, bool) {

@@ -21,6 +21,7 @@ func CheckGrammar(text string) error {
 	}()
 	q, ok := errors.AsType[*juno.QueryError](err)
 	lacksColumns := p.write.Into != "" && p.columns == nil // an INSERT without columns is valid SQL
+	// An error before the next token is about a token that the parser has accepted.
 	if !ok || lacksColumns || p.Parser != nil && q.Offset < p.Peek().Start {
 		return nil
 	}

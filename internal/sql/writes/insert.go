@@ -41,7 +41,7 @@ func (p *parser) insert() {
 	}
 }
 
-// into reads the name of the table.
+// into reads the name of the table, and refuses one that cannot be written.
 func (p *parser) into() {
 	module, table := p.TableName()
 	if module != nil && !strings.EqualFold(module.Text, "public") &&
@@ -176,6 +176,7 @@ func (p *parser) returnNull() {
 	p.write.Returning = append(p.write.Returning, juno.Returned{Column: column})
 }
 
+// returnedColumn reads one named column of RETURNING. Any qualifiers before it are ignored.
 func (p *parser) returnedColumn() {
 	column := p.WantName("a column")
 	for p.Symbol(".") {
@@ -241,6 +242,7 @@ func (s *statement) queryText() string {
 	if q.Start < s.head[0] { // a WITH precedes INSERT
 		copy(text[s.head[0]-q.Start:], strings.Repeat(" ", s.head[1]-s.head[0]))
 	}
+	// A query cannot have DEFAULT, so NULL of the same length takes its place.
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		if e.Op == parse.OpNull && e.Text == "default" {
 			copy(text[e.Start-q.Start:], "NULL   ")

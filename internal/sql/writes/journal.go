@@ -24,7 +24,9 @@ type template struct {
 	start  int
 }
 
-// journalCommand reads CALL and a journal command with values.
+// journalCommand reads CALL and a journal command with values. The text of the template keeps every
+// token at its offset in the statement. Each value is replaced by a placeholder, and CALL and the
+// comments by blanks.
 func (p *parser) journalCommand() *template {
 	p.WantWord("call")
 	t := &template{values: map[int]*callNode{}, start: p.Peek().Start}
@@ -41,7 +43,8 @@ func (p *parser) journalCommand() *template {
 	return t
 }
 
-// commandValue reads a value or the call after run. It returns nil if neither comes next.
+// commandValue reads a value or the call after run. It returns nil if neither comes next. A word
+// belongs to the command, unless it begins one of the few SQL values that the second case lists.
 func (p *parser) commandValue() *callNode {
 	switch t := p.Peek(); {
 	case t.Kind == parse.TokenPiece:
@@ -132,6 +135,7 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 		fail(offset, "", "NULL where a value is wanted")
 	case as == journal.AsDate:
 		return dateText(&v, offset)
+	// A text can serve for any use, and a number for any but AsText.
 	case v.Kind == juno.Text:
 	case as == journal.AsText:
 		fail(offset, "CAST(x AS TEXT)", "want a text, not %s", v.Kind)
@@ -160,6 +164,7 @@ func (b boundValues) time(offset int) string {
 	b.value(offset) // refuses what is no constant
 	v, _ := b.constant(e)
 	switch {
+	// These have no zone or are no times, and are refused below.
 	case other || lacksZone(b.constants.declared(e)):
 	case v.Kind == juno.Instant:
 		return juno.Millis(v.Integer).String()
@@ -175,6 +180,7 @@ func (b boundValues) time(offset int) string {
 
 func lacksZone(t types.Type) bool { return t == types.Date || t == types.Timestamp }
 
+// program returns the call after run as the text of a program.
 func (b boundValues) program(offset int) string {
 	n := b.values[offset]
 	if !n.call {
@@ -192,6 +198,7 @@ func checkText(text string, offset int) {
 	}
 }
 
+// value returns the value at an offset, and refuses anything that is not a constant.
 func (b boundValues) value(offset int) juno.Value {
 	e := b.values[offset].expr
 	if e == nil {

@@ -3,7 +3,17 @@
 // It knows only the text and its arguments. Constant rows become commands at once; for all others
 // it returns the query that computes them, in the dialect and time zone of the statement. The
 // ledger checks which accounts exist, and who may do what, when it gets the commands. Errors are
-// *juno.QueryError. Read writes.go first, then insert.go and call.go.
+// *juno.QueryError. Inside the package they are panics, which parse.Catch recovers.
+//
+// CALL is followed by one of three things:
+//
+//   - A call of a contract's function in SQL's syntax, which becomes a program (call.go).
+//   - A command as the ledger reads it, which is passed on unchanged (call.go).
+//   - A journal command, such as Post, in which some values are SQL literals or parameters. That
+//     is a template (journal.go). The lexer returns its verb and its other text that is not SQL as
+//     tokens of the kind parse.TokenPiece.
+//
+// Read writes.go first, then insert.go and call.go.
 package writes
 
 import (
@@ -88,7 +98,7 @@ type parser struct {
 	columns []parse.Ident   // the columns that an INSERT names
 }
 
-// read parses a statement, unless it has been parsed recently.
+// read parses a statement, unless it is in the cache.
 func read(text string) *statement {
 	if s := recent.get(text); s != nil {
 		return s

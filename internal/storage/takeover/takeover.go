@@ -15,8 +15,8 @@
 // so (package copymark). Its first write is a takeover, which makes it a new writer: a random id
 // and the index of its first entry (package lineage). That index, First, is 0 only in the zero
 // Writer, so First > 0 means that there is a writer. The backup of one voter among several never
-// takes over. A clone is a directory that was duplicated with a tool such as cp. It has no mark,
-// and has the same writer id as its original.
+// takes over. A clone is a directory that was duplicated with a tool such as cp. That does not mark
+// it as a copy, and it has the same writer id as its original.
 //
 // A writer is resumed if an operator has chosen it, with juno resume or juno promote. Those
 // commands store an order in the directory, which names the new writer and the writers that it
