@@ -57,10 +57,10 @@ func loadSettings(ctx context.Context) (s settings, err error) {
 		}
 	}
 	endpoint, fromEnv := configuredEndpoint(ctx, &s.Config, env)
-	// The region of a profile need not be this bucket's. So the server is asked for the region in
-	// two cases, unless the environment names one. Amazon reports the right one within its main
-	// partition. And a server whose endpoint and keys are both in the environment has nothing to do
-	// with the profile.
+	// The region of a profile need not be this bucket's. So unless the environment names a region,
+	// the server is asked for it in two cases. The first is Amazon's main partition, which reports
+	// the right region. The second is a server whose endpoint and keys are both in the environment,
+	// and which thus has nothing to do with the profile.
 	atAmazon := endpoint == "" && inMainPartition(s.region)
 	allFromEnv := fromEnv && env.Credentials.HasKeys()
 	if env.Region == "" && (atAmazon || allFromEnv) {

@@ -116,6 +116,8 @@ func (d *download) resume(ctx context.Context, b *bucket, name string) (again bo
 	}
 	from, info, header, err := minio.Core{Client: b.client}.GetObject(ctx, b.name,
 		path.Join(b.prefix, name), o)
+	// The statuses 412 and 416 in response to a resumed request mean that the object has changed.
+	// They are handled below, and any other error is final.
 	if err == nil {
 		defer from.Close()
 	} else if status := minio.ToErrorResponse(err).StatusCode; !resuming ||

@@ -107,10 +107,11 @@ func (d *directory) walk(ctx context.Context, dir, after string, visit func(stri
 	return err
 }
 
-// namesAfter returns the sorted names in a folder, without those that sort before after together
-// with everything below them. A file system lists in no order, so it reads all names, but keeps and
-// sorts only these.
+// namesAfter returns the sorted names in a folder that walk must look at. It leaves out a name if
+// that name, and every path below it, sorts before the argument after. A file system lists in no
+// order, so it reads all names, but keeps and sorts only these.
 func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []string, err error) {
+	// first is the argument after, relative to dir. It is empty if after is not below dir.
 	first := ""
 	if rest, inside := strings.CutPrefix(after, dir+"/"); inside {
 		first = rest

@@ -62,8 +62,9 @@ func (s *session) reportIdle() {
 	s.activity.End(idleStates[s.tx.State()])
 }
 
-// withCause replaces the error of an interrupted call by the reason for the interruption, which a
-// cluster's client does not report. The error of a write that was sent stays, with its outcome.
+// withCause replaces the error of an interrupted call by the reason for the interruption, such as a
+// statement timeout. The client of a cluster reports only context.Canceled or juno.ErrNoQuorum
+// then. The error of a write that was sent is kept, because it tells the outcome of that write.
 func (s *session) withCause(ctx context.Context, err error) error {
 	cause, interrupted := errors.AsType[*failure](context.Cause(ctx))
 	_, committed := errors.AsType[*transaction.CommittedError](err)

@@ -20,8 +20,9 @@ import (
 type parameter struct {
 	// oid is the type that is reported to the client, or 0 until it is known.
 	oid uint32
-	// written says that the value goes into a command, and so needs its kind. A query gets the text
-	// form and the declared type.
+	// written is true for a parameter of an INSERT or a CALL. Its value goes into a command, and so
+	// must have the right kind. A query gets most arguments as text, together with their declared
+	// types.
 	written bool
 	called  bool // it is an argument of a CALL
 }
@@ -33,8 +34,9 @@ func (p *parameter) take(kind juno.ValueKind) {
 	}
 }
 
-// typeNames returns the names of the types, separated by commas, for query.Settings.Parameters. A
-// type that Juno lacks becomes text.
+// typeNames returns the names of the types, separated by commas, for query.Settings.Parameters. An
+// unknown type gets an empty name. A type that Juno lacks, and a pseudo-type (category P), become
+// text.
 func typeNames(oids []uint32) string {
 	names := make([]string, len(oids))
 	for i, oid := range oids {
@@ -64,6 +66,8 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 			return v, err
 		}
 	}
+	// Most arguments are passed on as text. The exceptions are a bytea, a ratio such as 1%3, and
+	// the numbers, booleans and dates of a write. A binary date in a CALL becomes midnight in UTC.
 	switch {
 	case !p.written && (!utf8.ValidString(text) || strings.IndexByte(text, 0) >= 0):
 		return v, fail("22021", `invalid byte sequence for encoding "UTF8" in an argument`)

@@ -64,6 +64,7 @@ func textOfBinary(t types.Type, data []byte) (string, error) {
 	case types.Text, types.Varchar, types.Bpchar, types.Name, types.JSON, types.Char, types.Unknown:
 		return string(data), nil
 	}
+	// The test is true for real arrays, and false for int2vector and oidvector.
 	if t.Element().Array() == t && t != 0 {
 		return readArray(t, data)
 	}
@@ -75,7 +76,8 @@ func badBinary(t types.Type) error {
 	return fail("22P03", "incorrect binary data format in an argument of type %s", t)
 }
 
-// readTime reads a date or a timestamp.
+// readTime reads a date, in days since epoch, or a timestamp, in microseconds since epoch. The
+// largest and the smallest number stand for infinity and -infinity.
 func readTime(t types.Type, data []byte) (string, error) {
 	var n, most int64
 	var at time.Time
@@ -111,6 +113,7 @@ func readArray(t types.Type, data []byte) (string, error) {
 		data = data[4:]
 		return int(n)
 	}
+	// The second word says whether there is a NULL. It is ignored, since a length of -1 marks each.
 	dimensions, _, element := next(), next(), types.Type(next())
 	list, count, bytes := types.List{Lower: 1}, 0, 0
 	switch {

@@ -41,6 +41,8 @@ func appendBinary(out []byte, c *column, v *juno.Value) ([]byte, error) {
 		t = types.Oid
 	}
 	var value types.Value
+	// A cell that already has the representation of its column's type is converted directly. Any
+	// other cell takes the slow way in the default case: it is formatted as text, and parsed again.
 	switch {
 	case t.Category() == 'S' || t == types.JSON || t == types.Void || c.oid == nodeTreeOID:
 		return appendText(out, c, v)
@@ -108,6 +110,7 @@ func appendValue(out []byte, t types.Type, v types.Value) ([]byte, error) {
 	return append(out, v.Text...), nil
 }
 
+// appendTime appends a date or a timestamp in the form that readTime reads.
 func appendTime(out []byte, t types.Type, v types.Value) ([]byte, error) {
 	at, infinite, err := times.ToTime(v)
 	n, most := at.UnixMicro()-epoch.UnixMicro(), int64(math.MaxInt64)
@@ -139,6 +142,7 @@ func appendArray(out []byte, t types.Type, v types.Value) ([]byte, error) {
 	}
 	for i := 0; i < len(list.Items) && err == nil; i++ {
 		at := len(out)
+		// Append the length -1, which means NULL. It is overwritten if the element has a value.
 		if out = append(out, 0xff, 0xff, 0xff, 0xff); list.Items[i].Value.IsNull() {
 			out[start+7] = 1
 			continue

@@ -19,7 +19,8 @@ import (
 type catalogs struct {
 	mu     sync.Mutex
 	newest *openCatalog
-	// A schema that is too large for a catalog is not tried again.
+	// refused is the last schema that was too large for a catalog, and refusal is its error. That
+	// schema is not tried again.
 	refused juno.Schema
 	refusal error
 }
@@ -33,7 +34,7 @@ type openCatalog struct {
 	users int
 }
 
-// take returns the catalog of a schema, until it is released.
+// take returns the catalog of a schema, and builds it if necessary. The caller must release it.
 func (c *catalogs) take(schema juno.Schema, version string) (*openCatalog, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -64,6 +65,7 @@ func (c *catalogs) release(o *openCatalog) {
 	c.leave(o)
 }
 
+// leave drops one reference to a catalog, which may be nil. The caller holds c.mu.
 func (c *catalogs) leave(o *openCatalog) {
 	if o == nil {
 		return
@@ -81,8 +83,9 @@ func (c *catalogs) close() {
 	c.newest = nil
 }
 
-// catalogFor returns the catalog for a statement, and the cache to release it to. It prefers the
-// catalog without the tables of contracts, whose cost no client can raise.
+// catalogFor returns the catalog for a statement, and the cache to release it to. Any client can
+// enlarge the full catalog by deploying contracts. So a statement that cannot see the tables of
+// contracts (see dialect.Statement.Public) gets a small catalog without them.
 func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {
@@ -99,7 +102,8 @@ func (s *session) catalogFor(
 		return nil, nil, err
 	}
 	s.texts.know(schema)
-	if s.scope.Limited() { // tools read every table that is listed
+	// Hide the tables that the login may not read, because tools read every table that is listed.
+	if s.scope.Limited() {
 		schema.Tables = slices.DeleteFunc(slices.Clone(schema.Tables), func(t juno.TableInfo) bool {
 			return !s.scope.Reads(t.Name)
 		})

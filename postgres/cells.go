@@ -23,8 +23,9 @@ type column struct {
 	name   string
 	oid    uint32 // of its type
 	binary bool
-	zone   *types.Env // in which a timestamptz is shown; nil: UTC
-	iso    bool       // it has intervals, which are shown in ISO 8601
+	// zone is the time zone in which a timestamptz is shown. It is nil for UTC.
+	zone *types.Env
+	iso  bool // it has intervals, which are shown in ISO 8601
 }
 
 // columnsOf gives the ledger's columns PostgreSQL's types. A column gets its type from oids, such
@@ -189,7 +190,7 @@ const instantBytes = len("2026-03-31T23:59:59.000Z")
 // yearZero begins a date or time of the year 1 BC.
 const yearZero = "0000-"
 
-// instantOf returns the timestamptz of a time of the ledger, which has 3 or 6 decimals.
+// instantOf converts a time of the ledger, which has 3 or 6 decimals, to a timestamptz.
 func instantOf(text string) types.Value {
 	const millis = instantBytes - len("Z")
 	// A types.Value has the three further digits after the Z, so that byte order is time order.
@@ -199,14 +200,14 @@ func instantOf(text string) types.Value {
 	return types.Str(text)
 }
 
-// isInstant tells a time of the ledger, 2026-03-31T23:59:59.000Z, from an infinity and from one of
-// the catalog, which is in its text form already.
+// isInstant reports whether a text is a time of the ledger, such as 2026-03-31T23:59:59.000Z. It is
+// false for "infinity", and for a time from the catalog, which already has PostgreSQL's text form.
 func isInstant(text string) bool {
 	return len(text) >= instantBytes && text[10] == 'T'
 }
 
-// appendInstant writes a time of the ledger as PostgreSQL does, 2026-03-31 23:59:59+00. In UTC that
-// needs no arithmetic.
+// appendInstant writes a time of the ledger as PostgreSQL does, 2026-03-31 23:59:59+00. A nil zone
+// means UTC, in which most times need only their characters rearranged.
 func appendInstant(out []byte, zone *types.Env, text string) ([]byte, error) {
 	if zone == nil && len(text) == instantBytes && !strings.HasPrefix(text, yearZero) {
 		out = append(append(append(out, text[:10]...), ' '), text[11:19]...)

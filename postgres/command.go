@@ -98,6 +98,7 @@ func (s *session) discard(c *dialect.Statement) error {
 		}
 		s.forget(c.Name)
 		return nil
+	// DISCARD PLANS, SEQUENCES and TEMP have nothing to discard here.
 	case c.Verb == dialect.Discard && c.Name != "all":
 		return nil
 	case c.Verb == dialect.Discard && s.inBlock():
@@ -126,7 +127,9 @@ func (s *session) restore(to settings) {
 	from := s.settings
 	s.settings = to
 	if to.readOnly() && !from.readOnly() && !s.inBlock() {
-		_ = s.tx.SetReadOnly(true) // the next write of the message may commit by itself
+		// Make the current implicit transaction read-only too, because the next write of the same
+		// message may commit by itself.
+		_ = s.tx.SetReadOnly(true)
 	}
 	for _, name := range reported {
 		if value := to.get(name); value != from.get(name) {
@@ -162,7 +165,9 @@ func (s *session) set(c *dialect.Statement) error {
 	if reset {
 		value = s.initial.get(name)
 	}
-	if reset && name == typed.AsOfSetting && !c.Local { // its time is in the session's first zone
+	// Keep the log index that was found at the start of the session. Resolving the value again
+	// could give another one, because the time zone may have changed since.
+	if reset && name == typed.AsOfSetting && !c.Local {
 		to := s.settings.with(name, value)
 		to.asOf = s.initial.asOf
 		s.restore(to.scoped(name, c.Local, s.settings))
@@ -178,7 +183,8 @@ func (s *session) set(c *dialect.Statement) error {
 	if name == settingIsolation {
 		return s.startTransaction(&dialect.Statement{Name: name, Isolation: to.get(name)})
 	}
-	if !c.Local || s.inBlock() || s.implicit.several { // otherwise it would end at once
+	// SET LOCAL in a statement that is a transaction by itself would end at once, so it is skipped.
+	if !c.Local || s.inBlock() || s.implicit.several {
 		s.restore(to.scoped(name, c.Local, s.settings))
 	}
 	return nil
@@ -261,7 +267,8 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 func unknownSetting(name string) error {
 	hint := "SHOW ALL lists the settings."
 	if near := parse.Nearest(name, slices.Sorted(maps.Keys(known))); near != "" {
-		hint = "D" + near[1:] // a hint is a sentence
+		// Nearest returns "did you mean …", and a hint begins with a capital letter.
+		hint = "D" + near[1:]
 	}
 	return fail("42704", "unrecognized configuration parameter %.80q", name).advise(hint)
 }
@@ -296,7 +303,9 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	return to, err
 }
 
-// show is SHOW.
+// show is SHOW. Three settings are computed: juno.head is the log index at which statements read,
+// juno.transactions is the mode that the ledger can actually provide, and juno.request, if it is
+// not set, reserves new request numbers for the client.
 func (s *session) show(p *portal) error {
 	name := strings.ToLower(p.of.statement.Name)
 	if name == "all" {
@@ -410,8 +419,9 @@ func (s *session) start() error {
 	return nil
 }
 
-// readOptions returns the settings in options of the command line of a server: -c name=value or
-// --name=value. A backslash keeps the character after it, a space for example.
+// readOptions parses the startup parameter "options", which looks like the command line of a
+// PostgreSQL server: -c name=value or --name=value. It returns each setting as name=value. A
+// backslash escapes the character after it, for example a space.
 func readOptions(text string) []string {
 	var words []string
 	word, open := []byte(nil), false

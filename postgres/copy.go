@@ -59,6 +59,8 @@ func (s *session) copyOut(p *portal) error {
 		return p.of.place(err)
 	}
 	if o.Format == "binary" {
+		// The data ends with a field count of -1. The signature is still unsent if there was no
+		// row.
 		s.out.send(&pgproto3.CopyData{Data: []byte(signature + "\xff\xff")})
 	}
 	s.out.send(&pgproto3.CopyDone{})
@@ -66,7 +68,8 @@ func (s *session) copyOut(p *portal) error {
 	return nil
 }
 
-// beginData and endData make a message of what is appended between them.
+// beginData and endData make a CopyData message of the bytes that are appended between them. start
+// is the length of out before beginData.
 func beginData(out []byte) []byte { return append(out, 'd', 0, 0, 0, 0) }
 
 func endData(out []byte, start int) {
@@ -90,7 +93,8 @@ type copyFormat struct {
 	*dialect.CopyOptions
 	encoding copyEncoding
 	quoted   []bool // columns that always have quotes
-	// escapes has the letters that stand for characters which would end a line or a column.
+	// escapes maps each byte that the text format escapes to the character that follows its
+	// backslash. It is 0 for all other bytes.
 	escapes [256]byte
 }
 
@@ -134,7 +138,7 @@ func selected(option string, names, columns []string) ([]bool, error) {
 	return chosen, nil
 }
 
-// appendLine appends a row.
+// appendLine appends a CopyData message with one row as a line of text or CSV.
 func (f *copyFormat) appendLine(
 	out []byte, columns []column, row []juno.Value,
 ) ([]byte, error) {
@@ -193,7 +197,8 @@ func (f *copyFormat) escape(out []byte, at int) []byte {
 	return out
 }
 
-// quote puts CSV quotes around the value in out[at:], if it needs them.
+// quote puts CSV quotes around the value in out[at:], if it needs them. alone is true if the value
+// is the only one of its row; an unquoted \. would then be taken for the end of the data.
 func (f *copyFormat) quote(out []byte, at, column int, alone bool) []byte {
 	value := out[at:]
 	needs := f.quoted != nil && f.quoted[column] || string(value) == f.Null ||

@@ -21,7 +21,8 @@ import (
 type copyEncoding struct {
 	names string // PostgreSQL's name, then its aliases
 	table encoding.Encoding
-	// euc restricts table to pairs of bytes from 0xA1: the table is of a larger code page.
+	// euc is true for an EUC encoding whose table belongs to a larger code page. Only ASCII, and
+	// pairs of bytes that are both at least 0xA1, are then valid.
 	euc bool
 }
 
@@ -156,7 +157,8 @@ func (e copyEncoding) decodeLine(line []byte) (text []byte, ok bool) {
 	}
 	text, err := e.table.NewDecoder().Bytes(line)
 	if err == nil && bytes.Contains(text, []byte("\ufffd")) {
-		// A decoder substitutes it for invalid bytes, but GB18030 can also encode it.
+		// A decoder substitutes U+FFFD for invalid bytes, but GB18030 can also encode that
+		// character. Encoding the text again tells the two cases apart.
 		back, ok := e.encode(text)
 		return text, ok && bytes.Equal(back, line)
 	}
@@ -169,6 +171,7 @@ func (e copyEncoding) encode(text []byte) (data []byte, ok bool) {
 	return data, err == nil && e.allows(data)
 }
 
+// allows reports whether encoded data obeys the restriction of e.euc.
 func (e copyEncoding) allows(data []byte) bool {
 	for i := 0; e.euc && i < len(data); i++ {
 		if data[i] < utf8.RuneSelf {

@@ -10,8 +10,8 @@ import (
 	"juno/postgres/dialect"
 )
 
-// copyFields reads the rows of a COPY: the values of each, nil for NULL. After the last row it
-// returns none. A row is valid until the next call.
+// copyFields reads the rows of a COPY. next returns the values of one row, with nil for NULL, and a
+// nil row after the last one. A row is valid until the next call.
 type copyFields interface {
 	next() (row [][]byte, err error)
 }
@@ -38,7 +38,8 @@ type copyLines struct {
 	row           [][]byte // memory for the next one
 	// special has the bytes that end a value or begin a quote or an escape.
 	special [256]bool
-	// feeds is set once a line has ended with LF or CRLF, and returns once one has ended with CR.
+	// The field feeds is true once a line has ended with LF or CRLF. The field returns is true once
+	// a line has ended with a lone CR. Data that mixes the two is refused.
 	feeds, returns bool
 }
 
@@ -89,6 +90,8 @@ func (l *copyLines) next() (row [][]byte, err error) {
 // end are ignored, and one before further data is an error.
 func (l *copyLines) over() (bool, error) {
 	rest, marked := bytes.CutPrefix(l.rest, []byte(`\.`))
+	// after is the next byte, unless that is a line end or the data has ended. So it is empty only
+	// for an empty line, or for a marker on a line of its own.
 	after := bytes.TrimLeft(rest[:min(len(rest), 1)], "\r\n")
 	if len(after) > 0 || !marked && len(l.Columns) < 2 {
 		return len(l.rest) == 0, nil
@@ -182,7 +185,8 @@ func (l *copyLines) escaped() byte {
 	return c
 }
 
-// leadingByte reads the number of a byte that a text begins with, of at most so many digits.
+// leadingByte parses up to most digits at the beginning of a text, and returns the low byte of
+// their value and how many digits there were.
 func leadingByte(text []byte, base, most int) (n byte, length int) {
 	for length = min(most, len(text)); length > 0; length-- {
 		if n, err := strconv.ParseUint(string(text[:length]), base, 16); err == nil {
@@ -251,6 +255,7 @@ func (t *copyTuples) next() (row [][]byte, err error) {
 			copySignature[:copyNameBytes] {
 			return nil, errTuple
 		}
+		// The format reserves the upper 16 bits for flags that a reader must understand.
 		if flags := binary.BigEndian.Uint32(t.rest[copyNameBytes:]); flags>>16 != 0 {
 			return nil, errors.New("unrecognized critical flags in the header")
 		}

@@ -30,7 +30,8 @@ func checkHeader(o *dialect.CopyOptions, header [][]byte) error {
 		_, err := syntax.PlainNumber(name)
 		return err != nil
 	}
-	// Some programs number their columns, so a line of numbers alone is a header.
+	// If the first line has a number in the place of the amount, it is probably a payment and not a
+	// header. But some programs number their columns, so a line of numbers alone is accepted.
 	if at := slices.Index(o.Columns, "amount"); at >= 0 && len(names) == len(o.Columns) &&
 		!text(names[at]) && slices.ContainsFunc(names, text) {
 		return errors.New("the first line has an amount, and HEADER would skip that payment")

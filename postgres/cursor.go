@@ -95,7 +95,9 @@ func (s *session) fetch(p *portal) error {
 	return nil
 }
 
-// move reads the rows that a FETCH names, and leaves the cursor at the last one of them.
+// move reads the rows that a FETCH or a MOVE selects, and leaves the cursor at the last one of
+// them. Rows are numbered from 1, and position 0 is before the first row. A query can only be read
+// forwards, so moving back runs it again; see seek.
 func (s *session) move(cursor *portal, c *dialect.Statement, write rowWriter) (int64, error) {
 	at, count := cursor.answer.seen, c.Count
 	if cursor.answer.over {
@@ -105,8 +107,10 @@ func (s *session) move(cursor *portal, c *dialect.Statement, write rowWriter) (i
 	switch {
 	case c.All && count >= 0 && !c.Absolute:
 		return s.forward(cursor, math.MaxInt64, write)
+	// This is BACKWARD ALL.
 	case c.All:
 		return s.backward(cursor, at, at, write)
+	// A negative position counts from the end, so all rows must be counted first.
 	case c.Absolute && count < 0:
 		if _, err := s.forward(cursor, math.MaxInt64, skipRow); err != nil {
 			return 0, err
@@ -114,6 +118,7 @@ func (s *session) move(cursor *portal, c *dialect.Statement, write rowWriter) (i
 		return s.single(cursor, cursor.answer.seen+1+count, write)
 	case c.Absolute:
 		return s.single(cursor, count, write)
+	// As in PostgreSQL, a count of 0 fetches the current row again.
 	case c.Relative, count == 0:
 		return s.single(cursor, at+count, write)
 	case count < 0:
@@ -185,6 +190,7 @@ func (s *session) backward(
 			return 0, err
 		}
 	}
+	// A fetch that asked for more rows than there are ends before the first row.
 	if at-count < 1 {
 		return int64(len(rows)), s.seek(cursor, 0)
 	}

@@ -17,6 +17,8 @@ var errUnavailable = fail("57P03", "the ledger is not open").
 // before Serve, and is for Juno's own programs.
 func (s *Server) InternalRoute(_ inside.Key, databases iter.Seq2[string, *Server]) {
 	s.databases = databases
+	// A connection that matches no database stays with this server. Its logins are empty but not
+	// nil, so it asks for a password and accepts none.
 	s.SetLogins(map[string]Login{})
 }
 
@@ -43,8 +45,9 @@ func (s *Server) databaseOf(parameters map[string]string) *Server {
 	return nil
 }
 
-// decoyName decides the salt of an unknown user. It differs between unknown databases, as it does
-// between known ones.
+// decoyName returns the name from which Server.nobody derives the SCRAM salt of an unknown user.
+// With several databases it includes the database. Real salts differ between databases, so equal
+// salts would reveal that two databases do not exist.
 func (s *session) decoyName() string {
 	if s.server.databases == nil {
 		return s.parameters["user"]

@@ -20,6 +20,18 @@
 //   - A limited login may see only some accounts, which are its scope; see Login.Limit.
 //   - A book is one of several ledgers that one process serves.
 //   - A server is unfit if clients should try another one; see health.Verdict.
+//   - A token is a named password from the operator's token file. Its name is the user name.
+//   - A contract is a program that a client has deployed in the ledger. It may have tables.
+//   - A kind is the type of a value in the ledger (juno.ValueKind). An oid is the number of a type
+//     in PostgreSQL.
+//   - The rules version says which commands and SQL semantics a ledger has. An upgrade raises it.
+//   - The dialect of a query is postgres, or juno, which follows SQLite.
+//   - A deferred write is an INSERT that has not been validated yet, and to settle is to validate
+//     such writes (pipeline.go). Held rows wait in the output for a commit (returning.go).
+//
+// Five-character strings such as "42601" are SQLSTATEs. Letters are the protocol's message types.
+// A client sends Q (Query), P (Parse), B (Bind), D (Describe), E (Execute), C (Close), S (Sync),
+// H (Flush) and X (Terminate), and in a COPY d (CopyData), c (CopyDone) and f (CopyFail).
 //
 // # How a statement is executed
 //

@@ -97,6 +97,8 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 	var t *transaction.Error
 	var full *budget.Refusal
 	note := ""
+	// A CommittedError wraps an error to say which earlier writes have committed all the same. Its
+	// note goes at the end of the message.
 	for c := new(transaction.CommittedError); errors.As(err, &c); err = c.Err {
 		note = c.Note() + note
 	}

@@ -14,7 +14,7 @@ func (s *session) prepareNamed(c *dialect.Statement) error {
 	return s.keep(c.Name, c.Text, c.ParamTypes)
 }
 
-// keep prepares a statement and remembers it.
+// keep prepares a statement and stores it under a name, if the session's limits allow.
 func (s *session) keep(name, text string, oids []uint32) error {
 	p, err := s.prepare(text, oids)
 	if err != nil {
@@ -33,16 +33,19 @@ func (s *session) keep(name, text string, oids []uint32) error {
 	return nil
 }
 
-// count adds a prepared statement to the size of all, or with the sign -1 takes it out.
+// count adds a prepared statement to the session's totals if sign is 1, and subtracts it if sign is
+// -1.
 func (s *session) count(name string, p *prepared, sign int) {
 	s.bytes += sign * p.size()
 	s.memory.statements += sign * counted(name, p.memory())
 }
 
-// executeNamed is EXECUTE.
+// executeNamed is EXECUTE. It binds the literal arguments as a Bind message in text format would,
+// and runs the prepared statement in a temporary portal.
 func (s *session) executeNamed(p *portal) error {
 	c := p.of.statement
 	of, err := s.current(c.Name)
+	// The unnamed statement of the extended protocol cannot be run by EXECUTE.
 	if c.Name == "" {
 		err = noStatement(c.Name)
 	}
@@ -55,6 +58,7 @@ func (s *session) executeNamed(p *portal) error {
 	m := &pgproto3.Bind{PreparedStatement: c.Name, Parameters: make([][]byte, len(c.Args))}
 	for i, text := range c.Args {
 		if text != nil {
+			// The slice must not be nil even for an empty text, because nil means NULL.
 			m.Parameters[i] = append([]byte{}, *text...)
 		}
 	}

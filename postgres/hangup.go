@@ -28,7 +28,8 @@ func (s *session) watchClient() {
 	s.hangup.timer = time.AfterFunc(watchAfter, s.awaitHangup)
 }
 
-// awaitHangup reads ahead, since messages such as Sync and Terminate may precede the end.
+// awaitHangup waits for the end of the connection. It peeks at a whole buffer and not at one byte,
+// since messages such as Sync and Terminate may precede the end. unwatchClient ends the wait.
 func (s *session) awaitHangup() {
 	_, err := s.in.in.Peek(s.in.in.Size())
 	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -37,11 +38,14 @@ func (s *session) awaitHangup() {
 	s.hangup.done <- struct{}{}
 }
 
+// unwatchClient ends the watch, and returns when the session may read its connection again.
 func (s *session) unwatchClient() {
 	if s.hangup.timer.Stop() {
 		return
 	}
-	// The next read reports a broken connection, and reader.await an interrupt.
+	// A deadline in the past wakes awaitHangup. Errors of these calls can be ignored, because the
+	// next read reports a broken connection. Clearing the deadline loses no interrupt, because
+	// reader.await checks a flag for that.
 	_ = s.in.conn.SetReadDeadline(time.Unix(1, 0))
 	<-s.hangup.done
 	_ = s.in.conn.SetReadDeadline(time.Time{})

@@ -22,7 +22,8 @@ func (s *session) idleLimit() idleLimit {
 	return idleLimit{s.settings.idleSession, errIdleSession}
 }
 
-// checkTimeout is readTimeout for a setting that SHOW returns as it was written.
+// checkTimeout validates a timeout as readTimeout does, but keeps its text, so that SHOW returns it
+// as it was written.
 func checkTimeout(value string) (string, error) {
 	_, err := parseTimeout(value)
 	return value, err

@@ -28,7 +28,9 @@ type implicit struct {
 	open bool
 	// committed describes the writes that have committed early, for the message of a later error.
 	committed []string
-	resent    juno.Index // the entry that a numbered transaction among them has repeated
+	// resent is the log entry that an earlier transaction of the same message turned out to repeat
+	// under its request number, or 0. Later writes may then be repetitions too.
+	resent juno.Index
 }
 
 // committedShown is how many early commits an error names.
@@ -47,7 +49,10 @@ func (s *session) mode() transaction.Mode {
 	return transaction.Mode(s.settings.get(transaction.ModeSetting))
 }
 
-// openImplicit makes a block of the running statement and those that follow it, if the mode allows.
+// openImplicit begins a transaction block on the server's own initiative, so that the running
+// statement and the following ones commit together. It does nothing if no statement follows. The
+// mode strict always opens a block, the mode atomic only if the ledger executes atomic batches, and
+// the mode immediate never.
 func (s *session) openImplicit(ctx context.Context) (err error) {
 	if s.tx.State() != transaction.Idle || !s.implicit.several || s.implicit.last {
 		return nil
@@ -95,7 +100,8 @@ func (s *session) commitEarly(ctx context.Context) error {
 	return nil
 }
 
-// endImplicit ends an implicit transaction.
+// endImplicit ends an implicit transaction. It commits the block that openImplicit has begun, if
+// there is one.
 func (s *session) endImplicit() {
 	if s.implicit.open {
 		s.implicit.open, s.numbering.writing = false, false
@@ -108,7 +114,8 @@ func (s *session) endImplicit() {
 	}
 }
 
-// noteCommitted remembers the entries of a statement outside a block.
+// noteCommitted records a description of the log entries that a statement outside a block has
+// committed. An empty description is ignored, and the list is cut after committedShown items.
 func (i *implicit) noteCommitted(entries string) {
 	switch n := len(i.committed); {
 	case entries == "" || n > committedShown:

@@ -5,8 +5,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Nodes print intervals in the style postgres. Rails asks for ISO 8601, and takes any other text
-// for nil, so the port converts the cells.
+// Nodes print intervals in the style postgres. Rails asks for ISO 8601, and reads any other text as
+// nil, so the server converts the cells.
 
 const (
 	settingIntervalStyle = "intervalstyle"

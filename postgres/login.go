@@ -32,7 +32,8 @@ type Login struct {
 	Verifier string
 	// Writes allows the user to write. Options.Sign signs the commands.
 	Writes bool
-	// Limit has the words accounts=… and client=… of a token file; empty: there is none.
+	// Limit restricts the login to some accounts or to one client. It has the syntax of a token
+	// file: accounts=… and client=…. If it is empty, there is no limit.
 	Limit string
 	// Monitor lets a login without a limit see and end the sessions of all users.
 	Monitor bool
@@ -41,7 +42,8 @@ type Login struct {
 const (
 	mechanism      = "SCRAM-SHA-256"
 	mechanismBound = mechanism + "-PLUS" // to the certificate of the server
-	// iterations are PostgreSQL's. Tokens are long and random: more would only cost time.
+	// iterations is PostgreSQL's default. Tokens are long and random, so more iterations would only
+	// cost time.
 	iterations = 4096
 	saltBytes  = 16
 )
@@ -113,7 +115,9 @@ func (s *session) limit() (err error) {
 	if _, guarded := s.server.ledger.(caller.Guarded); !guarded {
 		return caller.ErrUnguarded
 	}
-	s.texts, s.catalogs = &texts{}, &catalogs{} // the shared ones know all tables of contracts
+	// The shared caches know all tables of contracts, including the ones that this login may not
+	// see, so the session gets its own.
+	s.texts, s.catalogs = &texts{}, &catalogs{}
 	return nil
 }
 
@@ -132,6 +136,8 @@ func (s *session) authenticate() (err error) {
 	if len(own) > 0 { // an unknown name may be a token in the wrong field, and is not logged
 		s.caller.Token = user
 	}
+	// Without logins no password is required. SCRAM needs a verifier for each of the user's
+	// passwords, so otherwise the password itself is requested. An unknown user gets SCRAM.
 	switch {
 	case logins == nil:
 	case slices.ContainsFunc(own, func(l Login) bool { return l.Verifier == "" }):

@@ -26,8 +26,8 @@ const (
 	uncountedBytes = 16 << 10
 )
 
-// memory is what a session has reserved in the server's budget. Its transaction has another holding
-// of the same holder.
+// memory is what a session has reserved in the server's budget, by purpose. Its transaction
+// reserves further memory through the same holder.
 type memory struct {
 	holder *budget.Holder
 	// message is for the message that is being answered, its answer, and the data of a COPY.
@@ -54,12 +54,14 @@ func (s *session) openMemory() {
 	s.in.reserve = func(n int) error { return s.memory.message.Grow(s.life, messageCopies*n) }
 }
 
-// evict ends a session that has to give way. Any goroutine may call it.
+// evict ends a session so that others can have its memory or its connection. Any goroutine may call
+// it.
 func (s *session) evict(why *budget.Refusal) {
 	s.terminate(fail(stateOfRefusal(why), "terminating connection: %v", why).
 		advise("An open transaction is rolled back. " + why.Hint))
 }
 
+// stateOfRefusal returns the SQLSTATE too_many_connections or configuration_limit_exceeded.
 func stateOfRefusal(r *budget.Refusal) string {
 	if r.Limit == budget.Connections {
 		return "53300"
@@ -96,7 +98,9 @@ func (s *session) keptMemory() int {
 	return n
 }
 
-// counted returns how many of the n bytes of a statement or portal with this name are reserved.
+// counted returns how much to reserve for a statement or portal of n bytes. That is nothing for a
+// small unnamed one; see uncountedBytes. Callers also pass the name "" for other memory that is
+// free while it is small.
 func counted(name string, n int) int {
 	if name == "" && n <= uncountedBytes {
 		return 0
@@ -123,7 +127,8 @@ func argsMemory(args []juno.Arg) (n int) {
 
 func valueMemory(v *juno.Value) int { return valueBytes + len(v.Text) + len(v.Blob) }
 
-// parsingAgain calls parse while the session has as much memory as it took to read a statement.
+// parsingAgain calls parse, which parses the statement p once more. Meanwhile it reserves as much
+// memory as the first parse took.
 func (s *session) parsingAgain(p parsed, parse func() error) error {
 	defer s.memory.parser.Set(0)
 	if err := s.memory.parser.Grow(s.life, p.memory/parserStep*parserStep); err != nil {

@@ -54,6 +54,7 @@ func appendNumeric(out []byte, text string) []byte {
 		}
 		add(digit)
 	}
+	// Trailing zero digits are left out too.
 	for count > 0 && out[len(out)-1] == 0 && out[len(out)-2] == 0 {
 		out, count = out[:len(out)-2], count-1
 	}
@@ -91,6 +92,7 @@ func readNumeric(data []byte) (string, error) {
 	if max(scale, weight*digitPlaces) > numericDigitsMax {
 		return "", fail("22003", "the argument has more than %d digits", numericDigitsMax)
 	}
+	// Each round emits the digit for one power of 10,000. Digits that are not stored are zero.
 	var whole, places []byte
 	for power := max(weight, 0); power >= 0 || len(places) < scale; power-- {
 		digit := 0

@@ -5,13 +5,14 @@ import (
 	"juno/internal/query"
 )
 
-// A ledger that begins with a snapshot lacks the entries before it. A result of this protocol has
-// no place to say so, and drivers hide warnings. So a query that needs those entries is an error,
-// unless the session has set juno.partial. One that only shows cells without them gets a warning.
+// A ledger that begins with a snapshot lacks the log entries before it. A result in PostgreSQL's
+// protocol has no field to say so, and drivers hide warnings. So a query whose rows need those
+// entries is an error, unless the session has set juno.partial. A query that lacks only some cells
+// gets a warning.
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 
-// warnedRows send their notes after the last row.
+// warnedRows is a result that sends its notes to the client as warnings, after the last row.
 type warnedRows struct {
 	query.Rows
 	session *session

@@ -33,7 +33,8 @@ func (s *session) settle() error {
 }
 
 // settleBefore validates the deferred writes before a message whose effects could not be undone.
-// For Execute, session.run does so unless the statement is an INSERT.
+// Bind, Describe, an unnamed Parse and Terminate need no validation. For Execute, session.run
+// validates them unless the statement is an INSERT.
 func (s *session) settleBefore(kind byte, body []byte) {
 	unnamed := len(body) > 0 && body[0] == 0
 	switch {
@@ -72,6 +73,7 @@ func (s *session) takeBack(err error) {
 	if e, ok := errors.AsType[*transaction.Error](err); ok {
 		i = slices.IndexFunc(s.deferred, func(d deferredWrite) bool { return d.number == e.Write })
 	}
+	// No write is named, and the transaction has ended, so its commit has failed.
 	if i < 0 && len(s.deferred) > 0 && s.tx.State() == transaction.Idle {
 		i = 0
 	}

@@ -31,17 +31,21 @@ type rows interface {
 
 // portal is a statement with its arguments, or a cursor. It is executed at once or in parts.
 type portal struct {
-	of      *prepared
-	args    []juno.Value
-	columns []column // with the forms that the client wants
-	wrote   bool     // an INSERT or a CALL was executed, which happens once
-	bytes   int      // of the arguments, as they came
-	hold    bool     // a cursor that outlives its transaction
+	of   *prepared
+	args []juno.Value
+	// columns are the result columns, each in the format (text or binary) that the client wants.
+	columns []column
+	wrote   bool // an INSERT or a CALL was executed, which happens once
+	bytes   int  // of the arguments, as they came
+	hold    bool // a cursor that outlives its transaction
 	answer  answer
 
-	attached   int // an estimate of the memory of the uncommitted writes in its query
-	writes     int // how many uncommitted writes its rows may show
-	savepoints int // how many of the present savepoints are older than it
+	attached int // an estimate of the memory of the uncommitted writes in its query
+	// writes is how many uncommitted writes the transaction had when the query began. The rows may
+	// show them, so the portal must be closed if one of them is rolled back.
+	writes int
+	// savepoints is how many of the present savepoints are older than the portal.
+	savepoints int
 }
 
 // close closes the portal's query.
@@ -58,8 +62,8 @@ func (s *session) closePortals(all bool) {
 	}
 }
 
-// closeDiscarded closes the portals whose rows may show a write that is rolled back. The first kept
-// writes of the transaction remain.
+// closeDiscarded closes the portals whose rows may show a write that is being rolled back. kept is
+// the number of writes, from the start of the transaction, that are not rolled back.
 func (s *session) closeDiscarded(kept int) {
 	for name, p := range s.portals { // order: each by itself
 		if p.writes > kept {
@@ -79,7 +83,8 @@ func (s *session) closeAfterSavepoint() {
 	}
 }
 
-// forgetEndedSavepoints keeps a new savepoint from being taken for an ended one of the same depth.
+// forgetEndedSavepoints is called before a new savepoint is made. It lowers each portal's count to
+// the savepoints that still exist, so that the portal counts as older than the new one.
 func (s *session) forgetEndedSavepoints() {
 	for _, p := range s.portals { // order: each by itself
 		p.savepoints = min(p.savepoints, s.tx.Savepoints())
@@ -190,6 +195,7 @@ func (s *session) run(p *portal, rowsMax uint32) error {
 	if err := s.allowed(p.of.statement); err != nil {
 		return err
 	}
+	// Only INSERTs can be deferred together. Any other statement needs the earlier ones validated.
 	if p.of.statement.Verb != dialect.Insert {
 		if err := s.settle(); err != nil {
 			return err
@@ -224,7 +230,7 @@ func (s *session) open(p *portal) error {
 }
 
 // answering calls f with the portal's query open and positioned. Meanwhile a cancel request, a
-// timeout or a disconnect can end the query.
+// timeout or a disconnect can end the query. The first call also logs the read.
 func (s *session) answering(p *portal, f func() error) error {
 	s.tx.NoteQuery()
 	if p.answer.ask == nil {
@@ -246,8 +252,8 @@ func (s *session) answering(p *portal, f func() error) error {
 	return s.withCause(ctx, err)
 }
 
-// asking returns a function that runs a portal's query. Later calls repeat the query at the same
-// log entry and with the same clock.
+// asking returns a function that runs a portal's query. Later calls repeat the query with the same
+// clock and, unless it is a query of the catalog, at the same log entry.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
 	clock := query.ClockFrom(s.tx.Timed(s.context(),
@@ -308,7 +314,8 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	}
 }
 
-// readInTransaction is transaction.Session.Read, which parses a query in a block or with locks.
+// readInTransaction calls transaction.Session.Read, which adapts a query to the transaction. In a
+// block, or for FOR UPDATE, that method parses the query, so memory is reserved for it.
 func (s *session) readInTransaction(ctx context.Context, of *prepared, q juno.Query) (
 	read juno.Query, err error,
 ) {

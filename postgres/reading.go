@@ -15,15 +15,18 @@ func (s *session) defaultReading() Reading {
 	return ReadLocal
 }
 
-// checkReading refuses a read consistency that the session would not get, or may not ask for.
+// checkReading refuses a read consistency that the server cannot provide, or that the login may not
+// ask for.
 func (s *session) checkReading(how Reading) error {
 	if how == ReadOrdered && !s.submits {
 		return fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
 			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
 	}
+	// Every server offers local reads, and a Cluster offers all levels.
 	if how == ReadLocal || s.defaultReading() != ReadLocal {
 		return nil
 	}
+	// A Replica offers quorum reads through the type confirmed.
 	if _, asks := s.server.ledger.(optional.Replica); asks && how == ReadQuorum {
 		return nil
 	}

@@ -43,8 +43,8 @@ func (s *Server) InternalSetLogins(_ inside.Key, logins map[string][]Login) {
 	}
 }
 
-// terminate ends the session. A write that has been submitted is answered first. Any goroutine may
-// call it.
+// terminate ends the session. If its current request has begun a write, that request is not
+// canceled, so that the client learns the outcome. Any goroutine may call it.
 func (s *session) terminate(cause error) {
 	if writing := s.caller.End(cause); !writing {
 		s.stop(cause)

@@ -8,19 +8,21 @@ import (
 	"juno/postgres/dialect"
 )
 
-// The setting juno.request applies to one write. If it outlasted a write that submitted nothing, a
-// later equal payment would get the number, and a retry of the first write would be mistaken for
-// that payment.
+// The setting juno.request applies to one write. This file resets it even if that write failed or
+// had no rows. Otherwise the next payment would use the number, and a retry of the first write
+// could be mistaken for that payment and not be executed.
 
 // numbering is what the session knows of juno.request besides its value.
 type numbering struct {
-	// writing says that the client's message is about a write, or about a text that may be one.
+	// writing is true while the current message is about a write, or about a text that could not be
+	// parsed and so may be one. An error then counts as a failed write.
 	writing bool
 	// tried is the number that a write of this transaction was to use. failed is true if that write
 	// has failed.
 	tried  juno.RequestID
 	failed bool
-	// lost is the number that has ended with a failed write, until the next write or SET.
+	// lost is the number that was reset because its write failed, or 0. It is kept for checkLost,
+	// until the next write or the next SET of juno.request.
 	lost juno.RequestID
 }
 
@@ -68,7 +70,7 @@ func (s *session) checkLost(ctx context.Context) error {
 		"juno.request = %d first. Otherwise send it again.", lost))
 }
 
-// isWrite reports whether a statement is one that takes the number.
+// isWrite reports whether a statement is an INSERT, a CALL or a COPY FROM, or executes one.
 func (s *session) isWrite(c *dialect.Statement) bool {
 	if named := s.statements[c.Name]; c.Verb == dialect.Execute && named != nil {
 		c = named.statement

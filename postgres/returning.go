@@ -5,9 +5,10 @@ import (
 	"juno/postgres/dialect"
 )
 
-// Drivers add RETURNING * to the statements of a batch by themselves. It includes positions, which
-// only the commit knows, and the batch must still apply whole or not at all. So its answers stay in
-// the output until the commit, which writes their rows again.
+// Drivers add RETURNING * to the statements of a batch by themselves. Those rows include log
+// positions, which are known only after the commit, and the batch must still apply atomically. So
+// the rows are held: they stay in the output buffer with NULL positions, and are rewritten there
+// after the commit.
 
 // heldBytesMax is how much output may wait for a commit. The largest transaction needs less.
 const heldBytesMax = 128 << 20
@@ -26,8 +27,9 @@ func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
 	return out, err
 }
 
-// awaitsCommit reports whether a write is answered by the commit of its implicit transaction. One
-// that is alone commits at once, and so does a numbered one, whose retry must be the same command.
+// awaitsCommit reports whether the rows of a write's RETURNING * are to be held until its implicit
+// transaction commits. A write that is alone in its transaction commits at once instead. In the
+// mode atomic, so does a write with a request number, whose retry must be the same command.
 func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
 	switch {
 	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,
@@ -54,7 +56,8 @@ func (s *session) sendReturned(r *transaction.Result, columns []column) (err err
 	return err
 }
 
-// confirmAnswers makes the output final after a commit.
+// confirmAnswers is called after a commit. It rewrites the held rows in the output buffer, now with
+// their log positions, and forgets the deferred writes.
 func (s *session) confirmAnswers() {
 	held := s.held
 	s.held, s.deferred = nil, nil

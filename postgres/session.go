@@ -100,6 +100,7 @@ func newSession(
 // begin authenticates the client and sends the messages up to the first ReadyForQuery. It reports
 // whether the session may go on.
 func (s *session) begin() bool {
+	// During authentication the reader accepts only short messages.
 	s.in.strict = true
 	err := s.authenticate()
 	s.in.strict = false
@@ -187,7 +188,8 @@ func (s *session) serve() {
 		if waits && idle != nil {
 			idle(s.raw, false)
 		}
-		// Without the answer to its Sync, a driver would report an applied write as failed.
+		// A session that was terminated still answers a Sync. Without that answer, a driver would
+		// report an applied write as failed.
 		if ended := s.caller.BeginRequest(); ended != nil && (err != nil || kind != 'S') {
 			err = ended
 		}
@@ -206,7 +208,8 @@ func (s *session) serve() {
 	}
 }
 
-// protect tells the listener whether the session has a transaction to lose.
+// protect tells the listener whether the session has an open transaction, which it would lose if
+// the listener closed its connection in favour of another.
 func (s *session) protect() { s.slot.Protect(s.tx.State() == transaction.Open) }
 
 // errTerminate is how a client ends a connection.
@@ -227,6 +230,8 @@ func (s *session) leave(err error) {
 // answer handles one message. A returned error ends the connection. The error of a statement is
 // sent to the client instead.
 func (s *session) answer(kind byte, body []byte) error {
+	// The flag is cleared first, because an error from settleBefore is not about this message. A
+	// Query or a Parse counts as a write until its text has been parsed.
 	s.numbering.writing = false
 	s.settleBefore(kind, body)
 	s.numbering.writing = kind == 'Q' || kind == 'P'
@@ -251,8 +256,10 @@ func (s *session) answer(kind byte, body []byte) error {
 		s.skipAfter(s.releaseRows())
 		s.reportIdle()
 		return s.out.flush()
-	case 'd', 'c', 'f': // of a COPY that was refused
+	// These are CopyData, CopyDone and CopyFail. They are left over from a COPY that was refused.
+	case 'd', 'c', 'f':
 		return nil
+	// These are Parse, Bind, Describe, Execute and Close of the extended protocol.
 	case 'P', 'B', 'D', 'E', 'C':
 		if s.skip {
 			return nil
@@ -314,7 +321,9 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 	s.tx.SetLockTimeout(s.settings.lockTimeout)
 	stop := s.settings.timer(cancel)
 	err := s.caller.BeginRequest()
-	if err == nil { // between two statements of one message there was nothing to cancel
+	// The session may have been terminated between two statements of one message, when there was
+	// nothing to cancel.
+	if err == nil {
 		err = f()
 	}
 	stop()

@@ -112,7 +112,8 @@ type settings struct {
 	exact       string            // juno.exact
 	dialect     string            // juno.dialect
 	zone        *types.Env        // timezone; nil: UTC
-	// loud is client_min_messages, as an index into severities.
+	// loud is client_min_messages, as an index into severities. Messages of a lower severity are
+	// not sent.
 	loud int
 	// hidden has the values that SET LOCAL has overridden. The map is never modified.
 	hidden map[string]hidden
@@ -191,8 +192,9 @@ func (s settings) with(name, value string) settings {
 	return s
 }
 
-// scoped records how long the new value of a setting lasts: for the transaction if local is set, or
-// else for the session. The settings before have its previous value.
+// scoped records how long the new value of a setting lasts: for the transaction if local is true,
+// or else for the session. The argument before has the previous value. Only the first SET LOCAL of
+// a setting saves that value, and a plain SET drops the saved one.
 func (s settings) scoped(name string, local bool, before settings) settings {
 	if _, isLocal := s.hidden[name]; isLocal == local {
 		return s
@@ -320,13 +322,14 @@ func readBoolean(value string) (bool, error) {
 	return false, fail("22023", "%.40q: want on or off", value)
 }
 
-// units are the units of time in settings, with their lengths in milliseconds.
+// units are the units of time in settings, with their lengths in milliseconds. They are matched as
+// suffixes, so "us" and "ms" must precede "s".
 var units = []struct {
 	name   string
 	millis float64
 }{{"us", 0.001}, {"ms", 1}, {"min", 60_000}, {"s", 1000}, {"h", 3_600_000}, {"d", 86_400_000}}
 
-// readTimeout returns a time in milliseconds.
+// readTimeout validates a timeout such as 2s, and normalizes it to a number of milliseconds.
 func readTimeout(value string) (string, error) {
 	d, err := parseTimeout(value)
 	return strconv.FormatInt(d.Milliseconds(), 10), err

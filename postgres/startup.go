@@ -31,7 +31,8 @@ const (
 	packetsMax = 3
 	// protocolALPN is the protocol name that a client must offer if it begins directly with TLS.
 	protocolALPN = "postgresql"
-	// recordHandshake is the first byte of TLS. No length of a packet begins with it.
+	// recordHandshake is the first byte of a TLS handshake. A valid packet cannot begin with it,
+	// because its length would exceed startupBytesMax.
 	recordHandshake = 0x16
 )
 
@@ -42,7 +43,8 @@ func (s *Server) serve(conn net.Conn) {
 	}
 	secure, parameters, err := s.start(conn)
 	if err != nil {
-		// The client may have sent anything, and sees only what it can read.
+		// The client may not speak this protocol at all, so the error is sent on a best-effort
+		// basis.
 		w := writer{conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic}
 		if secure != nil {
 			w.conn = secure
@@ -107,6 +109,7 @@ func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]strin
 		case codeCancel:
 			s.cancel(body)
 			return conn, nil, nil
+		// The answer N declines encryption, and S accepts it.
 		case codeTLS:
 			if conn != raw || s.options.TLS == nil {
 				_, err = conn.Write([]byte{'N'})
@@ -209,6 +212,8 @@ func readParameters(conn net.Conn, version uint32, body []byte) (map[string]stri
 		}
 		parameters[string(name)] = string(value)
 	}
+	// A client that wants a later minor version, or protocol options (_pq_.), is told to do
+	// without.
 	if version&0xffff == 0 && unknown == nil {
 		return parameters, nil
 	}

@@ -26,9 +26,10 @@ const (
 type prepared struct {
 	text string // as the client wrote it
 	parsed
-	with       query.Settings // of the session, as it was read
-	query      string         // statement.Text, with the types of all parameters declared
-	declared   []uint32       // by the client
+	// with has the session's settings at the time when the statement was parsed.
+	with       query.Settings
+	query      string   // statement.Text, with the types of all parameters declared
+	declared   []uint32 // by the client
 	parameters []parameter
 	columns    []column // of its answer; nil: it has none
 }
@@ -42,6 +43,8 @@ func (p *prepared) place(err error) error {
 	if _, placed := err.(*misplaced); err == nil || placed {
 		return err
 	}
+	// The ledger's offsets refer to p.query, whose prefix may differ in length from the prefix of
+	// statement.Text. Convert them to statement.Text first, and then to the client's text.
 	return &misplaced{err, p.text, func(at int) int {
 		return p.statement.Offset(at-len(p.query)+len(p.statement.Text)) - p.shift
 	}}
@@ -82,6 +85,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 			s.numbering.writing = true // the statement was not read, so it may be a write
 			return nil, err
 		}
+		// A text with a syntax error may have been meant as a write; see request.go.
 		s.numbering.writing = dialect.State(err) == dialect.StateSyntax
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
 			return nil, transaction.ErrAborted
@@ -99,7 +103,8 @@ func (s *session) readText(key textKey) (parsed, error) {
 	return s.texts.read(key, s.rules, &s.memory.meter)
 }
 
-// mayBeStale reports whether a statement might be read otherwise with newer tables of contracts.
+// mayBeStale reports whether the result of parsing suggests that the cached schema lacks a new
+// table of a contract: a column or a function is unknown, or the result types of a query are.
 func mayBeStale(c *dialect.Statement, err error) bool {
 	if err != nil {
 		state := dialect.State(err)
@@ -119,11 +124,13 @@ func (s *session) learnSchema(ctx context.Context) bool {
 	return err == nil
 }
 
-// loginSchemaWithin is below the shortest connect_timeout of libpq.
+// loginSchemaWithin limits the wait for the schema at a login. It is below the shortest
+// connect_timeout of libpq.
 const loginSchemaWithin = time.Second
 
-// learnSchemaAtLogin does not wait for a quorum, so that operators can connect during an outage. A
-// statement that names an unknown table asks again.
+// learnSchemaAtLogin fetches the schema, but waits only briefly, so that operators can connect
+// during an outage. If the time runs out and no schema is known yet, it assumes the built-in
+// tables. A statement that names an unknown table asks again.
 func (s *session) learnSchemaAtLogin() {
 	ctx, cancel := context.WithTimeout(s.context(), loginSchemaWithin)
 	defer cancel()
@@ -154,6 +161,8 @@ func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 	copy(all, oids)
 	p.parameters = make([]parameter, count)
 	for i := range all {
+		// A type that the client has left open is inferred from the statement, or stays 0 for
+		// describe.
 		if all[i] == 0 || all[i] == catalog.Unknown {
 			if all[i] = 0; i < len(c.ParamTypes) {
 				all[i] = c.ParamTypes[i]
@@ -168,7 +177,8 @@ func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 	return p, nil
 }
 
-// declare makes the query say what types its parameters have.
+// declare writes the types of the parameters into the query's prefix, SET STATEMENT … FOR, if it
+// has one.
 func (p *prepared) declare(oids []uint32) {
 	with, start, err := query.Cut(p.query)
 	if err == nil && start > 0 && len(oids) > 0 && len(oids) <= juno.ArgsMax {
@@ -188,7 +198,8 @@ func (s *session) current(name string) (*prepared, error) {
 		return old, nil
 	}
 	oids := old.declared
-	if old.with.Dialect != s.statementSettings().Dialect { // which may infer other types
+	// The other dialect may infer other types, so keep the ones that the client has been told.
+	if old.with.Dialect != s.statementSettings().Dialect {
 		oids = make([]uint32, len(old.parameters))
 		for i := range oids {
 			oids[i] = old.parameters[i].oid
@@ -254,7 +265,9 @@ func (s *session) describe(p *prepared) error {
 func (s *session) describeQuery(p *prepared) error {
 	given := make([]juno.ValueKind, len(p.parameters))
 	for i := range given {
-		if p.parameters[i].oid != 0 { // as its argument will be
+		// A parameter with a type is described as text, because parameter.read passes most
+		// arguments of a query as text.
+		if p.parameters[i].oid != 0 {
 			given[i] = juno.Text
 		}
 	}

@@ -35,7 +35,8 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 	return nil
 }
 
-// syntaxError returns the error of a statement that the grammar refuses, and otherwise nil.
+// syntaxError returns the error of a statement that the grammar refuses, and otherwise nil. For
+// PREPARE it checks the statement that is being prepared.
 func (s *session) syntaxError(key textKey) error {
 	read, err := s.readText(key)
 	if err != nil || read.statement.Verb != dialect.Prepare {
@@ -47,8 +48,10 @@ func (s *session) syntaxError(key textKey) error {
 	return within(s.syntaxErrorOfRead(body, read, err), key.text, start)
 }
 
-// syntaxErrorOfRead is syntaxError, given the result of package dialect. That package also resolves
-// a query, and reads only the beginning of a write.
+// syntaxErrorOfRead is syntaxError, given the result of package dialect. That result is not enough
+// by itself. The package also resolves a query, which can fail with the same SQLSTATE, so such a
+// query is parsed again without resolving. And it parses only the beginning of a write, so the rest
+// is checked here.
 func (s *session) syntaxErrorOfRead(key textKey, read parsed, err error) error {
 	c := read.statement
 	switch {

@@ -46,6 +46,8 @@ func (k textKey) read(
 			return *p.rules
 		}, meter)
 	}
+	// In the dialect postgres, which is the empty name here, one attempt is enough. In the dialect
+	// juno, parse again as postgres unless the statement is for the ledger.
 	if k.with.Dialect == "" || err == nil && usesLedger(p.statement) {
 		return p, err
 	}
@@ -72,7 +74,7 @@ func namesCatalog(text string) bool {
 	return strings.Contains(text, "pg_") || strings.Contains(text, "information_schema")
 }
 
-// parsed is a statement, which is not to be changed.
+// parsed is a parsed statement. Sessions share it through the cache, so it must not be changed.
 type parsed struct {
 	statement *dialect.Statement
 	shift     int    // how many bytes the settings have added before the client's text
@@ -101,6 +103,7 @@ func (t *texts) know(schema juno.Schema) {
 		return
 	}
 	t.own = juno.Schema{Functions: schema.Functions}
+	// The table of a contract has a name of the form module.table.
 	for _, table := range schema.Tables {
 		if !strings.Contains(table.Name, ".") {
 			t.own.Tables = append(t.own.Tables, table)
@@ -117,7 +120,8 @@ func (t *texts) ownSchema() juno.Schema {
 	return t.own
 }
 
-// read returns a statement. One that depends on the rules version is not kept.
+// read returns a statement from the cache, or parses and caches it. A statement that depends on the
+// rules version is not cached.
 func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parsed, error) {
 	t.mu.Lock()
 	if t.dialect == nil {

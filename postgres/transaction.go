@@ -39,7 +39,8 @@ func (b *block) memory() int {
 // inBlock reports whether the client has begun a transaction block.
 func (s *session) inBlock() bool { return s.tx.State() != transaction.Idle && !s.implicit.open }
 
-// status returns the state as ReadyForQuery has it.
+// status returns the state as ReadyForQuery has it: I for idle, T in a transaction, and E in a
+// failed one.
 func (s *session) status() byte { return "ITE"[s.tx.State()] }
 
 // isolation returns the isolation level of the open transaction, or else the default for the next.
@@ -56,12 +57,14 @@ func (s *session) startTransaction(c *dialect.Statement) error {
 		return errReadOnly
 	}
 	switch {
+	// This is BEGIN outside a block.
 	case !s.inBlock() && c.Name == "":
 		if !s.implicit.open { // otherwise the block takes over its writes
 			s.tx.Begin(s.isolation())
 		}
 		s.implicit.open = false
 		s.block = block{before: s.implicit.before}
+	// This is SET TRANSACTION outside a block. Only its access mode applies.
 	case !s.inBlock():
 		if !s.implicit.script || c.Isolation != "" {
 			s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks",
@@ -85,7 +88,7 @@ func (s *session) setAccess(c *dialect.Statement) error {
 	return s.tx.SetReadOnly(c.ReadOnly)
 }
 
-// finish ends a transaction, even if it returns an error.
+// finish runs COMMIT and ROLLBACK. The transaction ends even if it returns an error.
 func (s *session) finish(c *dialect.Statement) (err error) {
 	tag, explicit := c.Tag, s.inBlock()
 	if !explicit {
@@ -98,6 +101,8 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 			s.numbering.tried = 0
 		}
 		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
+		// Outside a block, earlier statements of the same message may have committed already. The
+		// client must not be told that they were rolled back.
 		if !explicit && len(s.implicit.committed) > 0 {
 			err = fail("25000", "cannot roll back outside a transaction block").
 				advise("Send BEGIN first.")
@@ -135,9 +140,12 @@ func (s *session) rollback(cause string) error {
 	return err
 }
 
+// commit submits the buffered writes of the transaction.
 func (s *session) commit() error {
 	err := s.cancelable(func(ctx context.Context) error {
-		if s.settings.committed().request == 0 && s.tx.Buffered() > 0 { // SET LOCAL came late
+		// A request number from SET LOCAL applies to the whole transaction, even if it was set
+		// after the writes were buffered.
+		if s.settings.committed().request == 0 && s.tx.Buffered() > 0 {
 			if err := s.tx.Number(ctx, s.settings.request); err != nil {
 				return errors.Join(err, s.tx.Rollback())
 			}
@@ -150,6 +158,7 @@ func (s *session) commit() error {
 	} else {
 		s.confirmAnswers()
 	}
+	// No write is uncommitted any more, so no later rollback affects the remaining portals.
 	for _, p := range s.portals { // order: each by itself
 		p.writes = 0
 	}
@@ -167,7 +176,8 @@ func (s *session) abort(err error) error {
 	if s.implicit.started && !s.inBlock() {
 		s.putBack(s.implicit.before)
 	}
-	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" { // it names them
+	// Add to the error which writes stay committed. An error with SQLSTATE 25000 names them itself.
+	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" {
 		err = transaction.WithCommitted(err, s.tx.Committed())
 	}
 	return transaction.WithCommitted(err, strings.Join(s.implicit.committed, ", "))
@@ -214,8 +224,9 @@ func (l signing) CheckKey(ctx context.Context) error {
 	return nil
 }
 
-// Head implements transaction.Ledger. The head that a server of a cluster knows may lack writes
-// that other servers have acknowledged, so a snapshot asks a quorum, unless reads may be stale.
+// Head implements transaction.Ledger. It gives the log entry at which a transaction takes its
+// snapshot. A server of a cluster may not know of writes that other servers have acknowledged, so
+// it asks a quorum, unless juno.read is local.
 func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	if node, ok := l.ledger().(confirmed); ok {
 		if _, err := node.replica.Confirm(ctx); err != nil {
@@ -237,7 +248,7 @@ func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	return rows.Head(), rows.Err()
 }
 
-// Query implements transaction.Ledger.
+// Query implements transaction.Ledger. On a cluster it is a quorum read, whatever juno.read says.
 func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if cluster, several := l.server.ledger.(Cluster); several {
 		return cluster.Reading(ReadQuorum).Query(ctx, q)

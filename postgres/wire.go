@@ -52,6 +52,8 @@ func newReader(conn net.Conn, o *Options) *reader {
 	}
 }
 
+// headerBytes is the length of a message's header: its type, and a length that includes its own
+// four bytes.
 const headerBytes = 5
 
 // waiting reports whether the next message has not begun to come.
@@ -66,8 +68,9 @@ func (r *reader) follows(kind byte) bool {
 	return b[0] == kind
 }
 
-// onlySyncFollows reports whether only Close and Flush come before the next Sync. It waits for the
-// first of these messages, because a client expects no answer before it has sent one.
+// onlySyncFollows reports whether only Close and Flush come before the next Sync, as far as the
+// messages have arrived. It waits for the next message to begin. That is safe, because a client
+// expects no response before it has sent Sync or Flush.
 func (r *reader) onlySyncFollows() (bool, error) {
 	if err := r.await(); err != nil {
 		return false, err
@@ -138,7 +141,9 @@ func (r *reader) await() error {
 		return os.ErrDeadlineExceeded
 	}
 	var timer *time.Timer
-	if limit.within > 0 { // a future deadline would replace the past one of a server that closes
+	// The idle timeout uses a timer and not a read deadline. A new deadline could replace the
+	// expired one with which a closing server interrupts the session.
+	if limit.within > 0 {
 		timer = time.AfterFunc(limit.within, r.interrupt)
 	}
 	_, err := r.in.Peek(1)
@@ -215,8 +220,8 @@ type writer struct {
 	waited  time.Duration // for the client, in the writes that began after hurry
 }
 
-// hurry leaves a client closesWithin for the current write, and as much for all later ones
-// together. Any goroutine may call it.
+// hurry is called when the session is being terminated. It gives the client closesWithin to read
+// the current write, and as much for all later writes together. Any goroutine may call it.
 func (w *writer) hurry() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

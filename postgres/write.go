@@ -31,7 +31,9 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 	if err := s.tx.CheckWrite(c.Tag); err != nil {
 		return err
 	}
-	if s.scope.Limited() { // a transaction would hear of it only at COMMIT
+	// Check now that the login may use the server's client. Otherwise a transaction would fail only
+	// at COMMIT.
+	if s.scope.Limited() {
 		return caller.CheckClient(s.context(), s.server.options.Sign.Name())
 	}
 	return nil
@@ -89,6 +91,7 @@ func (s *session) write(p *portal) error {
 		return p.of.place(err)
 	}
 	s.acceptSQLiteForms(w)
+	// A simple query has not described the statement, so its columns are sent now.
 	if p.columns == nil && len(w.Returning) > 0 {
 		p.columns = s.returned(w)
 		s.out.send(describe(p.columns))
@@ -109,7 +112,9 @@ func (s *session) write(p *portal) error {
 	return nil
 }
 
-// acceptSQLiteForms gives the query of an INSERT the extensions that every other query has.
+// acceptSQLiteForms lets the query of an INSERT … SELECT use the forms of SQLite, as every other
+// query may. If package dialect translates that query into the dialect juno, the translation
+// replaces it.
 func (s *session) acceptSQLiteForms(w *juno.Write) {
 	isJuno := func(text string) bool {
 		with, _, _ := query.Cut(text) // it has been read before
@@ -119,7 +124,8 @@ func (s *session) acceptSQLiteForms(w *juno.Write) {
 		return
 	}
 	read, err := s.readText(textKey{text: w.Rows.Text})
-	if err == nil && isJuno(read.statement.Text) { // the ledger reports an error
+	// If the query is invalid, it is left unchanged, and the ledger reports the error.
+	if err == nil && isJuno(read.statement.Text) {
 		w.Rows.Text = read.statement.Text
 	}
 }
@@ -158,7 +164,8 @@ func (s *session) submit(
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})
-	// If the statement was invalid or had no rows, the number lasts until its transaction ends.
+	// The write has used up juno.request, even if it failed. The exceptions are a statement without
+	// rows and an invalid one (SQLSTATE 22023): their number lasts until the transaction ends.
 	if e, ok := errors.AsType[*transaction.Error](err); st.Request != 0 && len(w.Texts) > 0 &&
 		(!ok || e.State != "22023") {
 		s.settings = s.settings.with(settingRequest, "")
@@ -175,12 +182,14 @@ func (s *session) submit(
 	for _, warning := range r.Warnings[:min(len(r.Warnings), warningsMax)] {
 		s.notice("WARNING", "01000", warning, "")
 	}
+	// A statement of one command that fails reports that by its error, and needs no warning.
 	if len(w.Texts) > 1 || r.Err() == nil {
 		s.warnOfRefused(r)
 	}
 	if err := r.Err(); err != nil {
 		return nil, unknownOutcome(err, "statement")
 	}
+	// A CALL names no table.
 	if w.Into == "" {
 		s.sendCallNotices(r)
 	}
@@ -217,6 +226,7 @@ func unknownOutcome(err error, what string) error {
 	if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		message = "outcome unknown: the wait ended before the " + what + " had a result"
 	}
+	// Count is 0 if the statement cannot be repeated under its request numbers.
 	if u.Count == 0 {
 		return fail("08007", "%s", message).advise(fmt.Sprintf("Once the %s "+
 			"is in the log, the table commands has all of it from request_id %d on. Send it again "+

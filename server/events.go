@@ -59,7 +59,7 @@ const (
 	EventWarning    Event = "warning" // anything else that an operator should know
 )
 
-// journal writes the events of a node. The zero value drops them.
+// journal writes the events of a node to its log. The zero value drops them.
 type journal struct{ log *slog.Logger }
 
 func (j journal) write(level slog.Level, e Event, text string, fields ...any) {

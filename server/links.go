@@ -26,6 +26,8 @@ const startSkew = 3 * time.Second
 
 // linkState is the last known state of the connection to one member.
 type linkState struct {
+	// up is true while the member is connected. The field ever is true once it has been connected
+	// in this run.
 	up, ever bool
 	// since is when up last changed.
 	since   time.Time
@@ -35,7 +37,7 @@ type linkState struct {
 	// twice is the time of the last logged sign that two processes use the member's key.
 	twice time.Time
 
-	// minute is the start of the minute in which lines counts the logged lines.
+	// lines counts the lines that were logged in the minute that began at the time minute.
 	minute time.Time
 	lines  int
 	// omitted counts the changes that were not logged since the last line.
@@ -140,6 +142,7 @@ func (l *links) note(s *linkState, p wire.PeerStatus) {
 // logChange writes a line about a member if its connection has changed.
 func (l *links) logChange(s *linkState, p *wire.PeerStatus, problem string, fields []any) {
 	connecting := errors.Is(p.Problem, wire.ErrConnecting)
+	// Log nothing if the connection is still up, or is still down without a new reason.
 	if p.Connected == s.up && (s.up || connecting || problem == s.problem) {
 		return
 	}

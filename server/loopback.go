@@ -43,7 +43,7 @@ func checkLoopback(
 	ctx context.Context, resolve resolver, id juno.NodeID, own string, others []string,
 ) error {
 	host, port, _ := net.SplitHostPort(own)
-	// Whoever has written a number knows which interface it is.
+	// An address that is given as an IP number was chosen deliberately, so only names are checked.
 	if _, err := netip.ParseAddr(host); err == nil || !isLoopback(ctx, resolve, own) {
 		return nil
 	}

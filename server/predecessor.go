@@ -17,8 +17,9 @@ import (
 	"juno/verify"
 )
 
-// A node of a recovered ledger looks for nodes of the predecessor at their last addresses. They do
-// not admit it, but the handshake proves that they run with their keys.
+// A node of a recovered ledger looks for nodes of the predecessor at their last addresses, because
+// they must not go on running. They do not admit it, but the handshake proves that they run with
+// their keys. These constants are the interval and the time limit of the probes.
 const (
 	predecessorEvery  = 30 * time.Second
 	predecessorWithin = 5 * time.Second
@@ -60,8 +61,9 @@ func (r *returned) note(id juno.NodeID, runs bool, text string) bool {
 	return !ran
 }
 
-// awaitsHistory returns why the node does not vote if its log, which ends at last, lacks some of
-// the entries that the newest recovery kept. Otherwise it returns "".
+// awaitsHistory returns why the node does not vote while its log, which ends at last, has not
+// passed the last entry that the newest recovery kept. That includes a log that ends exactly at
+// that entry. Otherwise it returns "".
 func (s *Server) awaitsHistory(last juno.Index) string {
 	all := s.Ledger.Directory().Genesis.Recoveries
 	if len(all) == 0 || last > all[len(all)-1].Change.Head.Index {
@@ -107,6 +109,8 @@ func (s *Server) watchPredecessor(ctx context.Context) {
 // runs reports whether a member of the ledger that a recovery ended answers with its key. An
 // address that this ledger uses is not probed.
 func (s *Server) runs(ctx context.Context, recovery *juno.ConfigChange, m juno.Member) bool {
+	// A node that is still fetching the history knows only the predecessor's memberships. The
+	// membership that the recovery installed is then the one that counts.
 	own := s.Ledger.Membership()
 	if own.Epoch < recovery.Next.Epoch {
 		own = &recovery.Next
@@ -115,6 +119,7 @@ func (s *Server) runs(ctx context.Context, recovery *juno.ConfigChange, m juno.M
 		func(o juno.Member) bool { return o.Address == m.Address }) {
 		return false
 	}
+	// Dial with a throwaway key. Even a refusal of that key shows that the member is running.
 	var seed [juno.SeedBytes]byte
 	_, _ = rand.Read(seed[:]) // never fails
 	answer := make(chan error, 1)

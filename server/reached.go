@@ -23,7 +23,8 @@ func newReachedBy(j journal) *reachedBy {
 	return &reachedBy{j, map[juno.NodeID]bool{}, map[juno.NodeID]bool{}}
 }
 
-// observe checks the links of a node that listens at an address.
+// observe logs which voters have newly reached this node, or have failed to. id is this node, and
+// listens is the address on which it listens.
 func (r *reachedBy) observe(
 	id juno.NodeID, listens string, config *juno.EpochConfig, links map[juno.NodeID]wire.PeerStatus,
 ) {

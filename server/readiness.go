@@ -57,8 +57,9 @@ func linksOf(e *wire.Endpoint) map[juno.NodeID]wire.PeerStatus {
 	return links
 }
 
-// unheard returns why a node's messages reach no quorum, or "". Votes show only that a node hears
-// the others: behind a one-way partition an idle node has no other sign that they do not hear it.
+// unheard returns a reason if a node's outgoing connections reach no quorum, and otherwise "".
+// Received votes show only that a node hears the others. Behind a one-way partition, an idle node
+// has no other sign that they do not hear it.
 func unheard(
 	r *juno.NodeReport, config *juno.EpochConfig, links map[juno.NodeID]wire.PeerStatus,
 ) string {

@@ -36,6 +36,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 		if p.Connected, p.Version = link.Connected, link.Software; link.Problem != nil {
 			p.Problem = link.Problem.Error()
 		}
+		// A consensus engine with its own network must be connected too.
 		if engine != nil && p.Connected {
 			p.Problem = engine.LinkProblem(p.Node)
 			p.Connected = p.Problem == ""

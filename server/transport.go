@@ -424,6 +424,8 @@ func (t outgoing) SetMembers(config *juno.EpochConfig) {
 		return
 	}
 	w.retire(before)
+	// Apply added and removed members and new addresses now, but keep the previous keys until
+	// settle.
 	now := w.peersOf(config)
 	kept := slices.Clone(now)
 	for i := range kept {

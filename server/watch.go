@@ -189,6 +189,9 @@ func (w *watcher) logAlarms(s *cluster.Status, last cluster.AlarmStatus) {
 	}
 }
 
+// logTransfer logs the end of one state transfer and the beginning of the next. now and before are
+// the log indexes of the state that is and was being fetched, or 0 for none. A transfer that is
+// only replaced by a newer one is not logged as failed.
 func (w *watcher) logTransfer(at time.Time, now, before, committed juno.Index) {
 	fields := []any{"index", before, "seconds", int(at.Sub(w.fetchBegan).Seconds())}
 	switch {
@@ -229,6 +232,7 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 	if low := free >= 0 && free < juno.DiskLowBytes; low && !w.low {
 		w.low = true
 		w.error(EventDiskLow, "the disk is nearly full: the node will stop", "free_bytes", free)
+		// Twice the threshold must be free again, so that the two events do not alternate.
 	} else if w.low && free >= 2*juno.DiskLowBytes {
 		w.low = false
 		w.info(EventDiskEnough, "the disk has free space again", "free_bytes", free)

@@ -75,7 +75,7 @@ var advices = map[juno.Code]string{
 }
 
 // plainWords rewords refusals for a terminal. The ledger itself must keep its wording, because
-// released receipts contain it.
+// receipts that were issued earlier contain it.
 var plainWords = strings.NewReplacer(
 	" forms within each other", " nested forms", " calls within each other", " nested calls",
 	" values within each other", " nested values", " within each other", " of them nested",

@@ -44,6 +44,7 @@ func (t *tally) add(outcomes []juno.Outcome) {
 				t.why[o.Result.Code] = o.Result.Message
 			}
 		}
+		// An unknown outcome replaces an earlier error, because it decides the exit code.
 		if o.Err != nil && (t.err == nil || errors.Is(o.Err, juno.ErrUnknown)) {
 			t.err = o.Err
 		}

@@ -41,6 +41,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	o := r.Rows[0].Outcome
 	if hasPrefixFold(u.text, "CreateCurrency") {
+		// A new currency makes the cached decimal places incomplete.
 		s.places.missing = true
 	}
 	if o.Result.Value != "" {
@@ -51,6 +52,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	err = s.committed(ctx, &o, s.now().Sub(started))
 	s.hintAtAccount(ctx, &o.Result, w.Texts)
+	// A command that withdraws a deal is easily mistaken for one that cancels it for all parties.
 	if c, invalid := journal.Parse(u.text); err == nil && invalid == nil && c.Withdraws() {
 		s.say("note:", "this uses up only your own reference, and ends no deal that another "+
 			"client has proposed; --cancel FILE does, if that deal has an id")
@@ -130,7 +132,9 @@ func (s *session) printOutcome(o *juno.Outcome, elapsed time.Duration) error {
 // statement by statement.
 func (s *session) printValues(line, value string) error {
 	values := journal.Values(value)
-	if values == nil || observation(value) != nil { // an account's name may be a number
+	// The value is printed as a whole unless it is a group's. The value of ObserveAccounts can look
+	// like a group's, because the name of an account may be a number.
+	if values == nil || observation(value) != nil {
 		return s.printValue(line, "\n", value)
 	}
 	err := s.printValue(line, "", "")
@@ -276,6 +280,8 @@ func (s *session) changes(ctx context.Context, index juno.Index) error {
 		}
 		a := account{v[0].Text, v[1].Text}
 		c, seen := changed[a]
+		// An entry can change an account several times. Show the balance before its first change,
+		// and the balance after its last.
 		if c.after = v[4]; !seen && v[2].Text != changeCreated {
 			if c.before, err = before(v[3], v[4]); err != nil {
 				return fmt.Errorf("entry %d, account %s: %w", index, a.name, err)

@@ -22,9 +22,9 @@ func markIsText(text string) bool {
 	return is
 }
 
-// isCommand reports whether a line is a ledger command, and not the start of a multi-line string
-// that contains juno.CodeMark. Text.Detect sees only the line itself, so the following lines are
-// checked here.
+// isCommand reports whether a line is a ledger command. A line with juno.CodeMark looks like a memo
+// followed by a program, but the mark may instead be inside a string that a later line closes.
+// Text.Detect sees only the line itself, so the following lines are checked here.
 func (a *assembler) isCommand(line string) bool {
 	found := a.reader.Detect(line).Command
 	return found && (markIsText(line) || !syntax.MarkIsTextBefore(line, a.following))

@@ -157,16 +157,19 @@ type completer struct {
 // complete completes the end of text, the input before the cursor. earlier has the previous lines
 // of an unfinished statement.
 func (c *completer) complete(earlier, text string) completion {
+	// command is the input without a leading \gas or CALL, which a journal command may follow.
 	command := strings.TrimPrefix(strings.TrimLeft(earlier+"\n"+text, juno.Blanks), `\gas `)
 	command = command[len(callPrefix.FindString(command)):]
 	switch {
 	case strings.HasPrefix(text, `\`) && (earlier != "" || !isJournal(command)):
 		return c.backslash(text)
 	case isJournal(command):
+		// Blanks replace the prefix, so that offsets stay the same.
 		all := earlier + "\n" + text
 		return c.journal(strings.Repeat(" ", len(all)-len(command))+command, len(earlier)+1)
 	case strings.HasPrefix(earlier+text, "("):
 		return c.program(text)
+	// The cursor is in the first word, which may begin SQL or a command.
 	case earlier == "" && !strings.ContainsAny(text, " \n(;:"):
 		candidates := inCaseOf(text, openers)
 		for _, v := range verbs {
@@ -198,6 +201,7 @@ func isVerb(text string) bool {
 			return true
 		}
 	}
+	// A memo followed by a program is a command too.
 	return strings.Contains(text, "##CODE")
 }
 

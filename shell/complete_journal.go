@@ -9,7 +9,7 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// journalClauses maps each journal command to the keywords of its clauses.
+// journalClauses has the keywords of the clauses that Tab offers for a journal command.
 var journalClauses = map[string][]string{
 	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag", "if"},
 	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
@@ -31,6 +31,7 @@ var journalClauses = map[string][]string{
 // pendingClauses are the keywords of a Post after the word pending.
 var pendingClauses = []string{"until", "for", "then", "holder", "debit", "credit"}
 
+// journalStatements are the commands that can begin a statement, alone or in a group.
 var journalStatements = []string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
 	"Capture", "Adjust", "Void", "Tag", "Price", "Assert",
@@ -102,8 +103,8 @@ func (c *completer) journal(text string, skip int) completion {
 	word, last := text[start:], tokens[len(tokens)-1]
 	statement := tokens[lastIndex(tokens, verb):]
 	candidates, isValue := journalValues[last]
-	// If journalValues has the last token, its candidates stand, unless accounts or currencies
-	// follow that token.
+	// The cases below use the last one or two tokens to decide what comes next. If journalValues
+	// has the last token, its candidates are used, unless accounts or currencies follow that token.
 	switch {
 	case slices.Contains(beforeAccount, last) &&
 		(last != "expect" || strings.IndexAny(word, `"'`) == 0):
@@ -113,8 +114,10 @@ func (c *completer) journal(text string, skip int) completion {
 	case last == "," && slices.Contains(statement, "currencies"):
 		return choose(start-skip, word, c.names(placesText))
 	case isValue:
+	// A program follows the keyword run.
 	case verb == "Post" && slices.Contains(statement, "run"):
 		return c.program(text[skip:])
+	// A unit of time follows the number in "for 7 days".
 	case len(tokens) > 1 && tokens[len(tokens)-2] == "for":
 		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
@@ -135,6 +138,7 @@ func (c *completer) journal(text string, skip int) completion {
 	return choose(start-skip, word, spaced)
 }
 
+// lastIndex returns the position of the last occurrence of a token, or 0 if there is none.
 func lastIndex(tokens []string, token string) int {
 	i := len(tokens) - 1
 	for i > 0 && tokens[i] != token {

@@ -16,7 +16,8 @@ import (
 const timeZoneSetting = "timezone"
 
 // withSettings returns a statement that the user wrote, with the session's dialect and time zone
-// folded into its text. The shell's own queries do not use these settings.
+// folded into its text, as a prefix SET STATEMENT … FOR. The shell's own queries do not use these
+// settings.
 func (s *session) withSettings(text string) (query.Request, error) {
 	return query.Decode(juno.Query{Text: text, Dialect: s.sql.Dialect, TimeZone: s.sql.TimeZone})
 }

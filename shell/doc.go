@@ -12,6 +12,16 @@
 // rewrite it from the relaxed spelling that people type into the exact spelling that is signed.
 // "The mark" is juno.CodeMark, which separates a memo from a program.
 //
+// A ledger command is of one of these kinds:
+//   - A journal command is an accounting command, such as Post, Open or Group. It has clauses, and
+//     may take several lines.
+//   - A one-line command is an administrative command, such as CreateCurrency.
+//   - A program is in parentheses. Its language is Hopper, the language of contracts, or Hoplite,
+//     the language of the 2016 prototype. A free text, the memo, and the mark may precede it.
+//
+// A request number identifies a command, which is executed at most once under it. A block is a
+// transaction that the user has begun with BEGIN.
+//
 // # What can be typed
 //
 // The shell accepts three languages, and recognizes each from the text alone.

@@ -19,8 +19,9 @@ type echo struct {
 
 	mutex  sync.Mutex
 	prompt int // columns of the prompt
-	// behind is true if the next write ends with a movement back from end to cursor. Both are in
-	// columns from the beginning of the prompt.
+	// behind is true if the cursor is not at the end of the line, so that the next write ends with
+	// a movement back. end and cursor are the two positions, in columns from the beginning of the
+	// prompt.
 	behind      bool
 	end, cursor int
 }

@@ -61,6 +61,7 @@ func (s *session) dot(ctx context.Context, u unit) error {
 	}
 	d := dotCommands[i]
 	switch {
+	// Results always have a header, so there is nothing to do.
 	case d.name == "headers" && rest == "on":
 		return nil
 	case d.advice != "":

@@ -58,7 +58,8 @@ type assembler struct {
 	following iter.Seq[string]
 	// findApostrophe is scriptLines.openApostrophe. It is nil at the prompt.
 	findApostrophe func(line string) int
-	// apostrophe is the offset of a quote that opens no string in the current command, or 0.
+	// apostrophe is the offset of a quote that opens no string in the current command, or 0; see
+	// input_apostrophe.go.
 	apostrophe int
 
 	line    int    // how many lines were added
@@ -66,7 +67,9 @@ type assembler struct {
 	begins  int    // the line where pending begins
 	program bool   // pending is a ledger command
 	journal bool   // pending is a journal command; program is true too
-	awaits  bool   // it is complete, unless the next line has more clauses
+	// awaits is true if pending is a complete journal command that is held back, because the next
+	// line may add clauses; see input_clauses.go.
+	awaits bool
 
 	lineEnd string     // the line end before the next line; empty means LF
 	quotes  quoteState // the strings and comments of pending
@@ -170,6 +173,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	u := unit{line: a.begins}
 	verb, _ := cutLineVerb(line)
 	a.apostrophe = 0
+	// The first case that matches decides the language, so SQL is what remains at the end.
 	switch {
 	case text[0] == ';':
 		return nil, len(line) - len(a.afterSemicolons(line)), nil
@@ -192,6 +196,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		return a.statements(text, more)
 	case verb != "", a.reader.Detect(line).Command:
 		return a.command(line, more)
+	// MySQL's SHOW TABLES and DESCRIBE are run as the dot commands that do the same.
 	case describing.MatchString(line):
 		found := describing.FindStringSubmatch(line)
 		u.kind, u.text = unitDot, ".tables"
@@ -237,6 +242,7 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 		}
 		line += strings.Count(text[counted:s.Offset], "\n")
 		counted = s.Offset
+		// The last statement is incomplete, and waits for further lines.
 		if more && (!s.Complete || endsInCalledString(text[s.Offset:])) {
 			a.pending, a.begins = text[s.Offset:], line
 			return units, 0, nil
@@ -277,12 +283,16 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 // If it is not complete, it waits in a.pending.
 func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) {
 	c, ok := syntax.CutRelaxed(text)
+	// An open command waits for further lines. If ok is false, the text may be a memo with a
+	// program instead, and waits only if its mark is inside a string.
 	if c.Open && more && (ok || markIsText(text)) {
 		a.pending, a.program, a.journal = text, true, true
 		return nil, 0, nil
 	}
 	u := unit{kind: unitCommand, line: a.begins}
 	u.text, u.invalid = journal.Respell(text)
+	// readsAsMemo is true if the ledger would not take the text for a journal command, but would
+	// split it at the mark into a memo and a program. Such a text must not be sent as it is.
 	readsAsMemo := strings.Contains(u.text, juno.CodeMark) &&
 		juno.CommandLanguage(u.text) != juno.LanguageJournal
 	switch {
@@ -291,6 +301,7 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 	case !ok || readsAsMemo && (u.invalid == nil || c.Open):
 		return nil, 0, fmt.Errorf("the command from line %d is not complete before its %s",
 			a.begins, juno.CodeMark)
+	// The command is complete, but has no semicolon, so the next line may add clauses.
 	case more && c.End == len(text) && a.awaitsClauses(text):
 		a.pending, a.program, a.journal, a.awaits = text, true, true, true
 		return nil, 0, nil
@@ -315,6 +326,7 @@ func (a *assembler) continueCommand(line string) ([]unit, error) {
 		}
 		return a.take(text, true)
 	}
+	// The first line looked like the start of a program, but the text turns out to be SQL.
 	if a.beginsParenthesizedQuery(text) {
 		a.clear()
 		return a.take(text, true)

@@ -37,8 +37,9 @@ func (s *scriptLines) openApostrophe(line string) int {
 	return at
 }
 
-// beginsMemo reports whether a text, which ends with the current line, is a memo with an open
-// apostrophe and a command. If so, it sets a.apostrophe.
+// beginsMemo reports whether the current line is a memo with an open apostrophe, followed by a
+// program. If so, it sets a.apostrophe. text is the input that remains to be split, and must be
+// that line alone.
 func (a *assembler) beginsMemo(text, line string) bool {
 	if a.findApostrophe == nil || text != line {
 		return false
@@ -47,6 +48,9 @@ func (a *assembler) beginsMemo(text, line string) bool {
 	if a.apostrophe == 0 {
 		return false
 	}
+	// Without its apostrophe, the line must be a command, but neither a one-line command nor a
+	// journal command. And as it is, the ledger must read it as Hoplite, the language of the
+	// programs that follow a memo.
 	plain := a.withoutApostrophe(line)
 	if verb, _ := cutLineVerb(line); verb != "" || a.beginsJournal(plain) ||
 		!a.reader.Detect(plain).Command || juno.CommandLanguage(line) != juno.LanguageHoplite {

@@ -47,6 +47,7 @@ func (s *session) respelledCall(text string) (string, error) {
 		return text, nil
 	}
 	command := trimSemicolon(text[len(prefix):])
+	// For EXPLAIN CALL command AS client, only the command is respelled.
 	if tried, _, ok := juno.CutTrial(text); ok {
 		command = tried
 	}
@@ -61,7 +62,7 @@ func (s *session) respelledCall(text string) (string, error) {
 		return text, nil
 	}
 	// If both the exact and the relaxed spelling fail, report the error of the one that got
-	// further.
+	// further. The two texts have different prefixes, so compare the bytes that are left unread.
 	unread := len(folded.Text) - strict.Offset
 	if _, e := journal.Respell(command); e != nil && strict.Offset >= 0 &&
 		journal.BeginsRelaxed(command) && len(command)-e.Offset < unread {

@@ -28,15 +28,17 @@ func (a *assembler) awaitsClauses(text string) bool {
 	return inScript && (verb == "Capture" || (verb == "Post" && isRespelled(text)))
 }
 
+// isRespelled reports whether a journal command was typed in another spelling than the one that is
+// signed.
 func isRespelled(source string) bool {
 	c, _ := syntax.CutRelaxed(source)
 	text, _ := journal.Respell(source)
 	return text != c.Text
 }
 
-// checkLateClause refuses a clause on the line after a complete Post in a pipe, if the Post would
-// not have waited for it. Otherwise a script could work in a test, and lose its ref or pending when
-// the pipe is slower.
+// checkLateClause refuses a line of clauses that follows a complete Post in a pipe. In the ledger's
+// own spelling, a Post waits for the next line only if that line has already arrived. Without this
+// check, a script could work in a test, and lose its ref or pending when the pipe is slower.
 func (a *assembler) checkLateClause(line string) error {
 	if !a.piped || syntax.Verb(a.pending) != "Post" || firstWord(syntax.SkipBlanks(line)) == "" {
 		return nil
@@ -58,6 +60,8 @@ func (a *assembler) continuedBy(line string) bool {
 		return true
 	case a.beginsJournal(line):
 		return journal.Continues(a.pending, line)
+	// A line that begins a shell command, a comment that is not SQL's, another file (with its byte
+	// order mark) or another ledger command ends the waiting command.
 	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), isDot(line),
 		verb != "", describing.MatchString(line), a.isCommand(line):
 		return false

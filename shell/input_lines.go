@@ -38,6 +38,7 @@ func (a *assembler) joint() string {
 		kind = syntaxJournal
 	case a.program:
 		kind = syntaxProgram
+		// Skip the memo before a program, because a quote in a memo opens no string.
 		first, _, _ := strings.Cut(text, "\n")
 		if memo, _, found := strings.Cut(first, juno.CodeMark); found && text[0] != '(' {
 			text = text[len(memo):]
@@ -84,12 +85,14 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 		case !program && strings.HasPrefix(rest, "/*"):
 			step, q.closer = 2, "*/"
 		case c == '"', c == '\'' && !program:
-			// A doubled quote continues its string.
+			// A doubled quote continues its string, and keeps that string's rule for backslashes.
+			// In a new string, a backslash escapes in double quotes outside SQL, and in E'…'.
 			if !strings.HasSuffix(before, rest[:1]) {
 				q.escapes = c == '"' && kind != syntaxSQL ||
 					c == '\'' && escapePrefix.MatchString(before)
 			}
 			q.closer = rest[:1]
+		// A dollar sign may begin PostgreSQL's $tag$…$tag$ string.
 		case c == '$' && kind == syntaxSQL && !wordEnd.MatchString(before):
 			q.closer, q.escapes = dollarTag.FindString(rest), false
 			step = max(1, len(q.closer))

@@ -181,6 +181,7 @@ func (e *lineEditor) OnChange(line []rune, pos int, key rune) ([]rune, int, bool
 	if pos > len(line) {
 		return nil, 0, false
 	}
+	// marked is true if readline has inserted the key's mark before the cursor.
 	marked := pos > 0 && line[pos-1] == key
 	switch key {
 	case readline.CharTab:

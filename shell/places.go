@@ -57,6 +57,7 @@ func (s *session) readPlaces(ctx context.Context, f Format) {
 func (p *places) currencyColumn(columns []juno.Column) int {
 	found := -1
 	p.whole = make([]bool, len(columns))
+	// Columns such as amount_minor count minor units, such as cents, and are not padded.
 	for i, c := range columns {
 		p.whole[i] = strings.Contains(strings.ToLower(c.Name), "_minor")
 		if !strings.EqualFold(c.Name, "currency") {

@@ -88,6 +88,7 @@ type Partial interface {
 	Lacks() juno.Index
 }
 
+// Check at compile time that query.Rows implements both interfaces.
 var _, _ = Vouched(query.Rows{}), Partial(query.Rows{})
 
 // Text gives the shell what it needs of the parsers of the ledger's languages. All methods are pure

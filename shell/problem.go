@@ -53,6 +53,7 @@ func snippet(text string, offset, width, first int) string {
 		label = fmt.Sprintf("%d: ", max(first, 1)+strings.Count(text[:offset], "\n"))
 	}
 	before, after := clean(text[begin:offset]), clean(text[offset:end])
+	// Shorten a long line on both sides, so that the caret stays on the screen.
 	available := max(width-len(label)-4, 20)
 	limit := min(snippetBefore, available-2)
 	if textWidth(before) > limit && textWidth(before)+textWidth(after) > available {
@@ -109,6 +110,7 @@ func (s *session) problem(u unit, err error) {
 	if failed := new(failedStatement); errors.As(err, &failed) {
 		text = failed.text
 	}
+	// In a script, report the line of the error itself, and not the first line of its statement.
 	if s.source != "" && u.kind == unitSQL {
 		line = u.line
 		if refused.Offset >= 0 && refused.Offset <= len(text) {

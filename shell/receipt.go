@@ -25,7 +25,8 @@ type provable struct {
 	shown   *juno.Query // the latest printed query, at its entry; nil if it failed
 }
 
-// keep records the outcome of the query in p.started.
+// keep is called when the query p.started has ended. If it succeeded, keep records it with the log
+// entry at which it was read. If it failed, nothing is left to prove.
 func (p *provable) keep(rows juno.Rows, err error) {
 	if p.shown = nil; err == nil {
 		q := p.started

@@ -51,6 +51,8 @@ func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []st
 		if err != nil || slices.Contains(known, name) {
 			continue
 		}
+		// Accounts can only be searched by prefix. So collect the ones that share the first half of
+		// the name or its first letter, and choose the nearest among them.
 		letters := []rune(name)
 		half := string(letters[:(len(letters)+1)/2])
 		initial := string(letters[:1])

@@ -97,6 +97,7 @@ func (t *tablePrinter) row(values []juno.Value) error {
 	for i, v := range values {
 		cells[i] = tableCell{cellText(v), v.Kind == juno.Null}
 		t.bytes += len(cells[i].text)
+		// An empty text does not turn a column of numbers into a column of text.
 		if v.Kind != juno.Text || v.Text != "" {
 			t.learn(i, v.Kind)
 		}

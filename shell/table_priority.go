@@ -22,6 +22,7 @@ func byPriority(columns []tableColumn) []int {
 		switch {
 		case i == 0 && name != "log_index" && name != "transfer_id":
 			return -1
+		// Unlisted columns come last. So does committed_at if the result also has a date.
 		case place < 0, dated && name == "committed_at":
 			return len(essentialColumns)
 		}

@@ -119,6 +119,8 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	ctx = s.txn.Timed(ctx, q, false)
+	// With juno.as_of, a query reads the past and not the transaction's snapshot. In a failed
+	// transaction it goes on to Read, which refuses it.
 	if s.asOf.index != 0 && s.txn.State() != transaction.Failed {
 		q.At = s.asOf.index
 		s.provable.started = q
@@ -147,11 +149,13 @@ func readControl(text string) (*dialect.Statement, error) {
 	if word != "" && !slices.Contains(controlWords, strings.ToUpper(word)) {
 		return nil, nil
 	}
+	// SET STATEMENT … FOR is the prefix of a query, and not a SET.
 	if _, start, err := query.Cut(text); start > 0 || err != nil {
 		return nil, nil
 	}
 	c, err := dialect.Read(text)
 	if err != nil {
+		// A text that begins with a comment may be any statement, so leave its error to the ledger.
 		if word == "" {
 			return nil, nil
 		}
@@ -280,6 +284,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	switch {
 	case err != nil:
 		return resendHint(err, "transaction")
+	// The transaction wrote nothing to the log.
 	case o.Index == 0:
 		return s.tag("COMMIT")
 	}

@@ -13,6 +13,7 @@ import (
 	"juno/internal/sql/pgcatalog"
 )
 
+// databaseOID is the oid of the only database in pg_database.
 const databaseOID = 5
 
 // sessions fills pg_stat_activity.
@@ -67,12 +68,14 @@ func (b *builder) locks(*Session) {
 	}
 }
 
-// validText keeps the bytes of one client from failing the query of another.
+// validText replaces invalid UTF-8 and zero bytes. The text comes from one client, and must not
+// make the query of another client fail.
 func validText(text string) string {
 	return strings.ReplaceAll(strings.ToValidUTF8(text, "?"), "\x00", "?")
 }
 
-// timeOrNull has the precision of now(), so that no statement begins after it.
+// timeOrNull returns a time as a cell, or nil for the zero time. It truncates to milliseconds, as
+// now() does, so that no statement seems to have begun after now().
 func timeOrNull(t time.Time) any {
 	if t.IsZero() {
 		return nil

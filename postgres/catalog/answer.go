@@ -37,6 +37,7 @@ func (a *answer) Close() error { a.rows = nil; return nil }
 
 // fill reads all rows of a statement.
 func (a *answer) fill(rows juno.Rows, s *tree.Statement) (err error) {
+	// cellBytes estimates the memory of a cell without its text.
 	const cellBytes = 64
 	bytes := 0
 	for cells, more := rows.Next(); more; cells, more = rows.Next() {

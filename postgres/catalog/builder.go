@@ -14,8 +14,8 @@ import (
 	"juno/postgres/system"
 )
 
-// row is a row of a relation: values by column. A text is read by the type of its column. A column
-// that is missing has the zero value of its type if it cannot be NULL.
+// row is a row of a relation, with its values by column name. A string is parsed as the type of its
+// column. A missing column is NULL, or the zero value of its type if it cannot be NULL.
 type row map[string]any
 
 // builder fills the relations. After its first error, which it keeps, it adds no more rows.
@@ -83,6 +83,7 @@ func (b *builder) zero(c system.Column, t types.Type) types.Value {
 	return b.value(t, "0")
 }
 
+// value converts a Go value to the type t. Most values are printed and then parsed as that type.
 func (b *builder) value(t types.Type, given any) types.Value {
 	switch given := given.(type) {
 	case nil:
@@ -92,7 +93,9 @@ func (b *builder) value(t types.Type, given any) types.Value {
 	case bool:
 		return types.Boolean(given)
 	case string:
-		if t.Category() == 'S' { // the name of a contract's table is never cut
+		// A string type is not parsed, because the type "name" would cut a long name of a
+		// contract's table.
+		if t.Category() == 'S' {
 			return types.Str(given)
 		}
 	}
@@ -138,8 +141,8 @@ func typeName(oid uint32) string { return pgcatalog.FormatType(int64(oid), types
 // firstOID is the first oid that PostgreSQL gives to objects that users create.
 const firstOID = 16384
 
-// oid returns a number for an object of the ledger. It depends on the name, and so stays the same
-// when tables come and go.
+// oid returns a new oid for an object of the ledger. It is a hash of the name, and so stays the
+// same when other tables come and go, unless two hashes collide.
 func (b *builder) oid(name string) uint32 {
 	const prime, span = 16777619, 1 << 30
 	hash := uint32(2166136261) // FNV-1a

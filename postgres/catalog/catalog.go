@@ -120,6 +120,8 @@ type statement struct {
 	request query.Request
 }
 
+// resolved parses a query and resolves its names and types. With describe, the values of its
+// arguments are not needed. It refuses a query that reads the ledger.
 func resolved(s *Session, q Query, describe bool) (r statement, err error) {
 	defaults := query.Settings{Dialect: juno.DialectPostgres, User: s.User, Database: s.Database}
 	if r.request, err = query.Decode(juno.Query{Text: q.Text}); err != nil {
@@ -142,6 +144,7 @@ func resolved(s *Session, q Query, describe bool) (r statement, err error) {
 	return r, err
 }
 
+// columns returns the visible result columns. A nonzero oid in given overrides a column's type.
 func (r statement) columns(given []uint32) (all []Column) {
 	for i, c := range r.Query.Columns {
 		column := Column{Name: c.Name, Type: uint32(c.Type)}

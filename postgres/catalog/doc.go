@@ -7,7 +7,8 @@
 //
 // Read catalog.go first, and then ledger.go, which fills the relations. As in PostgreSQL, a
 // relation is a table, view or index, an attribute is a column, and an oid is the number of an
-// object.
+// object. A contract is a program that a client has deployed in the ledger, as a module. Its tables
+// have names of the form module.table.
 //
 // The relations are kept in memory. A separate instance of the ledger's SQL engine reads them as
 // virtual tables, so a statement has the same meaning for both.

@@ -13,13 +13,15 @@ import (
 const (
 	primaryKey = "p"
 	uniqueKey  = "u" // its columns can be NULL
-	// conflictTarget has no constraint: an INSERT observes it, but rows may repeat its value, as
-	// two clients may use one reference. PostgreSQL calls that invalid, and does not dump it.
+	// conflictTarget is an index without a constraint. ON CONFLICT can name its column, but rows
+	// may repeat a value, as two clients may use the same reference. So it is marked as invalid,
+	// which keeps pg_dump from dumping it.
 	conflictTarget = "conflict"
 )
 
-// keys adds the keys of a table. A payment has no position before its commit, so an ORM has to know
-// it by its id. Nodes of earlier releases have none.
+// keys adds the keys of a table. If the table has an id column, that is shown as its primary key.
+// The real key is a log position, which a payment does not have before its commit, so an ORM could
+// not identify a new row by it. On nodes of earlier releases the tables have no id column.
 func (b *builder) keys(r *relation, t *juno.TableInfo) {
 	id := r.writable.ID
 	if r.place(id) < 0 {
@@ -51,7 +53,8 @@ func (r *relation) spell(key []string) (places []string, list string) {
 	return places, "(" + strings.Join(quoted, ", ") + ")"
 }
 
-// equatesNulls reports whether a key needs NULLS NOT DISTINCT, which Rails before 7.1 cannot read.
+// equatesNulls reports whether a key needs NULLS NOT DISTINCT, because it is a unique key with a
+// nullable column. Other keys omit the clause, since Rails before 7.1 cannot read it.
 func (r *relation) equatesNulls(key []string, kind string) bool {
 	return kind == uniqueKey && slices.ContainsFunc(key, func(column string) bool {
 		return !r.columns[r.place(column)].notNull
@@ -67,6 +70,7 @@ func (b *builder) key(r *relation, key []string, kind string) {
 	if kind == uniqueKey {
 		name, definition = r.name+"_"+strings.Join(key, "_")+"_key", "UNIQUE "
 	}
+	// distinct is the value of nulls_distinct, which is NULL for a primary key.
 	distinct := map[string]any{uniqueKey: "YES"}[kind]
 	if r.equatesNulls(key, kind) {
 		definition, distinct = definition+"NULLS NOT DISTINCT ", "NO"
@@ -118,6 +122,7 @@ func (b *builder) index(r *relation, name string, key []string, kind string) uin
 	b.insert("pg_indexes", row{
 		"schemaname": r.schema, "tablename": r.name, "indexname": name, "indexdef": text,
 	})
+	// 403 is the oid of the access method btree.
 	b.insert("pg_class", row{
 		"oid": index.oid, "relname": index.name, "relnamespace": r.namespace, "relowner": ownerOID,
 		"relam": 403, "relfilenode": index.oid, "relnatts": len(places), "relpersistence": "p",

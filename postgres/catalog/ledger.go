@@ -54,6 +54,7 @@ func (b *builder) tables(schema juno.Schema) {
 	var ofContracts []*juno.TableInfo
 	for i := range schema.Tables {
 		t := &schema.Tables[i]
+		// A name with a dot, module.table, belongs to a contract.
 		switch module, _, found := strings.Cut(t.Name, "."); {
 		case t.Function, t.Name == "trial":
 			// The table trial only serves EXPLAIN CALL, and tools read every table that is listed.
@@ -130,6 +131,7 @@ func (b *builder) relation(r *relation) {
 		"relpersistence": "p", "relkind": r.kind, "relispopulated": true, "relreplident": "d",
 		"relhasindex": r.indexed,
 	}
+	// Ordinary tables have the access method heap, whose oid is 2.
 	if r.kind == "r" {
 		class["relam"] = 2
 	}
@@ -156,6 +158,7 @@ func (b *builder) relation(r *relation) {
 	}
 }
 
+// rowType adds the composite type of a relation's rows, and the type of an array of them.
 func (b *builder) rowType(r *relation, oid, array uint32) {
 	values := row{
 		"oid": oid, "typname": r.name, "typnamespace": r.namespace, "typowner": ownerOID,
@@ -173,6 +176,7 @@ func (b *builder) rowType(r *relation, oid, array uint32) {
 	b.insert("pg_type", values)
 }
 
+// describe adds the comment on a relation, or on its column with the given number from 1.
 func (b *builder) describe(oid uint32, column int, doc string) {
 	if doc != "" {
 		b.insert("pg_description", row{
@@ -213,7 +217,8 @@ func informationColumn(r *relation, place int, a attribute) row {
 		"ordinal_position": place, "is_nullable": yesNo(!a.notNull), "data_type": typ,
 		"udt_schema": "pg_catalog", "udt_name": a.typ.Name, "dtd_identifier": strconv.Itoa(place),
 		"is_self_referencing": "NO", "is_identity": "NO", "identity_cycle": "NO",
-		// Tools that copy a table leave out generated columns, so only is_updatable tells them.
+		// Tools that copy a table leave out generated columns. So a column that the ledger fills is
+		// not marked as generated, but only as not updatable.
 		"is_generated": "NEVER", "is_updatable": yesNo(r.writable.Takes(a.name)),
 	}
 	if strings.HasPrefix(a.typ.Name, "_") {

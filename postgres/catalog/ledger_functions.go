@@ -44,6 +44,7 @@ func (b *builder) functions(schema juno.Schema) {
 			row{"prokind": kind, "prorettype": oid})
 	}
 	for _, t := range schema.Tables {
+		// The JSON functions and generate_series are not the ledger's own.
 		if !t.Function || strings.HasPrefix(t.Name, "json") || t.Name == "generate_series" {
 			continue
 		}

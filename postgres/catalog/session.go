@@ -17,7 +17,9 @@ import (
 // statements numbers the queries, for txid_current.
 var statements atomic.Int64
 
-// session returns what one statement knows of the catalog and of a session.
+// session returns what one statement knows of the catalog and of a session. The relations in
+// changing are filled when the statement first reads them. viewer decides which other sessions are
+// visible, and may be nil.
 func (c *Catalog) session(s *Session, viewer *activity.Session) *pgcatalog.Session {
 	own := map[string]*pgcatalog.Table{}
 	return &pgcatalog.Session{

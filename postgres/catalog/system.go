@@ -10,7 +10,7 @@ import (
 	"juno/postgres/system"
 )
 
-// The oids of namespaces and of pg_class, as PostgreSQL has them.
+// The oids of built-in roles, namespaces and relations, as PostgreSQL has them.
 const (
 	// ownerOID is the role of the session's user.
 	ownerOID         = 10
@@ -44,7 +44,8 @@ func readSettings() []setting {
 // user is a placeholder that is replaced by the name of the session's user.
 var user = pgcatalog.UserCell
 
-// system fills the tables with what every PostgreSQL server has.
+// system fills the relations with the objects that every PostgreSQL server has. The numbers are
+// PostgreSQL's own oids, and encoding 6 is UTF8.
 func (b *builder) system() {
 	for _, n := range []struct {
 		oid  uint32
@@ -112,7 +113,9 @@ func emptyNull(s string) any {
 
 func (b *builder) namespace(oid uint32, name string) {
 	values := row{"oid": oid, "nspname": name, "nspowner": ownerOID}
-	if oid == publicOID { // with other privileges than PostgreSQL's default, a dump would revoke it
+	// The schema public gets PostgreSQL's default owner and privileges. With any others, pg_dump
+	// would write statements that revoke them.
+	if oid == publicOID {
 		values["nspowner"] = databaseOwnerOID
 		values["nspacl"] = "{pg_database_owner=UC/pg_database_owner,=U/pg_database_owner}"
 	}
@@ -146,6 +149,8 @@ func (b *builder) types() {
 // procedures fills pg_proc with the functions that pg_type names. Drivers join the two to
 // recognize arrays.
 func (b *builder) procedures() {
+	// The fields of f are the oid, the name, the volatility, the result type and the argument
+	// types.
 	for _, f := range pgcatalog.Procedures() {
 		b.insert("pg_proc", row{
 			"oid": f[0], "proname": f[1], "provolatile": f[2], "prorettype": f[3],

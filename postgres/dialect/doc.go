@@ -6,7 +6,9 @@
 // working, but it gets no new ones.
 //
 // Read statement.go first, and then read.go. To read a statement, in this package, is to parse it.
-// An oid is PostgreSQL's number for a type or another object.
+// An oid is PostgreSQL's number for a type or another object. To resolve a query is to look up its
+// names and infer its types. A contract is a program that a client has deployed in the ledger, and
+// may have tables of its own. The catalog is pg_catalog and information_schema.
 //
 // [Split] cuts a text into statements, and [Read] parses one. Queries are parsed and resolved by
 // the front end that juno/db/sql uses too; this package adds the statements of a session, such as

@@ -63,6 +63,8 @@ func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 	if !c.reaches {
 		return nil, true
 	}
+	// Remove the unconditionally confined tables from open, then the tables that depend on them,
+	// and so on. The query is public if none is left.
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)
@@ -80,6 +82,7 @@ func ownersOf(s *tree.Source) []string {
 	return strings.Fields(owners[s.Table.Name[strings.IndexByte(s.Table.Name, '.')+1:]])
 }
 
+// table notes a source of the query. The proof does not handle RIGHT and FULL joins.
 func (c *confinement) table(s *tree.Source) {
 	c.failed = c.failed || s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL")
 	if len(ownersOf(s)) > 0 {
@@ -94,7 +97,9 @@ func (c *confinement) selected(s *tree.Select) {
 	}
 }
 
-// join collects what the conditions of a join imply. WHERE rejects NULL for the required tables.
+// join collects what the conditions of a join imply. required lists the tables whose rows the WHERE
+// clause ties to a value, so that it rejects NULL for them. A LEFT JOIN with such a table on its
+// right acts like an inner join.
 func (c *confinement) join(s *tree.Source, required []*tree.Source) {
 	j := s.Join
 	if j == nil {
@@ -141,6 +146,7 @@ func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*
 	case e.Op == tree.OpCompare && e.Name == "=":
 		tie(e.Args[0], e.Args[1])
 		tie(e.Args[1], e.Args[0])
+	// An object on the search path is public, so this counts as a comparison with a public oid.
 	case e.Op == tree.OpCall && len(e.Args) == 1 &&
 		(e.Func.Name == "pg_table_is_visible" || e.Func.Name == "pg_type_is_visible"):
 		tie(e.Args[0], &tree.Expr{Op: tree.OpConst, Value: types.Int(0)})
@@ -189,8 +195,8 @@ func uncast(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// public reports whether a value is a public oid, or the name of a public schema. If by is not nil,
-// that holds only if the table by is confined.
+// public reports whether a value is a public oid or, if isOID is false, the name of a public
+// schema. If by is not nil, that holds only if the table by is confined.
 func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 	for ; isCast(e); e = e.Args[0] {
 		if e.Type == types.Regnamespace && e.Args[0].Type.Category() == 'S' {
@@ -205,10 +211,12 @@ func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 		name, _ := strings.CutPrefix(e.Value.Text, "pg_catalog.")
 		space := schema.Relation("pg_catalog", name) != nil || types.Named(name) != 0
 		return nil, !strings.Contains(e.Value.Text, ".") || space
+	// A number is accepted on a condition: lookup records it in objects, which the caller checks.
 	case e.Op == tree.OpConst:
 		return nil, true // see lookup
 	case e.Op != tree.OpColumn || e.Source.Table == nil || e.Type != types.Oid && !isObject(e.Type):
 		return nil, false
+	// The column belongs to a relation that has no rows about contracts.
 	case len(ownersOf(e.Source)) == 0:
 		return nil, true
 	}
@@ -228,6 +236,7 @@ func (c *confinement) lookup(e *tree.Expr) {
 			c.objects = append(c.objects, uint32(n))
 		}
 		c.failed = c.failed || isObject(e.Type.Element())
+	// A parameter could be any oid.
 	case e.Op == tree.OpParam:
 		c.failed = true
 	case len(e.Args) == 0 || e.Op != tree.OpCall && e.Op != tree.OpRelabel:

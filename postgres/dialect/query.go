@@ -71,8 +71,9 @@ func (w *watched) Table(name string) (*schema.Table, error) {
 	return t, err
 }
 
-// describe finds out what a query takes and returns. If it names an unknown table of a contract,
-// that is left to the ledger, which may have got one since, and the tree is nil.
+// describe stores the types of a query's parameters and result columns in s. If the query names an
+// unknown table of a contract, it returns nil without an error: the contract may have been deployed
+// since the schema was read, so the ledger must decide.
 func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement, error) {
 	contracts := &watched{Contracts: p.contracts}
 	resolved, err := p.outline(query, contracts)
@@ -99,8 +100,9 @@ func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement
 	return resolved, nil
 }
 
-// outline resolves a query for its parameters and result columns. Asking for the rules version may
-// take a query, so it is asked for only if it decides them.
+// outline resolves a query for its parameters and result columns. They can differ before and since
+// the rules version juno.RulesJournal. Finding the ledger's version may take a query, so outline
+// resolves under both versions, and calls p.rules only if the results differ.
 func (p *parser) outline(q *parse.Statement, contracts schema.Contracts) (*tree.Statement, error) {
 	o := resolve.Options{
 		Describe: true, Contracts: contracts, Rules: juno.RulesJournal, Meter: p.meter,

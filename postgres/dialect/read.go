@@ -57,6 +57,8 @@ func (d *Dialect) InternalReadFor(
 	if first.isQuery && (mayBeSQLite(err) || err == nil && first.mayFail) {
 		second := &parser{contracts: d.contracts, rules: rules, meter: meter, asSQLite: true}
 		other, refusal := second.read(text)
+		// An invalid literal stays an error, unless the translation has a form in which SQLite
+		// accepts it; see isBadLiteral.
 		literalsFit := second.mixes || second.hasRatio || !isBadLiteral(err)
 		if refusal == nil && second.restated && literalsFit {
 			return other, nil
@@ -80,9 +82,11 @@ type parser struct {
 	mayFail bool
 	// asSQLite is true in the second attempt, which accepts SQLite's forms.
 	asSQLite bool
-	// restated is true if the second attempt has translated the query.
+	// restated is true if the second attempt has produced a translation that may be used; see
+	// resolveAsSQLite.
 	restated bool
-	// mixes is true if the translation has a value of no fixed type.
+	// mixes is true if the translation has an expression of no fixed type, such as a CASE with a
+	// number and a text.
 	mixes    bool
 	hasRatio bool // it has a literal such as '1%3'
 }
@@ -188,6 +192,7 @@ func refuseCommand(p *parser, s *Statement) {
 	parse.Refuse(p.Peek().Start, hint, "%s is not supported", s.Tag)
 }
 
+// verbEnd returns the parser of COMMIT and END.
 func verbEnd(v Verb) command {
 	return func(p *parser, s *Statement) {
 		p.Take()
@@ -315,6 +320,7 @@ func (p *parser) fetch(s *Statement) {
 	s.Count = 1
 	backward := false
 	switch {
+	// If only one token is left, it is the name of the cursor, even if it looks like a direction.
 	case p.PeekAt(1).Kind != parse.TokenEnd && !p.IsSymbol(1, ";"):
 		switch {
 		case p.Word("next"):

@@ -142,6 +142,8 @@ func (c *CopyOptions) checkCharacters() {
 	case slices.Contains(special, '\n') || slices.Contains(special, '\r') ||
 		strings.ContainsAny(c.Null, "\r\n"):
 		parse.Fail(stateOption, -1, "", "COPY delimiter, quote and null cannot contain a line end")
+	// In the text format these characters have a meaning after a backslash, so an escaped delimiter
+	// would be misread. PostgreSQL refuses the same ones.
 	case !csv && strings.IndexByte(`\.abcdefghijklmnopqrstuvwxyz0123456789`, c.Delimiter) >= 0:
 		parse.Fail(stateOption, -1, "", "COPY delimiter cannot be %q", string(rune(c.Delimiter)))
 	case csv && c.Delimiter == c.Quote:

@@ -93,6 +93,7 @@ func (p *parser) timeZoneValue(s *Statement) {
 			parse.Fail(StateSyntax, e.Start, "", "syntax error: expected INTERVAL '…'")
 		}
 		text := e.Args[0].Text
+		// INTERVAL '2' HOUR has its unit outside the string, and becomes INTERVAL '2 hour'.
 		if unit := e.Type.Modifier.Fields; !strings.Contains(text, ":") && unit != "" {
 			text += " " + unit[strings.LastIndexByte(unit, ' ')+1:]
 		}
@@ -145,6 +146,7 @@ func (p *parser) discard(s *Statement) {
 	default:
 		p.failTaken("ALL, PLANS, SEQUENCES or TEMP")
 	}
+	// TEMPORARY is a synonym of TEMP.
 	s.Name = strings.TrimSuffix(t.Text, "orary")
 	s.Tag = "DISCARD " + strings.ToUpper(s.Name)
 }

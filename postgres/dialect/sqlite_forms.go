@@ -16,12 +16,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// The port of release ddd072e passed its queries on to SQLite, and programs rely on forms that only
-// SQLite accepts. So a query that PostgreSQL's rules refuse is read a second time, translated into
-// the dialect juno. If that fails too, the first error stands.
+// Juno 0.2.0 passed the queries of PostgreSQL clients on to SQLite, and programs written for it
+// rely on forms that only SQLite accepts. So if PostgreSQL's rules refuse a query, or it would fail
+// when it runs, it is read a second time and translated into the dialect juno, which follows
+// SQLite. If that fails too, the result of the first attempt stands. Dialect.InternalReadFor makes
+// both attempts, and chooses between them.
 
-// sqliteStates are the errors that such a form causes: of syntax, names, types, literals,
-// grouping and recursion.
+// sqliteStates are the SQLSTATEs that such a form can cause: errors of syntax, names, types,
+// literals, grouping and recursion.
 var sqliteStates = strings.Fields(`0A000 22P02 42601 42702 42703 42712 42725 42803 42804 42883
 	42P01 42P10 42P19`)
 
@@ -31,8 +33,10 @@ func mayBeSQLite(err error) bool {
 	return ok && slices.Contains(sqliteStates, e.Code)
 }
 
-// isBadLiteral reports an invalid literal. SQLite accepts one only as a quoted ratio such as '1%3',
-// or among alternatives of mixed types; elsewhere this error has the better position.
+// isBadLiteral reports whether an error is about a literal that is invalid for its type. Such a
+// query is translated only if it has a quoted ratio such as '1%3', or alternatives of mixed types,
+// which SQLite accepts. Otherwise the first error is kept, because it points at the literal, and an
+// error of the translation would point at the start of the query.
 func isBadLiteral(err error) bool {
 	e, ok := errors.AsType[*juno.QueryError](err)
 	return ok && e.Code == StateValue
@@ -48,8 +52,10 @@ func hasQuotedRatio(q *parse.Query) (found bool) {
 	return found
 }
 
-// resolveAsSQLite is resolve for the second attempt. Positions in the translation mean nothing to
-// the client, so they all map to the query's first word.
+// resolveAsSQLite is resolve for the second attempt. It translates the query, stores the
+// translation in s, and sets p.restated, p.mixes and p.hasRatio, from which the caller decides
+// whether to use it. Positions in the translation mean nothing to the client, so they all map to
+// the query's first word.
 func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement) error {
 	t, err := restate.InJuno(query)
 	if err != nil {
@@ -67,6 +73,10 @@ func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement
 		return err
 	}
 	s.Locking, p.hasRatio = query.Locking, hasQuotedRatio(query.Query)
+	// A translation is usable only if it was resolved and is not for the catalog. It must also not
+	// give a result that a PostgreSQL client would misread. Unlike marks a result that may depend
+	// on SQLite's order of types, on a text that is used as a condition, or on an arbitrary row of
+	// a group.
 	p.restated = resolved != nil && !resolved.Catalog && !resolved.Unlike &&
 		!hasCall(resolved.Query, ordersMixedTypes) && !computesWithBits(query.Query)
 	p.mixes = p.restated && hasExpr(resolved.Query, func(e *tree.Expr) bool {
@@ -74,7 +84,8 @@ func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement
 	})
 	for i, typ := range t.Types[:min(len(t.Types), len(s.Types))] {
 		if typ == types.Date || typ == types.Time || typ == types.Timestamp {
-			s.Types[i] = uint32(typ) // which the dialect juno has as texts and instants
+			// The dialect juno has only texts and instants for these types, so report PostgreSQL's.
+			s.Types[i] = uint32(typ)
 		}
 	}
 	return nil
@@ -106,7 +117,8 @@ func hasExpr(q *tree.Query, matches func(*tree.Expr) bool) (found bool) {
 	return found
 }
 
-// isJSONPath reports whether a call is -> or ->> with a path, on a text. Beside json it is a key.
+// isJSONPath reports whether a call is -> or ->> with a text on its left and a path such as '$.a'
+// on its right. If the left operand has the type json, the same string is an ordinary key.
 func isJSONPath(e *tree.Expr) bool {
 	return (e.Func.Name == "->" || e.Func.Name == "->>") && e.Args[0].Type == types.Text &&
 		jsons.IsPath(e.Args[1].Value.Text)
@@ -135,8 +147,8 @@ func computesWithBits(q *parse.Query) (found bool) {
 
 var bitOperations = strings.Fields("length substring position concat || & | ~ << >>")
 
-// hasSQLiteArgument reports whether a call has an array for json_each, or a number of 64 bits
-// for an integer.
+// hasSQLiteArgument reports whether a call has a constant argument that only SQLite accepts: a JSON
+// array for json_each, or a number beyond 32 bits where PostgreSQL wants the type integer.
 func hasSQLiteArgument(name string, args []*parse.Expr) bool {
 	wide := func(i int) bool { return i < len(args) && !fitsInteger(constant(args[i])) }
 	switch name {
@@ -175,8 +187,9 @@ func constant(e *parse.Expr) int64 {
 	return n
 }
 
-// evaluate computes literals with + - and *, and reports whether PostgreSQL does so in
-// the type integer. It returns 0 for what it cannot compute.
+// evaluate computes an expression of integer literals with +, - and *. It reports whether
+// PostgreSQL would compute it in the 32-bit type integer, in which it can overflow. It returns 0
+// and false for any other expression.
 func evaluate(e *parse.Expr) (n int64, isInteger bool) {
 	switch {
 	case e.Op == parse.OpInteger:
@@ -184,6 +197,7 @@ func evaluate(e *parse.Expr) (n int64, isInteger bool) {
 		return n, fitsInteger(n)
 	case e.Op == parse.OpUnary && e.Text == "-":
 		n, isInteger = evaluate(e.Args[0])
+		// -2147483648 has the type integer, although 2147483648 does not.
 		return -n, isInteger || e.Args[0].Op == parse.OpInteger && fitsInteger(-n)
 	case e.Op != parse.OpBinary || e.Text != "+" && e.Text != "-" && e.Text != "*":
 		return 0, false

@@ -11,9 +11,10 @@ import (
 // proofWithin is how long after an entry a running node has written its certificate, with a margin.
 const proofWithin = 1500 * time.Millisecond
 
-// AwaitProof refreshes a read-only log until its last entry has a certificate, if a node may be
-// about to write one: without it, an acknowledged command is in no copy of the ledger. It returns
-// the newest certified entry, or the start of the log. held is as in wal.Log.Refresh.
+// AwaitProof refreshes a read-only log until its last entry has a certificate, or until that entry
+// is proofWithin old. A running node writes the certificate shortly after the entry, and a copy of
+// the ledger that is made in between would lack an acknowledged command. It returns the newest
+// certified entry, or the start of the log. held is as in wal.Log.Refresh.
 func AwaitProof(log *wal.Log, held juno.Pos) (proven juno.Index, err error) {
 	last, began := log.LastIndex(), time.Now().UnixMilli()
 	e, _ := log.Entry(last) // one that cannot be read has the time 0, and is not waited for

@@ -23,8 +23,9 @@ import (
 	"juno/wal"
 )
 
-// Options names the log of a ledger in a folder. A new one is fenced if the genesis has rules that
-// the first releases do not know.
+// Options returns the options for a ledger's log in the folder dir. held is as in wal.Options. A
+// new log is fenced if the genesis has rules that the first releases do not know. The field
+// Genesis.Contracts holds the rules version.
 func Options(fsys vfs.FS, dir string, g *juno.Genesis, held juno.Pos) wal.Options {
 	return wal.Options{
 		FS: fsys, Dir: dir, Cluster: g.ID(), Origin: g.Origin(), Held: held,
@@ -111,6 +112,7 @@ func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 	sources, err := log.Offer(wal.Patch{
 		Source: source, Entries: p.Entries, Records: p.Records, Known: p.Known,
 	})
+	// The source of an uncommitted patch does not parse as a number, and so is skipped.
 	for _, s := range sources {
 		number, ours := strings.CutPrefix(s, sourcePrefix)
 		if id, err := strconv.ParseUint(number, 10, 32); ours && err == nil {
@@ -122,7 +124,8 @@ func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 
 const sourcePrefix = "node "
 
-// FenceBefore fences a log if one of the entries that are about to be appended may raise the rules.
+// FenceBefore fences a log if one of the entries that are about to be appended may raise the rules
+// version.
 func FenceBefore(log *wal.Log, g *juno.Genesis, entries []juno.Entry) error {
 	if log.Fenced() {
 		return nil

@@ -98,6 +98,8 @@ func (a *Account) add(n int64) {
 // total. So reports that use up the memory do not fail the lookups of a payment.
 const smallStatementBytes, reserveShare = 512 << 10, 16
 
+// grant adds n bytes unless a limit refuses them. While no statement is running, there is no limit.
+// The caller holds the lock of pool.
 func (a *Account) grant(n int64) bool {
 	var reserve int64
 	if a.bytes+n <= smallStatementBytes {

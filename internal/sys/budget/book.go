@@ -40,8 +40,8 @@ const (
 // String returns the limit as the log and the metrics name it.
 func (l Limit) String() string { return [...]string{"memory", "connections", "size"}[l] }
 
-// CodeFull is the code of a Refusal because of Size. Unlike the other limits, it does not pass by
-// itself, so a program must be able to tell it from them.
+// CodeFull is the code of a Refusal because of Size. Unlike the other limits, this one does not
+// clear by waiting, so a program must be able to tell it from them.
 const CodeFull = "E-FULL"
 
 // Refusal refuses or ends a caller because of a Limit. It is a juno.ErrBusy.

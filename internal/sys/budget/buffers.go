@@ -43,8 +43,9 @@ func BufferBytesMax() int64 {
 // bodies of requests, prepared statements and cursors. The code that keeps such data estimates its
 // size, and reserves that in a Holding first. It is safe for concurrent use.
 //
-// Any caller may take memory while some is free. Once it is used up, the largest Share is refused.
-// A smaller one waits instead, and if that does not help, the largest holder is ended.
+// Any caller may take memory while some is free. Once it is used up, a caller from the largest
+// Share is refused. A caller from a smaller one waits instead, and if that does not help, the
+// largest holder of the largest share is ended.
 type Buffers struct {
 	bytesMax   func() int64
 	evictAfter time.Duration
@@ -186,7 +187,8 @@ func collectIfOver(bytes int64) {
 }
 
 // fits reports whether a holding of n bytes, which the shares include already, is within the limit.
-// It must leave alone the memory that was promised to the callers ahead of it, unless it is small.
+// ahead is the memory that earlier callers are waiting for, which a large holding must leave to
+// them. A small holding may use the reserve beyond the limit.
 func (p *Buffers) fits(h *Holder, n, ahead int64) bool {
 	used := p.shares.Used() - p.promised
 	// A small holding does not read the limit while there is plenty, because that takes a lock of
@@ -197,7 +199,9 @@ func (p *Buffers) fits(h *Holder, n, ahead int64) bool {
 	switch {
 	case n > smallBytes:
 		return used+ahead <= p.limit
-	case h.share.Used() > reserveBytes: // It must not use up the reserve with many small holdings.
+	// A share that is large already gets only half of the reserve, so that it cannot use all of it
+	// up with many small holdings.
+	case h.share.Used() > reserveBytes:
 		return used <= p.limit+reserveBytes/2
 	}
 	return used <= p.limit+reserveBytes
@@ -208,10 +212,13 @@ func (p *Buffers) fits(h *Holder, n, ahead int64) bool {
 func (p *Buffers) await(ctx context.Context, h *Holder, n, more int64) error {
 	for began := time.Now(); ; {
 		rival, waited := h.share.Rival(), time.Since(began)
+		// Give up if there is no larger share to take memory from, if this holder is being ended,
+		// if it would exceed the limit even alone, or if it has waited too long.
 		if rival == nil || h.evicted || h.bytes > p.limit || waited > waitMax {
 			h.book.Refusals[Memory].Add(1)
 			return p.refusal(h)
 		}
+		// End another holder only if the evictions that are under way will not free enough.
 		if waited >= p.evictAfter && p.shares.Used()-p.leaving > p.limit {
 			p.evictFrom(rival)
 		}

@@ -14,5 +14,7 @@
 // its limits.
 //
 // [Buffers] is the memory that a server keeps for its callers, such as their open transactions.
-// Each ledger of the server is a [Book], and a [Share] says which book and token gives way.
+// Each ledger of the server is a [Book], and a [Share] says which book and token gives way. A token
+// is the credential of a caller. To give way is to be evicted: the caller's session or request is
+// ended, so that others can have its memory or its connection.
 package budget

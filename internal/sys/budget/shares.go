@@ -19,10 +19,10 @@ const (
 	// baseHeapBytes is the heap of a busy node without its cache: the store's buffers, the
 	// batches in flight, and the indexes of the log.
 	baseHeapBytes = 160 << 20
-	// cacheFactor is how many times its size the cache takes of the heap, with the buffers that
-	// package db sizes by it and with their garbage.
+	// cacheFactor is the heap that one byte of cache needs. It includes the buffers that package db
+	// sizes in proportion to the cache, and their garbage.
 	cacheFactor = 2
-	// cacheShareMin is the cache of a node with the smallest heap.
+	// cacheShareMin is the smallest cache that Divide chooses by itself.
 	cacheShareMin = 16 << 20
 	// outsideHeapBytes is what a process without memory_bytes leaves to SQLite and to the gaps in
 	// Go's heap.
@@ -58,12 +58,13 @@ func Divide(total, cache int64) (Shares, error) {
 	return s, nil
 }
 
-// available is the memory of a process that is Juno's own; 0 in an application's process.
+// available is the memory that the process can have, as given to OwnProcess. It stays 0 if the
+// ledger is embedded in an application.
 var available atomic.Int64
 
-// OwnProcess declares that the process is one of Juno's programs, whose soft memory limit may be
-// set, and sets it for the memory that the process can have. math.MaxInt64 says that this is not
-// known.
+// OwnProcess declares that the process is one of Juno's own programs, and may thus set Go's soft
+// memory limit. It derives that limit from bytes, the memory that the process can have, which is
+// math.MaxInt64 if it is not known.
 func OwnProcess(bytes int64) {
 	available.Store(bytes)
 	if bytes != math.MaxInt64 {

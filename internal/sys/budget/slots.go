@@ -114,6 +114,7 @@ func (s *Slots) Release() {
 	s.grant()
 }
 
+// grant gives a free slot, if there is one, to the next waiter. The caller holds s.mu.
 func (s *Slots) grant() {
 	if s.used == s.size || len(s.queue) == 0 {
 		return

@@ -3,7 +3,7 @@ package budget
 import "context"
 
 const (
-	// workShare is the working memory of a server as a part of the limit of its Buffers.
+	// workShare sets the limit of working memory to a third of the limit of the Buffers.
 	workShare = 3
 	// workBytesFree is the most memory that a step may take without being counted.
 	workBytesFree = 1 << 20
@@ -24,6 +24,7 @@ func (b *Book) Work(ctx context.Context, n int) (done func(), _ error) {
 	// The largest steps run one at a time, and leave memory for modest ones beside them.
 	bytes := min(int64(n), limit/4*3)
 	done = func() { p.addWork(-bytes, limit) }
+	// A small step skips the queue if its memory is free.
 	if bytes <= limit/16 && p.addWork(bytes, limit) {
 		return done, nil
 	}

@@ -19,7 +19,8 @@ func VersionSuffix() string {
 	return fmt.Sprintf("+libzmq.%d.%d.%d", major, minor, patch)
 }
 
-// shared is the context of all sockets. An application may use the default one.
+// shared is the context of all sockets of this package. It is separate from libzmq's default
+// context, which an application may use.
 var shared *zmq4.Context
 
 // Start starts libzmq's threads, which last as long as the process. It must precede Open.

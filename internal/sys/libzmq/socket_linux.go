@@ -72,6 +72,7 @@ func Open(ctx context.Context, o Options) (*Socket, error) {
 
 func (s *Socket) configure(o Options) error {
 	z, z85 := s.socket, func(k Key) string { return zmq4.Z85encode(string(k[:])) }
+	// The options are: drop queued messages at Close, no limits on the queues, and no reconnection.
 	err := errors.Join(z.SetLinger(0), z.SetSndhwm(0), z.SetRcvhwm(0), z.SetReconnectIvl(-1),
 		// The caller detects silence. libzmq would take a long message on a slow link for it.
 		z.SetHeartbeatIvl(o.HeartbeatEvery), z.SetHeartbeatTimeout(0),
@@ -97,6 +98,7 @@ func (s *Socket) watch() error {
 	if err != nil {
 		return err
 	}
+	// The callback returns false, so Read keeps waiting and calls it at each signal, until Close.
 	go func() { _ = raw.Read(func(uintptr) bool { s.signal(); return false }) }()
 	return nil
 }

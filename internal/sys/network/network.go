@@ -20,7 +20,8 @@ type Host interface {
 }
 
 var (
-	hosts  sync.Map // Host, by IP address
+	hosts sync.Map // Host, by IP address
+	// shared has a function for each value of Shared, which creates that value.
 	shared []func()
 )
 

@@ -106,6 +106,7 @@ func isLedgerFolder(path string) bool {
 	return len(name) == hashDigits && strings.Trim(name, "0123456789abcdef") == ""
 }
 
+// inDataDirectory reports whether dir or a near ancestor has one of the files in marks.
 func inDataDirectory(dir string) bool {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

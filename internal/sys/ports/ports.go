@@ -25,7 +25,8 @@ const (
 // mine holds the blocks of this process. The ports of a block are given out in ascending order.
 var mine struct {
 	sync.Mutex
-	first []int // the first port of each block
+	// first has the first port of each block, and locks has the listeners on these ports.
+	first []int
 	locks []net.Listener
 	block int // the position in first of the current block
 	used  int // how many of its ports are used
@@ -55,6 +56,7 @@ func Free(n int) (string, error) {
 
 // nextBlock takes a block that no process has, or the oldest one of this process again.
 func nextBlock() bool {
+	// The first port of a block is its lock, and is not given out.
 	mine.used = 1
 	random := rand.IntN(blocks)
 	for i := range blocks {

@@ -19,6 +19,8 @@ func (q *Queue) TakeMerkleRoot() sha.Digest {
 	return fold(leaves, leaves)
 }
 
+// fold hashes the levels of a tree up to its root. It stores the parents in memory, which may be
+// the slice level itself. An odd node at the end of a level moves up unchanged.
 func fold(level, memory []sha.Digest) sha.Digest {
 	parents := Queue{sums: memory}
 	for ; len(level) > 1; level = parents.Sums() {
@@ -33,6 +35,7 @@ func fold(level, memory []sha.Digest) sha.Digest {
 	return level[0]
 }
 
+// addNode appends the hash of an inner node, whose message is the byte 1 and its two children.
 func (q *Queue) addNode(left, right sha.Digest) {
 	message := q.messages[q.waiting][:1+len(left)+len(right)]
 	message[0] = 1

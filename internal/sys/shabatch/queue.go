@@ -17,6 +17,7 @@ import (
 )
 
 const (
+	// A lane is the place of one of the messages that the assembly hashes side by side.
 	lanes, laneBytes = 8, 8 * sha256.BlockSize
 	lengthBytes      = 8
 	// shortMax is the longest message that fits a lane with its padding.

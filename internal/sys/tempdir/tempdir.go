@@ -39,6 +39,7 @@ func New() (*Dir, error) { return newIn(os.TempDir(), "TMPDIR") }
 // NewIn is like New, but uses another parent directory than TMPDIR.
 func NewIn(base string) (*Dir, error) { return newIn(base, base) }
 
+// newIn makes a directory in base. name is how an error refers to base.
 func newIn(base, name string) (*Dir, error) {
 	if left, err := fs.Glob(os.DirFS(base), prefix+"*"); err == nil {
 		for _, name := range left {

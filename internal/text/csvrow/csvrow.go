@@ -45,6 +45,8 @@ func (d Delimiter) Append(b []byte, values []juno.Value) []byte {
 // endOfCopy ends the data of PostgreSQL's COPY if it is alone on a line without quotes.
 const endOfCopy = `\.`
 
+// appendField appends field number i of a record. It quotes the text if quote is true, or if the
+// text has a special character or surrounding blanks.
 func (d Delimiter) appendField(b []byte, i int, text string, quote bool) []byte {
 	if i > 0 {
 		b = append(b, byte(d))

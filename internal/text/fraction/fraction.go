@@ -29,6 +29,8 @@ func Readable(amount string) string {
 	if !ok {
 		return amount
 	}
+	// The digits of the reciprocal's whole part give the zeros after the decimal point: 1%300 has
+	// two.
 	zeros := 0
 	if r.Sign() != 0 {
 		inverse := new(big.Int).Quo(r.Denom(), r.Num())

@@ -64,6 +64,7 @@ func Text(text, address string) string {
 	for _, values := range u.Query() {
 		parts = append(parts, values...)
 	}
+	// Replace the longest parts first, because a part may contain a shorter one.
 	slices.SortFunc(parts, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
 	for _, part := range parts {
 		if len(part) >= secretBytesMin {

@@ -36,6 +36,8 @@ func (e *Escaper) Text(text string) string {
 	return "'" + text
 }
 
+// evaluated reports whether a spreadsheet may take a text for a formula. A leading tab or line end
+// counts too, and other blanks and invisible characters before the formula are skipped.
 func evaluated(text string) bool {
 	if text != "" && strings.IndexByte("\t\r\n", text[0]) >= 0 {
 		return true

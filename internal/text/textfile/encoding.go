@@ -47,6 +47,8 @@ func UnmarkedUTF16(data []byte) (e Encoding, found bool) {
 			zeros[i%2]++
 		}
 	}
+	// A Latin character has a zero high byte. So most bytes at either the even or the odd offsets
+	// are zero, and few at the others.
 	for high, count := range zeros {
 		if count > len(data)/4 && zeros[1-high] < len(data)/16 {
 			return Encoding{Name: "UTF-16", UnitBytes: 2, BigEndian: high == 0}, true
@@ -77,6 +79,8 @@ func decoded(in *bufio.Reader) *bufio.Reader {
 	for n, undecided := 1, true; undecided; n++ {
 		var err error
 		if head, err = in.Peek(n); err != nil {
+			// The stream has ended or failed. Keep the bytes read so far, and repeat the error
+			// after them.
 			in = bufio.NewReader(io.MultiReader(bytes.NewReader(head), failing{err}))
 			_, _ = in.Peek(len(head))
 			break
@@ -145,6 +149,8 @@ func (w *wideReader) unit() (rune, error) {
 // so a byte order mark counts only before valid UTF-8, or before ASCII in a wider encoding.
 func Secret(data []byte) (string, error) {
 	text, err := Decode(data)
+	// A text that decodes to ASCII is taken as it is. Any other keeps its bytes, apart from a mark
+	// before valid UTF-8.
 	if err != nil || strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) {
 		if _, wide := UnmarkedUTF16(data); wide {
 			return "", ErrZeroBytes

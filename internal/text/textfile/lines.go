@@ -36,6 +36,8 @@ func (s *Scanner) Next() (string, error) {
 			return string(line), nil
 		case err != nil:
 			return "", err
+		// This LF completes the CRLF of the previous line, which was returned at its CR without
+		// waiting.
 		case c == '\n' && len(line) == 0 && s.before == "\r":
 			s.before = "\r\n"
 		case c == '\n' || c == '\r':
