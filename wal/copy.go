@@ -14,8 +14,8 @@ const copiesMax = 5
 
 // Copy copies a log, which another process may be writing, to a directory that does not exist. It
 // returns the start and the tip of the copy, which holds everything that was durable before the
-// call. Concurrent appends do no harm. If a concurrent truncate or Drop spoils the copy, Copy
-// starts again.
+// call. Concurrent appends do no harm. A concurrent truncate or Drop can spoil the copy, so after
+// an error Copy removes the copy and starts again, for at most five attempts.
 func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno.Pos, err error) {
 	for range copiesMax {
 		if start, tip, err = copyOnce(fsys, from, to, cluster); err == nil {

@@ -155,10 +155,11 @@ func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 // it, and verifies every checksum and the hash chain. With the last segment it also checks DURABLE
 // and TIP. Damage is reported through Damage and Options.Observer, not as an error.
 //
-// It scrubs the first segment whose number is from or above; 0 begins a pass. To continue, even
-// after a restart, pass next as from. next is 0 after the last segment. pace, unless nil, is called
-// with the length of each piece that was read, at most 1 MiB. It may wait, and its error ends the
-// call. Any goroutine may call Scrub, concurrently with the writer.
+// It scrubs the first segment whose number is from or above, or the last segment if there is none;
+// 0 begins a pass. To continue, even after a restart, pass next as from. next is 0 after the last
+// segment. pace, unless nil, is called with the length of each piece that was read, at most 1 MiB.
+// It may wait, and its error ends the call. Any goroutine may call Scrub, concurrently with the
+// writer.
 func (l *Log) Scrub(from uint64, pace func(bytes int64) error) (next uint64, err error) {
 	if !l.options.Tolerant {
 		return from, errNotTolerant

@@ -28,6 +28,10 @@
 // as a record and erases nothing, so a segment may contain dead entries, which a later truncate has
 // discarded. The other entries are live.
 //
+// The base of a segment is the position that was the tip when the segment was begun. The footer of
+// a sealed segment is its index and its summary (see "Files"). DURABLE, which the source calls the
+// marker, and TIP are the side files.
+//
 // # Writing
 //
 // Only one goroutine may call [Log.Append], [Log.Sync], [Log.AppendSync], [Log.MarkDurable],
@@ -47,10 +51,10 @@
 // # Reading
 //
 // Any number of goroutines may read while one writes. A reader sees the log as it was, up to the
-// tip, at the moment of the call. [Log.Entry] and [Log.Pos] cost one pread of a few kilobytes, and
-// one more if the index of the segment is not in memory. The checksum of a record is verified
-// whenever the record is read. Open verifies the hash chain of the segments that it is not told to
-// trust; [Log.Check] and [Verify] verify all of it.
+// tip, at the moment of the call. [Log.Entry] and [Log.Pos] cost one pread, usually of a few
+// kilobytes, and one more if the index of the segment is not in memory. The checksum of a record is
+// verified whenever the record is read. Open verifies the hash chain of the segments that it is not
+// told to trust; [Log.Check] and [Verify] verify all of it.
 //
 // # Recovery
 //
@@ -236,5 +240,6 @@
 //     prepares the log for writing.
 //   - Damage: region.go. A region stands in for damaged segments, with one slot for each entry.
 //     survey.go builds it from what is left of the files, offer.go and prove.go fill it, and
-//     rewrite.go turns it into segments again.
+//     rewrite.go turns it into segments again. The survey works on items, which scan.go defines:
+//     the intact batch headers, records and trailers of a file, and the holes between them.
 package wal

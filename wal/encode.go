@@ -53,6 +53,8 @@ func (e *encoder) batch(buf []byte, b *Batch, cut juno.Pos, durable int64) []byt
 	return buf
 }
 
+// entry appends the record of one entry to buf, and advances the tip. base is the file offset of
+// buf[0].
 func (e *encoder) entry(buf []byte, entry *juno.Entry, header juno.EntryHeader, base int64) []byte {
 	offset := base + int64(len(buf))
 	due := e.index.due(entry.Index, offset)

@@ -17,8 +17,9 @@ type recordHole struct {
 	exact  bool // within is from the index, and so describes the hole alone
 }
 
-// noteHole remembers a hole for findGaps. covered says that the segment's summary covers the hole.
-// index is the segment's index, or nil if that is lost.
+// noteHole remembers a hole for findGaps. cause is an index into region.causes. covered says that
+// the segment's summary describes the bytes of the hole. index is the segment's index, or nil if
+// that is lost.
 func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex) {
 	hole := recordHole{cause: cause, exact: index != nil}
 	for k := range hole.next {
@@ -105,8 +106,9 @@ func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {
 	return fit
 }
 
-// oldestHistory returns the index of the oldest history record of kind number k in segments that
-// are sealed or in a region. If there is none, it returns the highest index and false.
+// oldestHistory returns the index of the oldest history record of the kind juno.RecordHistoryMin+k,
+// in segments that are sealed or in a region. If there is none, it returns the highest possible
+// index and false.
 func oldestHistory(segments []*segment, k int) (juno.Index, bool) {
 	for _, s := range segments {
 		if s.region != nil {

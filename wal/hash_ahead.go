@@ -26,6 +26,8 @@ func (h *hashAhead) chain(e *juno.Entry, prev juno.Hash, rest []byte) juno.Hash 
 	return headers.With(e, h.hashes.Sums()[h.next-1]).Chain(prev, e.Index)
 }
 
+// refill hashes payload together with the payloads of the entry records that directly follow it in
+// rest, as many as h.payloads holds.
 func (h *hashAhead) refill(payload, rest []byte) {
 	h.next = 0
 	h.hashes.Truncate(0)

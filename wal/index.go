@@ -93,7 +93,8 @@ func (x *segmentIndex) runs() []run {
 	return append(slices.Clip(x.closed), x.open)
 }
 
-// at returns run i.
+// at returns run i, counted from 0 in the order of writing. The open run has the number
+// len(x.closed).
 func (x *segmentIndex) at(i int) *run {
 	if i < len(x.closed) {
 		return &x.closed[i]

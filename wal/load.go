@@ -135,6 +135,7 @@ func (c *contents) openLast(fsys vfs.FS, path string, number uint64) error {
 	c.bytes = int64(len(b))
 	s := &segment{path: path, header: c.parser.header, seed: c.parser.seed}
 	if s.number() != number {
+		// The number is at byte 8 of the header.
 		return s.corrupt(8, fmt.Errorf("header of segment %d", s.number()))
 	}
 	c.segments = []*segment{s}
@@ -191,6 +192,8 @@ func (c *contents) readLast() error {
 	if c.marker.segment == s.number() {
 		t.durable = c.marker.offset
 	}
+	// The parser has already compared a sealed segment with its footer, so such a segment needs no
+	// test for damage.
 	evidence := ""
 	if !p.sealed {
 		evidence = t.damage()

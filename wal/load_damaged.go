@@ -143,6 +143,8 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 		return cmp.Or(d.refusal, missingSegment(o.Dir, last))
 	}
 	cluster = cmp.Or(cluster, newest.cluster)
+	// A made-up header takes its format version from the previous segment, because a log never
+	// returns to an older format.
 	for number := oldest; number <= last; number++ {
 		h, ok := headers[number]
 		if !ok || h.cluster != cluster {
@@ -257,6 +259,7 @@ func (d *damagedLoad) findSeed(s *segment) error {
 	if s.seedLost = true; err != nil || len(b) < first+batchHeaderBytes+trailerBytes {
 		return err
 	}
+	// from returns the seed under which the bytes [offset, end) have the checksum stored at end.
 	from := func(offset, end int) seed {
 		return seedFrom(b[offset:end], int64(offset), binary.BigEndian.Uint32(b[end:]))
 	}
@@ -288,7 +291,8 @@ func (d *damagedLoad) findSeed(s *segment) error {
 	return nil
 }
 
-// confirms reports whether two checksums at the beginning or the end of a segment fit a seed.
+// confirms reports whether two checksums of a segment fit the seed sum. They are either the first
+// two items (see scan), or the summary at summaryAt together with the index or the last trailer.
 func confirms(b []byte, sum seed, summaryAt int64) bool {
 	n := itemBytes(b, sum, segmentHeaderBytes)
 	if n > 0 && itemBytes(b, sum, segmentHeaderBytes+n) > 0 {

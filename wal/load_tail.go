@@ -44,6 +44,8 @@ func (d *damagedLoad) readEnd() error {
 	if err != nil {
 		return err
 	}
+	// The tail is lost if later batches or state records may be missing, if the indexes of the last
+	// entries are unknown, or if the chain hash at the last entry is unknown.
 	if !sure || !found.placed || found.slot(found.hi).hash == noHash {
 		d.tailLost = true
 		found.endAtKnown()
@@ -92,6 +94,8 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 		return false
 	}
 	items = scan(b, s.seed, s.dataEnd)
+	// hides reports whether an item is a hole that may hide more than one batch header, one trailer
+	// or one entry.
 	hides := func(it item) bool { return it.mark == 0 && !it.plain }
 	// A hole beyond the part that TIP describes may hide a newer state record.
 	if slices.ContainsFunc(items, func(it item) bool { return hides(it) && it.end > copied }) {
@@ -124,6 +128,8 @@ func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 		if len(items) > 0 {
 			t.cause.offset = items[0].offset
 		}
+		// Stop at a batch with a hole if it is a torn tail: either it was never synced, or it has
+		// the shape that a crash leaves. Any other batch is kept, even a damaged one.
 		if t.cause.offset < end && !first && (fresh || t.looksTorn()) {
 			break
 		}

@@ -37,6 +37,7 @@ type spill struct {
 	taken map[string]int64 // the bytes that each source has written
 }
 
+// spillSeed is the seed of the checksums in a spill file, which has no header with a salt.
 const spillSeed seed = 0
 
 // spillPath returns the path of a region's spill file. It has the suffix of a temporary segment, so
@@ -136,6 +137,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	return nil
 }
 
+// offerOf returns the offer of a source, or a new and empty one that is not yet in r.offers.
 func (r *region) offerOf(source string) *offer {
 	for _, o := range r.offers {
 		if o.source == source {

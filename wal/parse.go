@@ -197,6 +197,7 @@ func (p *parser) takeEntry(kind byte, body []byte, at, end int64) error {
 	return visited(p.visit.entry(e, p.tip.Hash))
 }
 
+// longHeadBytes is the size of the term and the time that begin an entry in the long form.
 const longHeadBytes = 8 + 8
 
 // parseEntry reads the body of an entry record into e, except for the index, which the caller sets.
@@ -323,6 +324,7 @@ func (p *parser) hashAt(r *run, index juno.Index) (hash juno.Hash, err error) {
 	return hash, err
 }
 
+// visited wraps the error of a visitor, if any, in a visitError.
 func visited(err error) error {
 	if err == nil {
 		return nil

@@ -3,9 +3,11 @@ package wal
 import "juno"
 
 // place works out the position just before items: intact batch headers, records and trailers (see
-// scan) that follow a hole, and include no truncate. The position's hash may be unknown. It tries,
-// in this order, whether the hole holds no entry, the offsets that an index or summary records, a
-// search by chain hash, and the count of entries in the hole.
+// scan) that follow a hole, and include no truncate. The position's hash may be unknown. It tries
+// four methods in order: it tests whether the hole holds no entry, looks for offsets that an index
+// or summary records, searches by chain hash, and counts the entries in the hole.
+//
+// Throughout this file, s.hi is the last entry before the hole whose index the survey knows.
 func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 	top := juno.Pos{Index: s.hi, Hash: s.slot(s.hi).hash}
 	batches := s.batchesOf(items)
@@ -22,6 +24,7 @@ func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 	if at.Index, ok = s.placeByHash(batches); ok {
 		return at, true
 	}
+	// The count is exact only if s.counted is set; see survey.
 	at.Index = s.hi + s.entries
 	return at, s.counted
 }
@@ -121,6 +124,8 @@ const (
 // between two trailers, whose hashes before and after are therefore known. The index is part of the
 // chain hash, so only the right index leads from the one hash to the other.
 func (s *survey) placeByHash(batches []batchItems) (juno.Index, bool) {
+	// best is the chosen batch, or 0 if there is none: the first batch has no trailer before it.
+	// before is the number of entries in the batches that precede best.
 	best, before, entries := 0, juno.Index(0), juno.Index(0)
 	for n, b := range batches {
 		if n > 0 && b.entries > 0 && (best == 0 || b.entries < batches[best].entries) {

@@ -12,6 +12,7 @@ import (
 // sources that turned out to be wrong.
 func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 	live := v.live(r)
+	// Later truncates have discarded all entries of the region, or it has none.
 	if live == r.lo {
 		return nil, nil
 	}
@@ -173,6 +174,8 @@ func (p *prover) chain(
 	return at.Hash
 }
 
+// header returns the header of an entry whose bytes the region has. For an entry in slotRelative,
+// the caller must correct the term and the time. A failed read sets p.err.
 func (p *prover) header(i juno.Index) juno.EntryHeader {
 	header, ok := p.own[i]
 	if !ok && p.err == nil {
@@ -189,6 +192,7 @@ func (p *prover) accept(set uint, from juno.Pos, to juno.Index) {
 	p.slot(from.Index).hash = from.Hash
 	p.chain(set, from, to, func(c candidate, at juno.Pos) {
 		s := p.slot(at.Index)
+		// An offered entry is in the spill file, but keeps the segment that its slot belongs to.
 		if c.spilled {
 			c.file = s.file
 		}

@@ -12,8 +12,9 @@ import (
 
 // OpenReadOnly opens a log for reading as it is now, even while another process writes it. It takes
 // no lock and writes nothing, so it works on a read-only medium, and for any user who may read the
-// files. Everything that it shows is durable. After a failed sync of the writer, that guarantee
-// needs Linux and a file system with direct I/O. It returns the same errors as Open.
+// files. Unless the last segment is damaged, everything that it shows is durable. After a failed
+// sync of the writer, that guarantee needs Linux and a file system with direct I/O. It returns the
+// errors of Open, except a *vfs.LockedError.
 func OpenReadOnly(o Options) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -45,6 +46,7 @@ func (l *Log) reload() error {
 // anything. held is a position that the caller holds, and that the log must still pass through. No
 // read may run concurrently. It reads DURABLE, and loads the log again only if that has changed.
 func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
+	// A log that holds the lock is not from OpenReadOnly.
 	if l.closed || l.lock != nil {
 		return false, ErrClosed
 	}
@@ -58,7 +60,7 @@ func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 }
 
 // loadAttemptsMax limits the attempts of retryLoad. An attempt takes a few milliseconds, and a
-// writer begins a segment only every 32 MiB.
+// writer rarely begins a segment: by default, after every 32 MiB.
 const loadAttemptsMax = 10
 
 // retryLoad calls attempt, which loads a log that another process may be writing. The writer may

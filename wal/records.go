@@ -21,8 +21,8 @@ func (l *Log) Newest(k juno.RecordKind) (juno.Record, bool) {
 }
 
 // Find returns the first history record of a kind whose index is i or above, or ErrNoRecord. For
-// proof records, that is the certificate that covers entry i. It costs one pread, and one more if
-// the segment's index is not in memory.
+// proof records, that is the certificate that covers entry i. It costs one pread, one more if the
+// record is longer than 2 KiB, and one more if the segment's index is not in memory.
 func (l *Log) Find(k juno.RecordKind, i juno.Index) (juno.Record, error) {
 	for r, err := range l.Records(k, i, 0) {
 		return r, err

@@ -27,7 +27,7 @@ func (l *Log) publishLoaded(c *contents) error {
 		// kernel may evict pages that never reached the disk.
 		c.unsynced = bytes.Clone(c.parser.b[c.durableEnd():c.parser.end])
 	}
-	c.parser.b, c.parser.entry = nil, juno.Entry{} // free 32 MiB or more that Mend does not need
+	c.parser.b, c.parser.entry = nil, juno.Entry{} // Mend does not need the segment's bytes
 	l.unrecovered = c
 	return nil
 }

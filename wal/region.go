@@ -340,6 +340,8 @@ func layout(segments []*segment) (spans []span) {
 func (v *view) with(segments []*segment) *view {
 	w := *v
 	w.segments, w.index, w.edition = segments, segmentIndex{}, v.edition+1
+	// Rebuild the spans. An undamaged last segment has no summary for layout, so grow adds its runs
+	// from the index in memory.
 	e := encoder{tip: v.tip}
 	if w.last().region == nil {
 		segments = segments[:len(segments)-1]

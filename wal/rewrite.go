@@ -151,6 +151,8 @@ func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err err
 	}()
 	base, after := shares[0].old.header.base, v.liveBefore(shares[0].old.number())
 	for _, sh := range shares {
+		// Until the rewrite succeeds, the old segment stands in for the new one, so that the
+		// deferred function also removes a half-written file.
 		fresh = append(fresh, sh.old)
 		s, err := l.rewrite(v, sh, base, after)
 		if err != nil {
@@ -258,6 +260,7 @@ func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
 		}
 		all = append(all, r)
 	}
+	// A segment outside every region is intact, so its records come from its own index.
 	for k := juno.RecordHistoryMin; k <= juno.RecordKindMax && sh.old.region == nil; k++ {
 		_, err := l.segmentRecords(v, sh.old, k, 0, func(r juno.Record) bool {
 			r.Bytes = slices.Clone(r.Bytes) // do not keep the whole read buffer alive
@@ -283,6 +286,8 @@ type segmentWriter struct {
 	err     error
 }
 
+// begin writes the header and the first batch, which holds the state records. If cut is not the
+// segment's base, it adds a batch that truncates the log to cut.
 func (w *segmentWriter) begin(h *segmentHeader, states []juno.Record, cut juno.Pos) {
 	w.encoder = encoder{seed: seedOf(h.salt), end: segmentHeaderBytes, tip: h.base}
 	b := w.encoder.batch(appendSegmentHeader(nil, h), &Batch{Records: states}, h.base, 0)

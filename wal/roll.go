@@ -241,9 +241,9 @@ func (v *view) oldestFor(before juno.Index) uint64 {
 	return oldest
 }
 
-// Close syncs the log and DURABLE, frees the preallocated space, and unlocks the directory. Readers
-// get ErrClosed from then on. If the log has failed, Close writes nothing and returns that failure.
-// It also writes nothing to a log that was only read.
+// Close syncs the log and DURABLE, frees the preallocated space, and unlocks the directory. From
+// then on, a read that needs a file gets ErrClosed. If the log has failed, Close writes nothing and
+// returns that failure. It also writes nothing to a log that was only read.
 func (l *Log) Close() error {
 	l.repairing.Lock()
 	defer l.repairing.Unlock()
@@ -288,6 +288,8 @@ func (l *Log) closeFiles() error {
 // fast, because Open reads all of an unsealed segment.
 const sealOnCloseBytes = 4 << 20
 
+// closeClean does the writing for Close: it syncs the log and DURABLE, seals a long last segment,
+// and frees the preallocated space.
 func (l *Log) closeClean() error {
 	if err := l.markDurable(); err != nil {
 		return err

@@ -48,6 +48,7 @@ func scan(b []byte, s seed, end int64) []item {
 			at += n
 			continue
 		}
+		// The hole reaches to the next intact data, or to the end.
 		hole := item{offset: at, end: end}
 		for next := at + 1; next < int64(len(b)); next++ {
 			if resumesAt(b, s, next) {
@@ -56,6 +57,9 @@ func scan(b []byte, s seed, end int64) []item {
 			}
 		}
 		if hole.end <= int64(len(b)) {
+			// Decide whether the hole is plain. At a boundary between batches, a batch header is
+			// due. A trailer counts only if its last byte is not zero, because zeros are also what
+			// remains of bytes that were never written.
 			boundary := len(items) == 0 || items[len(items)-1].mark == markTrailer
 			hole.oneEntry = !boundary && at != trailerAt && isOneEntry(b, s, hole)
 			oneHeader := boundary && hole.end-at == batchHeaderBytes

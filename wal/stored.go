@@ -56,7 +56,7 @@ func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 }
 
 // keepStored removes from c the batches that are not on the device, which a power failure would
-// take back.
+// take back. It leaves a damaged last segment as it is.
 func (c *contents) keepStored(fsys vfs.FS) error {
 	if c.last().region != nil {
 		return nil

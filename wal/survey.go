@@ -244,6 +244,9 @@ func (s *survey) holds(p juno.Pos) bool {
 
 // follow applies what the summary says about the bytes up to offset. It resumes before each run
 // that begins at or before offset, and at the segment's tip once offset reaches the index.
+//
+// If offset is after a hole, such a position places the next entry only if it lies exactly at
+// offset. Otherwise more entries may be lost between the position and offset.
 func (s *survey) follow(offset int64) {
 	placed := s.placed
 	for ; len(s.runs) > 0 && s.runs[0].start <= offset; s.runs = s.runs[1:] {
@@ -270,13 +273,16 @@ func (s *survey) resume(at juno.Pos) {
 	s.truncateLost, s.placed = false, true
 	switch {
 	case at.Index < s.lo:
+		// A truncate has gone below the region, so the region now begins there.
 		s.lo, s.slots = at.Index, []slot{{}}
 	case at.Index-s.lo > juno.Index(len(s.segments))*slotsPerSegmentMax:
 		s.err = errTooLong(s.segments[s.file].path, at.Index-s.lo)
 		return
 	case at.Index <= s.hi:
+		// The position is within the region, so the slots after it are dead.
 		s.slots = s.slots[:at.Index-s.lo+1]
 	default:
+		// The entries up to the position are missing.
 		lost := slot{cause: s.lastCause(), extent: extent{file: s.file}}
 		s.slots = append(s.slots, slices.Repeat([]slot{lost}, int(at.Index-s.hi))...)
 	}

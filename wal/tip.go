@@ -88,7 +88,8 @@ func readTipCopy(o *Options) (*tipCopy, error) {
 }
 
 // fresh reports whether nothing can have been synced after the copy was written. That holds if
-// DURABLE is not ahead of the copy, and either the log was closed or the machine has not restarted.
+// DURABLE, whose content is m, is not ahead of the copy, and either the log was closed or the
+// machine has not restarted.
 func (t *tipCopy) fresh(o *Options, m *marker) bool {
 	behind := m.segment > t.header.number ||
 		(m.segment == t.header.number && m.offset > t.summary.indexOffset)

@@ -171,6 +171,7 @@ type segmentVerifier struct {
 }
 
 func (v *segmentVerifier) verify() error {
+	// work reads the parser's counters even after an error, so the parser must not be nil.
 	v.parser = &parser{}
 	b, err := v.read()
 	if err != nil {
@@ -224,6 +225,7 @@ func (v *segmentVerifier) isLive(index juno.Index) bool {
 	return false
 }
 
+// count is the visitor for entries if there is no callback. It only counts the dead ones.
 func (v *segmentVerifier) count(e *juno.Entry, _ juno.Hash) error {
 	v.isLive(e.Index)
 	return nil
