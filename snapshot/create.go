@@ -159,6 +159,8 @@ func hashOf(
 	if err != nil {
 		return h, 0, err
 	}
+	// The extra byte lets a small file end with the first read, and keeps the buffer from being
+	// empty.
 	sum, buffer := sha256.New(), make([]byte, min(hashBufferBytes, size+1))
 	for {
 		k, err := f.ReadAt(buffer, int64(n))

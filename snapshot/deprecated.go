@@ -12,8 +12,9 @@ import (
 type Record = juno.Record
 
 // Certified reports whether the manifest's certificate proves that Pos is committed: that a quorum
-// of cfg committed it or the next entry. It is false, without an error, if there is no certificate
-// or one of a later entry. An invalid certificate is ErrCorrupt. It proves nothing about the state.
+// of cfg committed it or the next entry. It returns false without an error if there is no
+// certificate, or if the certificate is for a still later entry. An invalid certificate is
+// ErrCorrupt. It proves nothing about the state.
 //
 // Deprecated: use Snapshot of package verify/files.
 func (m *Manifest) Certified(cfg *juno.EpochConfig, ring *juno.Keyring) (bool, error) {

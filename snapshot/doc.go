@@ -18,7 +18,7 @@
 // The format's magic string calls an export file a "carrier".
 //
 // In the source, read manifest.go and create.go first for snapshots, and export.go for export
-// files.
+// files. A comment that begins with "rule:" names a check for mutation tests; see package verify.
 //
 // # Files
 //
@@ -86,8 +86,8 @@
 //
 // The snapshot that Open returns is, byte for byte, what the node signed. Import delivers data as
 // it reads, and the file may later turn out to be truncated or damaged, so a receiver must not rely
-// on anything before End. Both need memory for only one frame or page. Their errors name the file
-// or offset, what was found and what was expected.
+// on anything before End. Both need a bounded amount of memory, however large the file is. Their
+// errors name the file or offset, what was found and what was expected.
 //
 // # What it does not do
 //

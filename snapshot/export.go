@@ -44,7 +44,8 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 }
 
 // InternalExport is like Export, and reports to progress how many elements and entries it has
-// written. Only Juno's own packages can name the type inside.Key.
+// written. The parameter of type inside.Key keeps applications from calling it, because only Juno's
+// own packages can import that type.
 func InternalExport(
 	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
 ) error {
@@ -86,6 +87,7 @@ func InternalExport(
 	return nil
 }
 
+// exporter holds the state of writing one export file.
 type exporter struct {
 	ctx          context.Context
 	frames       *frameWriter

@@ -32,7 +32,8 @@ const (
 	pageBytes = 4096
 )
 
-// otherPageBytes are the page sizes of other machines. Releases up to eb8a9c4 used the machine's.
+// otherPageBytes are the page sizes of other machines. Early releases, up to commit eb8a9c4, wrote
+// snapshots with the page size of the machine.
 var otherPageBytes = []int{16 << 10, 64 << 10, 8 << 10, 32 << 10}
 
 var elementsBucket = []byte("elements")

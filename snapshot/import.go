@@ -44,7 +44,7 @@ type checkpointReceiver interface {
 // Import reads an export file, and passes its contents to a Receiver. progress, unless nil,
 // receives the number of elements and entries read so far. A file that breaks the format gives
 // ErrCorrupt; for a faulty frame, the error has its offset in the uncompressed contents. Import
-// needs memory for only one frame.
+// keeps only the checkpoint certificates and one frame at a time in memory.
 func Import(ctx context.Context, r io.Reader, to Receiver, progress func(n uint64)) error {
 	return Continue(ctx, r, 0, to, progress)
 }
@@ -76,6 +76,7 @@ func Continue(
 	return nil
 }
 
+// importer holds the state of reading one export file.
 type importer struct {
 	frames   *frameReader
 	to       Receiver
@@ -170,6 +171,7 @@ func (i *importer) take(t frameType, body []byte) error {
 	case frameRecord:
 		return i.takeRecord(body)
 	}
+	// The only remaining type is frameEnd.
 	if err := i.frames.checkEnd(body, i.elements, i.entries); err != nil {
 		return err
 	}

@@ -174,6 +174,8 @@ func classify(all []Listed, log History) (abandoned, needed []bool) {
 			abandoned[i] = true
 			continue
 		}
+		// The snapshot is on the log. It is needed if it is the first such snapshot, or the first
+		// with a checkpoint certificate, unless the log begins with entry 1.
 		proves := !certified && len(m.Checkpoint) > 0
 		needed[i] = !oldest || proves
 		oldest, certified = true, certified || proves

@@ -120,6 +120,7 @@ func (t *tree) page(id uint64, depth int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The number of overflow pages is at byte 12 of the header.
 	count := 1 + uint64(order.Uint32(b[12:]))
 	if count > 1 {
 		if b, err = t.read(id, count, depth); err != nil {
@@ -150,11 +151,13 @@ func (t *tree) walk(id uint64, depth int) error {
 	if err != nil {
 		return err
 	}
+	// The page's flags are at byte 8, and its number of elements is at byte 10.
 	switch order.Uint16(b[8:]) {
 	case pageLeaf:
 		return t.leaf(b)
 	case pageBranch:
 		for i := range int(order.Uint16(b[10:])) {
+			// An element of a branch page has its child's page number at byte 8.
 			at := pageHeadBytes + i*pageElementBytes
 			if at+pageElementBytes > len(b) {
 				return fmt.Errorf("%w: page %d: it leads nowhere", ErrCorrupt, id)

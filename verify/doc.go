@@ -13,6 +13,12 @@
 // ledger is to give the verifier its cluster id from a source that you trust. Without a pin, the
 // evidence may be about any ledger, since anyone can create one, and every report says so.
 //
+// An epoch is a period with one fixed membership, and a Config entry ends it. A certificate holds
+// the votes of a quorum for a position: a commit certificate proves that the position is committed,
+// and a prepare certificate only that a quorum accepted it in one term. A detached certificate
+// carries the entry headers that are needed to check it without the log. A receipt proves one
+// entry, and perhaps its result; a query receipt proves the result of a SQL statement.
+//
 // Each kind of proven fact has a type of its own, with no exported field and no encoding. Only the
 // rule that proves the fact can construct it:
 //
@@ -32,7 +38,9 @@
 // A [Recovery] ends an epoch without its quorum, and counts only as part of a genesis. It changes
 // the ledger's identity, so administrators can never use it to extend a ledger that someone has
 // pinned. It is proven by a certificate for the last entry that it inherits, and by the approvals
-// of the administrators at that entry.
+// of the administrators at that entry. The ledger before a recovery is the predecessor, and the one
+// after it the successor. A sandbox is a copy of a ledger for tests, made by a recovery that needs
+// no approvals.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 // Here and below, f is the number of Byzantine voters that an epoch tolerates.

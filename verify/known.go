@@ -15,12 +15,13 @@ func (r *Report) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 // trusts. The rows still depend on the voters' signatures.
 func (r *QueryReport) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 
-// leadsTo requires at to be on the receipt's chain. A known position before the entry is not
-// accepted, because anything can be invented after it.
+// leadsTo requires at to be on the receipt's chain, and records its index for the report. A known
+// position before the entry is not accepted, because anything can be invented after it.
 func (p *provenEntry) leadsTo(at juno.Pos) error {
 	last := p.index + juno.Index(len(p.chain)) - 1
 	chain := known.Log(p.index, last,
 		func(index juno.Index) (juno.Hash, bool) { return p.chain[index-p.index], true })
+	// Lack supplies the explanation for an index outside the receipt's chain.
 	chain.Lack = func(juno.Index) string {
 		has := fmt.Sprintf("hashes of entries %d to %d", p.index, last)
 		if last == p.index {

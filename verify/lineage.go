@@ -9,8 +9,9 @@ import (
 	"juno"
 )
 
-// Recovery is what a genesis proves of one of its recoveries. It does not prove that the
-// predecessor ended at Head, nor that Successor is its only successor.
+// Recovery is what a genesis proves of one of its recoveries: that the ledger Successor continues
+// the ledger Predecessor after the entry Head. It does not prove that the predecessor ended at
+// Head, nor that Successor is its only successor.
 type Recovery struct {
 	Predecessor, Successor juno.ClusterID
 	Head                   juno.Pos    // the last entry that is inherited
@@ -190,6 +191,8 @@ type provenEntry struct {
 	known       juno.Index // the index in chain that the caller knows; 0 if none
 }
 
+// anyTerm stands for an unknown term of commitment. It is above every real term, so it proves
+// nothing in checkInherited.
 const anyTerm juno.Term = math.MaxUint64
 
 // inheritedBy checks that the ledger with the genesis g has the entry, and returns that ledger's
@@ -209,6 +212,7 @@ func (p *provenEntry) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memb
 		if r.Predecessor != ledger {
 			continue
 		}
+		// The receipt and the genesis must agree on every end of an epoch that both prove.
 		for epoch := uint32(1); epoch <= r.Epoch && p.members.Of(epoch) != nil; epoch++ {
 			if ours, theirs := p.members.Of(epoch).begin, m.Of(epoch).begin; ours != theirs {
 				return nil, fmt.Errorf("%w: two histories: epoch %d ends at %s in the receipt, "+
@@ -228,6 +232,8 @@ func (p *provenEntry) checkInherited(r *Recovery) error {
 	lost := fmt.Errorf("%w: the receipt proves entry %d of ledger %s, and ledger %s does not have "+
 		"it: that one continues after entry %d/%s", ErrLost, p.index, r.Predecessor, r.Successor,
 		head.Index, head.Hash)
+	// Indexes and terms never decrease along a chain, so no inherited entry is above the head or
+	// has a later term than the recovery.
 	if p.index > head.Index || p.term > r.end.Term {
 		return lost
 	}
@@ -237,9 +243,12 @@ func (p *provenEntry) checkInherited(r *Recovery) error {
 	case reaches && p.chain[head.Index-p.index] == head.Hash:
 		return nil
 	case p.index == head.Index:
+		// The entry is at the head's index, and has another hash.
 		return lost
 	case p.index <= r.committed, !reaches && p.committedIn <= r.end.Term:
-		// The head's certificate extends everything that was committed in its term or before.
+		// The entry is committed, and the predecessor is known to have committed the inherited
+		// entry at that index. Or the entry was committed in the term of the head's certificate or
+		// before, and that certificate extends everything that was committed by then.
 		return nil
 	}
 	return fmt.Errorf("%w: the entries after %d were only prepared when ledger %s was recovered; "+

@@ -122,6 +122,8 @@ func (k *NoteKey) KeyHash() uint32 {
 
 // Verify implements note.Verifier.
 func (k *NoteKey) Verify(text, signature []byte) bool {
+	// A cosignature begins with a time, and signs a message that is derived from the time and the
+	// text. A log signs the text itself.
 	if k.kind != NoteByLog {
 		at, rest, ok := cosignedAt(signature)
 		message, err := k.Cosigned(string(text), at)
@@ -286,6 +288,8 @@ func checkSignatureLines(signed string) error {
 	return nil
 }
 
+// add records a verified signature. Its bytes are the key's hash (4), for a cosignature the time
+// (8), and the signature proper.
 func (c *Checkpoint) add(k *NoteKey, signature string) {
 	at := uint64(0)
 	if b, err := base64.StdEncoding.DecodeString(signature); err == nil && k.kind != NoteByLog {

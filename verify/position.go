@@ -72,8 +72,11 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 	if c.Detached {
 		err = checkHeaders(c)
 	} else {
+		// Check has accepted a certificate that is not detached, so there is a log.
 		a.entry, _ = log.HeaderAt(c.Pos.Index)
 	}
+	// A Config entry ends its epoch. If the end of this epoch is proven, no other Config entry of
+	// the epoch can be committed.
 	if next := m.Of(of.config.Epoch + 1); err == nil && next != nil &&
 		a.entry.Type == juno.EntryConfig && c.Pos != next.begin { // rule: epoch-end-entry
 		err = fmt.Errorf("certificate at %s, which ends epoch %d: it ended at %s", c.Pos,

@@ -82,6 +82,7 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 	if err := checkWitnessed(r.Witnessed, report.Cluster, report.Head.Pos); err != nil {
 		return nil, err
 	}
+	// Report only the fields of each value that the signatures cover.
 	for _, a := range r.Args {
 		report.Args = append(report.Args, juno.Named(a.Name, reading.Signed(a.Value)))
 	}
@@ -116,7 +117,8 @@ func checkStatement(r *juno.QueryReceipt) error {
 }
 
 // checkRows refuses rows that could have the same hash as other rows. The hash relies on the kinds
-// of the cells to separate cells, and on the fixed width to separate rows.
+// of the cells to separate cells, and on the fixed width to separate rows. The kinds above
+// juno.Blob, such as juno.Boolean, describe only columns; their cells are stored as another kind.
 func checkRows(r *juno.QueryReceipt) error {
 	for i, row := range r.Rows {
 		if len(row) != len(r.Columns) { // rule: query-width
@@ -151,8 +153,9 @@ func (m *Memberships) checkQueryPosition(r *juno.QueryReceipt) error {
 	return nil
 }
 
-// checkReadings verifies the signatures of a query receipt, and returns the signers. They must be
-// more than f distinct voters of this epoch.
+// checkReadings verifies the readings of a query receipt, and returns their signers. A reading is
+// one node's signature over the hash of the statement, the position, and the hash of the result.
+// The signers must be more than f distinct voters of this epoch.
 func (m *ProvenMembership) checkReadings(r *juno.QueryReceipt) ([]juno.NodeID, error) {
 	want, err := reading.Of(r)
 	if err != nil {

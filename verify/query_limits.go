@@ -41,14 +41,15 @@ func (r *QueryReport) limits() (all []string) {
 		all = append(all, "not proven: that these are tables of the ledger, since the statement "+
 			"defines them itself: "+quoted(strings.Join(own, ", ")))
 	}
+	// A zone such as Europe/Berlin@2026c names the version of its data.
 	if zone := r.Settings["timezone"]; zone != "" && zone != "UTC" && !strings.Contains(zone, "@") {
 		all = append(all, "not proven: which version of the time zone data the nodes used")
 	}
 	return all
 }
 
-// sqlWords returns the tokens of a statement in lower case, without comments. unclear is set if a
-// token matches unclearToken, or the statement is an EXPLAIN.
+// sqlWords returns the tokens of a statement in lower case, without comments, backquotes and square
+// brackets. unclear is set if a token matches unclearToken, or the statement is an EXPLAIN.
 func sqlWords(sql string) (words []string, unclear bool) {
 	for _, token := range sqlToken.FindAllString(sql, -1) {
 		unclear = unclear || unclearToken.MatchString(token)
@@ -60,9 +61,12 @@ func sqlWords(sql string) (words []string, unclear bool) {
 	return words, unclear || len(words) > 0 && words[0] == "explain"
 }
 
-// outline returns in own the names that WITH defines. used holds the names that the statement
-// reads, directly or through a WITH query that it reads. The name of a function ends with an
-// opening parenthesis.
+// outline finds the names in the tokens of a statement. own holds the names that WITH defines. used
+// holds the names that the statement reads, directly or through a WITH query that it reads. The
+// name of a function ends with an opening parenthesis.
+//
+// For example, "WITH a AS (SELECT * FROM log), b AS (SELECT * FROM keys) SELECT * FROM a" defines a
+// and b, and uses a and log, but not keys.
 func outline(words []string) (own []string, used map[string]bool) {
 	at := func(i int) string {
 		if i < 0 || i >= len(words) {
@@ -89,6 +93,8 @@ func outline(words []string) (own []string, used map[string]bool) {
 		case word == "as":
 			defined = i - 1
 		case word == "(" && (before == "as" || before == "materialized"):
+			// This parenthesis begins a body. It is a WITH query if its name follows WITH,
+			// RECURSIVE or a comma.
 			levels = append(levels, level{owner: at(defined)})
 			if slices.Contains([]string{"with", "recursive", ","}, at(defined-1)) {
 				own = append(own, strings.Trim(at(defined), `"'`))
@@ -100,8 +106,10 @@ func outline(words []string) (own []string, used map[string]bool) {
 		case word == "select":
 			top.selects = true
 		case word == "balance" && at(i+1) == "(" && (before == "select" || before == ","):
+			// The function balance reads the ledger without a FROM clause.
 			mentions = append(mentions, [2]string{top.owner, "balance("})
 		case word == "from" && top.selects && before != "distinct", word == "join", word == "table":
+			// A table or a table function follows. The FROM of IS DISTINCT FROM does not count.
 			name := at(i + 1)
 			if at(i+2) == "(" {
 				name += "("
@@ -109,6 +117,7 @@ func outline(words []string) (own []string, used map[string]bool) {
 			mentions = append(mentions, [2]string{top.owner, name})
 		}
 	}
+	// The main query, whose name is "", is always used. A name is used if a used query mentions it.
 	used = map[string]bool{"": true}
 	for _, m := range slices.Backward(mentions) { // a WITH query precedes its uses
 		used[m[1]] = used[m[1]] || used[m[0]]

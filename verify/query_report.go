@@ -153,6 +153,8 @@ func quoted(s string) string {
 // MarshalJSON returns the report for programs. Its fields query, columns and rows are written as in
 // the receipt's text.
 func (r *QueryReport) MarshalJSON() ([]byte, error) {
+	// Format a receipt that has only the statement and its result. Unmarshal then copies the fields
+	// query, columns and rows from it into out.
 	text, err := juno.FormatQueryReceipt(&juno.QueryReceipt{
 		Genesis: &juno.Genesis{}, SQL: r.SQL, Settings: r.Settings, Args: r.Args, At: r.At,
 		Columns: r.Columns, Rows: r.Rows,

@@ -279,6 +279,8 @@ func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 func (v *receiptVerifier) cosigners() error {
 	keys, report := v.receipt.Cosigners, v.report
 	if c := report.Command; c != nil {
+		// The cosigners of a deal have signed the command without its request number; see package
+		// deal.
 		c = deal.Cosigned(c)
 		for i := range c.Cosigners {
 			by := Cosigner{Key: c.Cosigners[i].Key}
@@ -362,8 +364,8 @@ func (v *receiptVerifier) signedBatch(c *juno.Command) (*juno.Envelope, error) {
 	return &e, nil
 }
 
-// result checks that every answer states the claimed result, for this entry. The step answers
-// checks their signatures.
+// result checks that every answer states the claimed result, for this entry. An answer is one
+// node's signed statement of the result; the method answers verifies those signatures.
 func (v *receiptVerifier) result() error {
 	r, report := v.receipt, v.report
 	if r.Result == nil {
@@ -377,8 +379,8 @@ func (v *receiptVerifier) result() error {
 		return fmt.Errorf("result: %w", d.Err())
 	}
 	request := report.Request
-	// An entry without a client has a result only if it has ended pending entries. Its index then
-	// serves as the request id.
+	// An entry without a client has a result only if it has ended pending entries. Such a result
+	// has a Gas other than 0, and the entry's index serves as its request id.
 	step := r.Entry.Type == juno.EntryNoop || r.Entry.Type == juno.EntryTermStart
 	if step && r.Result.Gas != 0 {
 		request = juno.RequestID(r.Entry.Index)
@@ -391,6 +393,8 @@ func (v *receiptVerifier) result() error {
 		Command: juno.CommandID(r.Entry.Payload), Pos: report.Pos, Result: *r.Result,
 	}
 	for i := range r.Answers {
+		// The genesis does not list the client's key. The answers must then agree with each other
+		// on the client's name.
 		if want.Client == "" {
 			want.Client = r.Answers[0].Client
 		}
@@ -416,7 +420,8 @@ func (v *receiptVerifier) message() error {
 	return nil
 }
 
-// signedPart returns the fields of a result that the signature of an answer covers.
+// signedPart returns the fields of a result that the signature of an answer covers. It covers Gas,
+// At and Effects only if Gas is not 0.
 func signedPart(r *juno.Result) *juno.Result {
 	signed := &juno.Result{Status: r.Status, Code: r.Code, Value: r.Value}
 	if r.Gas != 0 {
@@ -454,6 +459,7 @@ func (v *receiptVerifier) answers() error {
 		}
 		v.report.Answered = append(v.report.Answered, r.Answers[i].Node)
 	}
+	// The result is proven by f+1 answers. With fewer, it remains a claim.
 	switch {
 	case r.Result == nil:
 	case len(r.Answers) > v.report.AnswerFaulty:
@@ -471,6 +477,8 @@ func (v *receiptVerifier) witnessed() error {
 	return checkWitnessed(v.receipt.Witnessed, v.report.Cluster, v.report.Pos)
 }
 
+// checkWitnessed checks that the position at is in the tree of the proof's checkpoint. It verifies
+// no signature, and accepts a nil proof.
 func checkWitnessed(p *juno.WitnessProof, ledger juno.ClusterID, at juno.Pos) error {
 	if p == nil {
 		return nil

@@ -67,8 +67,10 @@ func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
 	return p
 }
 
-// checkHead requires a quorum of the newest epoch to have certified the head of a recovery, so that
-// administrators cannot choose the entries before it.
+// checkHead checks the head of a recovery, which is the last entry that it inherits. A quorum of
+// the newest epoch must have certified the head, so that administrators cannot choose the entries
+// before it. A recovery without a certificate must inherit no entry of that epoch: its head is the
+// position at which the epoch began.
 func (m *Memberships) checkHead(r *juno.Recovery) error {
 	present, c := m.Newest(), r.Certificate
 	head, term, time := present.begin, juno.TermOf(present.config.Epoch, 0), present.time

@@ -41,6 +41,7 @@ func (r *Report) String() string {
 
 const notPinned = "not proven: that this is the cluster you mean; compare its id with one you trust"
 
+// describeFaulty adds the line that says how many of the voters may be Byzantine.
 func describeFaulty(line func(string, ...any), voters, faulty int) {
 	if faulty == 0 {
 		line("assumed: no voter is Byzantine; fewer than 4 voters survive none, and here are %d",

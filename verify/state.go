@@ -91,6 +91,9 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 	if err := k.Verify(of.config, of.ring); err != nil { // rule: checkpoint-certificate
 		return nil, err
 	}
+	// If a recovery ended this epoch, the successor is known to have the entries up to r.committed,
+	// the recovery's head, and the recovery's own entry. The state at any other position is
+	// unlinked.
 	r := m.recoveryOf(of)
 	return &ProvenState{
 		pos: k.Pos(), hash: k.StateRoot,

@@ -19,7 +19,10 @@ const (
 )
 
 var (
-	suspect    = regexp.MustCompile(`[A-Za-z` + twinLetters + `]+|[^` + plainCharacters + `]`)
+	// suspect matches a word of ASCII, Greek or Cyrillic letters, or one character that is not
+	// plain.
+	suspect = regexp.MustCompile(`[A-Za-z` + twinLetters + `]+|[^` + plainCharacters + `]`)
+	// oneScript matches a word that has only Greek or Cyrillic letters.
 	oneScript  = regexp.MustCompile(`^[` + twinLetters + `]+$`)
 	notInASCII = regexp.MustCompile(`[^ -~]`)
 )

@@ -50,6 +50,8 @@ type Verdict struct {
 // state. The verdict covers the entries up to it. If the caller asked for witnesses, Head is no
 // later than the entry that they have seen.
 func (v *Verdict) Head() juno.Pos {
+	// With no proof at all, the head is the position before entry 1. After a recovery its hash
+	// differs from the ledger's id, so take it from Start if the files begin there.
 	head := juno.Pos{Hash: v.Ledger}
 	if v.Start.Index == 0 && v.Start.Hash != (juno.Hash{}) {
 		head = v.Start
@@ -79,6 +81,8 @@ func (v *Verdict) Problem() string {
 	if v.Missing != nil {
 		return v.Missing.Error()
 	}
+	// A check of a known position is undecided if the files have no hash at that index. It is the
+	// problem only if no other check has failed.
 	if err := known.Undecided(v.Findings); err != nil {
 		return err.Error()
 	}

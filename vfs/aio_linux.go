@@ -56,6 +56,7 @@ func openAIO() (syncQueue, error) { return newAIOQueue(1) }
 
 // newAIOQueue returns a queue whose kernel context has capacity for the given number of requests.
 func newAIOQueue(requests uint32) (syncQueue, error) {
+	// aioRequest has the right layout only on little-endian machines of 64 bits.
 	if runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return nil, errors.ErrUnsupported
 	}
@@ -119,7 +120,9 @@ func (q *aioQueue) wait() error {
 	return nil
 }
 
-// take fetches the result. It reports false if there is none yet.
+// take fetches the result without waiting. It reports false if there is none yet. Its unused
+// parameter makes it a callback for syscall.RawConn.Read, which calls it again whenever the eventfd
+// signals.
 func (q *aioQueue) take(uintptr) (done bool) {
 	for {
 		n, _, errno := syscall.Syscall6(syscall.SYS_IO_GETEVENTS, q.context, 0, 1,

@@ -115,6 +115,8 @@ func (c *cloner) survivingNames(n *memNode) map[string]*memNode {
 	return names
 }
 
+// survivingBytes returns a file's bytes after the crash. Each unsynced operation survives whole, is
+// lost, or, if it is a write, survives in part.
 func (c *cloner) survivingBytes(n *memNode) []byte {
 	b := bytes.Clone(n.durable)
 	for _, op := range n.pending {
@@ -124,6 +126,7 @@ func (c *cloner) survivingBytes(n *memNode) []byte {
 		case c.dice == nil || op.truncate || len(op.data) == 0:
 			// The operation is lost. A change of length is never partial.
 		case c.dice.IntN(3) == 0:
+			// The write is torn: only a prefix arrives.
 			op.data = op.data[:c.dice.IntN(len(op.data))]
 			b = op.apply(b)
 		case c.dice.IntN(2) == 0:

@@ -39,6 +39,7 @@ func (n *memNode) dropDirtyPages() {
 			n.dropped[page] = true
 		}
 	}
+	// Of the pending operations, keep only the changes of length, and end with the present length.
 	n.pending = append(lengths, memWrite{offset: int64(len(n.data)), truncate: true})
 }
 

@@ -75,18 +75,18 @@ func (f *Fault) FailAt(n int) {
 	f.failAt = n
 }
 
-// FullAfter makes the disk full, with ErrNoSpace, once n more bytes have been written or
-// allocated. As on a real disk the write that does not fit is cut. A negative n gives the disk
-// its space back.
+// FullAfter makes the disk full, with ErrNoSpace, once n more bytes have been written. As on a real
+// disk, the write that does not fit is cut short. Allocate fails if the added length does not fit,
+// but uses up no space. A negative n gives the disk its space back.
 func (f *Fault) FullAfter(n int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.full, f.freeBytes = n >= 0, n
 }
 
-// Before has hook called before every operation; an error from it is that operation's error,
-// and the operation is not done. The hook may look at the wrapped file system, for instance to
-// take a CrashClone, but must not use the Fault.
+// Before has hook called before every operation that the Fault counts (see OpKind). If the hook
+// returns an error, the operation is not done, and fails with that error. The hook may look at the
+// wrapped file system, for instance to take a CrashClone, but must not use the Fault.
 func (f *Fault) Before(hook func(Op) error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

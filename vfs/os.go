@@ -97,6 +97,8 @@ func (o OS) MkdirAll(dir string) error {
 	return inherit(dir)
 }
 
+// inherit gives a file that root has created the owner of its data directory; see the package
+// comment.
 func inherit(name string) error { return Patiently(func() error { return owner.Inherit(name) }) }
 
 // List returns the sorted names in a directory.
@@ -238,6 +240,8 @@ func openWithRetry(name string, flag int) (f *os.File, err error) {
 // from an untrusted party: a pipe in it would block for ever, a device might have side effects, and
 // a link could make us read or overwrite a file elsewhere. A link within the directory is followed.
 func openFile(name string, flag int) (*os.File, error) {
+	// O_NONBLOCK keeps the open of a pipe from blocking. noFollow makes the open of a link fail, so
+	// that its target can be checked first.
 	f, err := openWithRetry(name, flag|noFollow|syscall.O_NONBLOCK)
 	if err != nil {
 		target, linked := insideLink(name)
@@ -284,7 +288,8 @@ func kindOf(mode fs.FileMode) string {
 }
 
 // insideLink reports whether a name is a symbolic link, and where it leads. The target is empty if
-// that is not in the directory that the name is in, or below it.
+// the link cannot be resolved, or does not lead into the directory that the name is in, or below
+// it.
 func insideLink(name string) (target string, linked bool) {
 	if st, err := os.Lstat(name); err != nil || st.Mode()&fs.ModeSymlink == 0 {
 		return "", false

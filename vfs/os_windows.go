@@ -48,7 +48,8 @@ const (
 	lockOffset = 1 << 30
 )
 
-// lockFile takes the lock that ends with the file. It fails on a directory.
+// lockFile tries to take an exclusive lock without waiting. held means that somebody else has it.
+// The lock ends when the file is closed. It fails on a directory.
 func lockFile(f *os.File) (held bool, err error) {
 	at := syscall.Overlapped{Offset: lockOffset}
 	ok, _, err := lockFileEx.Call(f.Fd(), lockExclusive|lockAtOnce, 0, 1, 0,

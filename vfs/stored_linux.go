@@ -23,6 +23,8 @@ func (f osFile) ReadStoredAt(p []byte, offset int64) (int, error) {
 		return 0, err
 	}
 	defer direct.Close()
+	// Widen the range to multiples of directBytes, and read it into an aligned part of a larger
+	// buffer. skip is the number of bytes that are read before offset.
 	skip := int(offset % directBytes)
 	length := (skip + len(p) + directBytes - 1) / directBytes * directBytes
 	b := make([]byte, length+directBytes)

@@ -77,6 +77,7 @@ func (s *syncer) queued(fd int) (begun bool, err error) {
 	return true, nil
 }
 
+// giveUp closes the queue for good, so that all later syncs use fdatasync.
 func (s *syncer) giveUp() {
 	s.queue.close()
 	s.queue = nil

@@ -12,6 +12,10 @@
 // is the disk that a machine finds after a power failure. [Fault] wraps an FS, counts its
 // operations, and makes one of them fail, or the disk full.
 //
+// Some files have optional methods, which callers find by a type assertion: ReadStoredAt reads past
+// the page cache, CheckName checks that the file is still at its path, and SyncParked implements
+// the function [SyncParked].
+//
 // # What is durable when
 //
 // The interface promises only what POSIX does, and Mem loses as much as that allows:
@@ -111,8 +115,8 @@ type File interface {
 type Info struct {
 	Bytes int64 // length; 0 for a directory
 	IsDir bool
-	// Shared says that others than the owner may read or write the file. A file system without
-	// such permissions says false.
+	// Shared says that others than the owner have some permission on the file. A file system
+	// without such permissions says false.
 	Shared bool
 }
 

@@ -242,6 +242,7 @@ func (q *question) read(key *verify.NoteKey, status int, body string) (string, e
 		}
 		return "", &ConflictError{Size: size}
 	case http.StatusUnprocessableEntity:
+		// The witness has refused the proof, or has cosigned another root for the same size.
 		return "", ErrForked
 	case http.StatusNotFound, http.StatusForbidden:
 		return "", fmt.Errorf("it does not know this ledger, or this node's key: tell its "+

@@ -17,7 +17,10 @@
 // entry, and needs only a few hashes to verify that a tree continues an older one.
 //
 // [Ledger] is the ledger's side: it makes checkpoints, asks witnesses, and keeps what they answer.
-// [Witness] is the other side.
+// [Witness] is the other side. A monitor is anyone who fetches a witness's newest cosigned
+// checkpoint, to compare it with the history that they were shown.
+//
+// A comment that begins with "rule:" names a check for mutation tests; see package verify.
 //
 // # Formats
 //

@@ -99,6 +99,8 @@ func (l *Ledger) read() ([]kept, error) {
 	if err != nil {
 		return nil, err
 	}
+	// A checkpoint has an empty line between its text and its signatures too, so every two blocks
+	// are one checkpoint.
 	blocks := strings.Split(string(b), "\n\n")
 	var all []kept
 	for i := 0; i+1 < len(blocks); i += 2 {

@@ -20,9 +20,10 @@ const sizeType = "text/x.tlog.size"
 // requestBytesMax bounds a request: a proof and a checkpoint with its signatures.
 const requestBytesMax = 128 << 10
 
-// Handler serves a witness over HTTP, as c2sp.org/tlog-witness has it: /add-checkpoint for logs,
-// and /ORIGINHASH/checkpoint for monitors. The latter is also at /checkpoint/ORIGIN, and the
-// witness's key is at /. What it cosigns and refuses is written to log.
+// Handler serves a witness over HTTP, as c2sp.org/tlog-witness specifies. Logs post to
+// /add-checkpoint. Monitors get the newest cosigned checkpoint of a log from
+// /ORIGINHASH/checkpoint, or from /checkpoint/ORIGIN. The witness's public key is at /. The handler
+// writes to log what it cosigns and refuses.
 func (w *Witness) Handler(log *slog.Logger) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /add-checkpoint", func(out http.ResponseWriter, r *http.Request) {

@@ -42,12 +42,13 @@ type Witness struct {
 	dir  string
 	lock io.Closer
 	sign signFunc
-	name *verify.NoteKey
+	name *verify.NoteKey // the witness's public key, which includes its name
 	now  func() juno.Millis
 
 	mu     sync.Mutex // held from reading a log's head until the next head is durable
 	failed error      // set by Close, or by a failed write, after which the disk's state is unknown
-	done   chan struct{}
+	// done is closed when a write has failed; see Done.
+	done chan struct{}
 }
 
 // Create makes the directory of a witness with an Ed25519 key derived from seed, and returns the
@@ -236,7 +237,8 @@ func (w *Witness) keysOf(origin string) ([]*verify.NoteKey, error) {
 	return readLogs(w.fsys, w.dir, origin+"+")
 }
 
-// originHash names a log in the monitors' route and in the directory heads.
+// originHash returns the name of a log in the route /ORIGINHASH/checkpoint and in the directory
+// heads.
 func originHash(origin string) juno.Hash { return sha256.Sum256([]byte(origin)) }
 
 func (w *Witness) headPath(log juno.Hash) string {
@@ -255,6 +257,8 @@ func (w *Witness) signedHead(log juno.Hash) (string, error) {
 	return signed, err
 }
 
+// head reads and verifies the stored checkpoint of a log. If there is none, signed is "" and head
+// describes the empty tree. The caller holds mu.
 func (w *Witness) head(log juno.Hash) (signed string, head verify.TreeHead, err error) {
 	file := w.headPath(log)
 	b, err := vfs.ReadFile(w.fsys, file, fileMax)

@@ -88,7 +88,9 @@ func (t *Tree) readAbove(indexes []int64) ([]tlog.Hash, error) {
 	return out, nil
 }
 
-// reader returns a reader for the hashes of the tree over the first size entries.
+// reader returns a reader for the hashes of the tree over the first size entries. It takes the
+// nodes at or above the level of a block from t.above, and computes the lower ones from the
+// history.
 func (t *Tree) reader(size int64) tlog.HashReaderFunc {
 	return func(indexes []int64) ([]tlog.Hash, error) {
 		out := make([]tlog.Hash, len(indexes))
@@ -157,8 +159,8 @@ func (t *Tree) Path(index, size juno.Index) ([]juno.Hash, error) {
 	return hashes(p), err
 }
 
-// Growth returns the proof that the tree over the first new entries continues the one over the
-// first old ones (RFC 6962 §2.1.2). It is empty where old is 0 or new.
+// Growth returns the proof that the tree over the first new entries continues the tree over the
+// first old entries (RFC 6962 §2.1.2). The proof is empty if old is 0, or if old equals new.
 func (t *Tree) Growth(old, new juno.Index) ([]juno.Hash, error) {
 	if old > new {
 		return nil, fmt.Errorf("tree: %d entries do not grow to %d", old, new)

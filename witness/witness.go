@@ -151,7 +151,8 @@ func (w *Witness) continues(r *request, c *verify.Checkpoint) error {
 // Close does not close it.
 func (w *Witness) Done() <-chan struct{} { return w.done }
 
-// Failed returns why the witness answers no more; nil while it does.
+// Failed returns why the witness cosigns no more: it was closed, or could not store a head. It
+// returns nil while the witness works.
 func (w *Witness) Failed() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -42,6 +42,7 @@ func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*star
 	s := &startState{memory: audit.NewMemory(o.memoryLeft(nil))}
 	elements := genesisElements(g)
 	options := db.Options{Genesis: g, CacheBytes: o.cacheBytes()}
+	// read says that the temporary ledger has asked for the elements.
 	read := false
 	var failed error
 	if base != nil {

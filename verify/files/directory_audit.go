@@ -118,6 +118,8 @@ func (d *directory) snapshots() error {
 		return err
 	}
 	for _, l := range all {
+		// begins says that the replay could begin with this snapshot, and that no proven base has
+		// been found yet.
 		begins := d.holds(l.Index) && (d.base == nil || d.base.state == nil)
 		c, err := d.states.readSnapshot(d.ctx, l)
 		if err != nil {

@@ -14,6 +14,9 @@
 // entry 1, and otherwise the oldest snapshot whose state is proven. The entries before that
 // snapshot are checked only against the chain and the certificates.
 //
+// Package verify defines what is proven and what is only claimed. It also explains the comments
+// that begin with "rule:", which name checks for mutation tests.
+//
 // # Guarantees
 //
 // The verified files are neither written nor locked. A ledger may be open in another process, and

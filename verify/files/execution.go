@@ -11,7 +11,9 @@ import (
 )
 
 // execution derives the finding audit.CheckState from the replay that state/ is compared with, so
-// that the log is executed only once.
+// that the log is executed only once. It observes that replay (see directory.compare) as an
+// optional.WatchedLog, and records the state hashes at the snapshots, at the checkpoint
+// certificates and at the last entry.
 type execution struct {
 	directory *directory
 	options   audit.Options // the options of an audit that would execute the log itself
@@ -21,6 +23,7 @@ type execution struct {
 	reached map[juno.Index]reachedState
 }
 
+// reachedState is the state hash that the replay computed at a position.
 type reachedState struct {
 	pos   juno.Pos
 	state juno.Hash

@@ -58,7 +58,8 @@ type Options struct {
 // StateBytesDefault is the default of Options.StateBytesMax.
 const StateBytesDefault = 4 << 30
 
-// executes reports whether a state is needed: to execute entries, or to know whose keys were valid.
+// executes reports whether the checks need a state: either to execute entries, or to know which
+// clients' keys were valid at each entry.
 func (o *Options) executes() bool { return !o.HashOnly && !(o.SkipSignatures && o.SkipReplay) }
 
 // memoryLeft returns the bytes of memory that remain when beside, which may be nil, is subtracted

@@ -31,7 +31,8 @@ func (d *directory) hasTables() bool {
 }
 
 // tables compares state/ with a replay of the log, if the caller asked for that and no other check
-// has failed.
+// has failed. It removes skippedTables from Verdict.Skipped, or replaces it with the part of state/
+// that remains unchecked.
 func (d *directory) tables() error {
 	v := d.verdict
 	at := slices.Index(v.Skipped, skippedTables)
@@ -53,6 +54,7 @@ func (d *directory) tables() error {
 	case err != nil:
 		v.Missing = fmt.Errorf("%w: %w", ErrNotCompared, err)
 	case f.OK && f.From > 1:
+		// The log no longer has the entries that could confirm the older versions in state/.
 		v.Skipped[at] = fmt.Sprintf("the history in state/ before entry %d", f.From)
 		v.Findings = append(v.Findings, f)
 	default:
@@ -71,6 +73,8 @@ func (d *directory) tables() error {
 	return nil
 }
 
+// onAnotherEngine reports whether the directory's settings name another consensus engine than
+// Juno's own.
 func (d *directory) onAnotherEngine() bool {
 	settings, err := d.dir.Settings(os.LookupEnv)
 	return err == nil && settings.Engine != datadir.OwnEngine
