@@ -11,8 +11,8 @@ const (
 	// A bucket fills one line of the CPU cache, and has bucketWays positions for records, called
 	// ways. In a full cache, bucketLoad of them are used on average.
 	bucketWays, bucketLoad, bucketBytes = 12, 10, 64
-	// ringPerBucket is the number of bytes in the ring for each bucket. It assumes records of four
-	// units, the size of a balance with a short name.
+	// ringPerBucket is the number of bytes in the ring, the circular buffer of the cache's records,
+	// for each bucket. It assumes records of four units, the size of a balance with a short name.
 	ringPerBucket = bucketLoad * 4 * recordUnitBytes
 	// A cache begins with at most bucketsFirst buckets, and multiplies them by bucketsGrowth as it
 	// fills. A lookup mostly waits for memory, and a small table stays in the CPU cache.
@@ -152,5 +152,6 @@ func (c *cache) touch(hashes []uint64) {
 		r := c.record(int(at) * recordUnitBytes)
 		sum += r[0] + r[min(4*recordUnitBytes, len(r))-1]
 	}
+	// Storing the sum keeps the compiler from removing the loads.
 	c.touched += sum
 }

@@ -60,6 +60,7 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	// Warn if the result can depend on the order of rows that sort as equal.
 	if note := ties.Note(r); note != "" {
 		s.remark("note: " + note)
 	}

@@ -284,8 +284,8 @@ func (l *Log) closeFiles() error {
 	return err
 }
 
-// sealOnCloseBytes is the length from which Close seals the last segment. That keeps the next Open
-// fast, because Open reads all of an unsealed segment.
+// sealOnCloseBytes is the length, not counting the first batch, from which Close seals the last
+// segment. That keeps the next Open fast, because Open reads all of an unsealed segment.
 const sealOnCloseBytes = 4 << 20
 
 // closeClean does the writing for Close: it syncs the log and DURABLE, seals a long last segment,

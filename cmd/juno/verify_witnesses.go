@@ -14,7 +14,8 @@ import (
 	"juno/witness"
 )
 
-// witnessFlags holds the flags of juno verify that require the cosignatures of witnesses.
+// witnessFlags holds the flags of juno verify that require the cosignatures of witnesses. A witness
+// is an outside party that signs a checkpoint of the log if it extends the last one that it signed.
 type witnessFlags struct {
 	keys       []*verify.NoteKey
 	least      int

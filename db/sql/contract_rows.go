@@ -33,14 +33,16 @@ type GuardRow struct {
 
 // OperationRow is one thing that a command did.
 type OperationRow struct {
-	LogIndex    juno.Index
-	Op          uint32 // position within its command, from 0
-	Kind        string
-	Account     string
-	Target      string
-	Currency    string
-	Amount      juno.Value // Exact, or Null where no money moves
-	Name        string     // the name of an event, module, guard or row
+	LogIndex juno.Index
+	Op       uint32 // position within its command, from 0
+	Kind     string
+	Account  string
+	Target   string
+	Currency string
+	Amount   juno.Value // Exact, or Null where no money moves
+	// Name depends on Kind. It is, for example, the name of an event, module, guard or row, or the
+	// reference of a transfer or a pending entry.
+	Name        string
 	Value       string
 	Actor       string
 	CommittedAt juno.Millis

@@ -30,9 +30,14 @@ const (
 		"  GROUP BY account, currency\n" +
 		"  HAVING sum(b.opening) <> 0 OR sum(b.debits) <> 0 OR sum(b.credits) <> 0) t"
 
+	// trialRead begins the select list by which the page reads the report's statement (see
+	// treeReport.read). There are no sections, and the row of retained earnings gets a NULL name.
 	trialRead = "SELECT '' AS section, nullif(account, " + retainedName + ") AS name, currency, "
 )
 
+// trialBalance shows each account's balance on one day as a debit or a credit. If the filter has a
+// first date, the report in turnover is shown instead: the opening balance, debits, credits and
+// closing balance of the period. In both, ofTree writes the WHERE clause, with an empty section.
 var trialBalance = treeReport{
 	name:    "trial-balance",
 	params:  []string{paramAccount, paramFrom, paramTo, paramYear, paramCurrency},
@@ -61,10 +66,12 @@ var trialBalance = treeReport{
 	},
 }
 
-// carried returns the FROM item of a trial balance. That is function, the call of a table function,
-// if the filter has no financial year with a day before it. Otherwise function is wrapped in
-// format, which moves the income and the expenses of earlier years to the retained earnings.
+// carried returns the FROM item of a trial balance. function is the call of the table function that
+// yields the amounts. carried wraps it in format, which moves the income and the expenses of
+// earlier years to the retained earnings.
 func (f filter) carried(format, function string) string {
+	// There are no earlier years if the financial year begins on the first possible date, or is not
+	// set: the empty string sorts before every date.
 	if f[paramYear] <= firstDate {
 		return function
 	}
@@ -72,7 +79,8 @@ func (f filter) carried(format, function string) string {
 }
 
 // chooseTrialYear validates the first day of the financial year. If the filter has none, it chooses
-// the latest January 1 that follows a closed year and is not after the report's date.
+// the latest January 1 that follows a closed year and is not after the report's date. By default,
+// income and expenses thus count as retained earnings only once their calendar year is closed.
 func (f filter) chooseTrialYear(closedThrough string) error {
 	day := cmp.Or(f[paramFrom], f[paramTo], lastDate)
 	if f[paramYear] > day {

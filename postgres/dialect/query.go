@@ -22,6 +22,8 @@ func (p *parser) query(s *Statement) {
 	p.resolve(s, start, q)
 }
 
+// readQuery reads a query. In the dialect postgres it sets isQuery, which allows a second attempt
+// with SQLite's forms if the query is refused (sqlite_forms.go).
 func (p *parser) readQuery() *parse.Query {
 	p.isQuery = !p.Profile.SQLiteTokens
 	return p.ReadQuery()
@@ -40,6 +42,7 @@ func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
 	if err != nil {
 		parse.Abort(err)
 	}
+	// A query that may fail when it runs is also tried with SQLite's forms.
 	p.mayFail = resolved == nil || failsWhenRun(q, resolved)
 }
 

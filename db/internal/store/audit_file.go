@@ -188,6 +188,7 @@ func (s *Store) CheckUnaudited(point *Point, wholeLog bool) error {
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	// Wait until no compaction is running. compactors is no compactor's number, so none is exempt.
 	a.awaitTurn(compactors)
 	a.gap = auditGap{}
 	s.saveAudit(0)

@@ -59,8 +59,9 @@ func copyListedTables(from, to string) error {
 		} else if same, errList := sameList(from, list); errList != nil {
 			return errList
 		} else if same {
-			// Make the copy verify all tables when it is opened. Damage that was found only later
-			// would never lead to a rebuild, because the next attempt would copy it again.
+			// Make the copy verify all tables when it is opened, so that damage leads to a rebuild
+			// from the log. Damage that was found only later would not: the next call of Copy would
+			// copy the same damaged table again.
 			return demandVerification(to)
 		} else {
 			err = errors.New("it is written faster than it can be copied")

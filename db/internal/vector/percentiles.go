@@ -10,7 +10,7 @@ import (
 )
 
 // supportsPercentile reports whether a call of percentile_disc has one fraction, and ranks a column
-// of integers.
+// of integers. Args[0] is the fraction, and Args[1] the ranked expression.
 func (f *Fragment) supportsPercentile(e *tree.Expr) bool {
 	a := e.Aggregate
 	if len(e.Args) != 2 || len(a.Order) != 1 || a.Distinct || a.Currency != nil {
@@ -34,6 +34,7 @@ type percentiles struct {
 func (w *worker) newPercentiles(e *tree.Expr) *percentiles {
 	fraction := w.fixed(e.Args[0])
 	if fraction.Class != types.Float || numbers.CheckFraction(fraction) != nil {
+		// This gives up the vectorized execution of the query.
 		check(errClass)
 	}
 	c, _ := columnOf(e.Args[1])

@@ -12,9 +12,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A balance assignment, such as "assets:cash  = 80 USD", gets its amount from the journal alone. If
-// the books have postings that the journal lacks, that amount gives another balance. A balance
-// assertion is then false in the books, as when each year's file has an opening entry.
+// A balance assignment, such as "assets:cash  = 80 USD", gets its amount from the imported journal
+// file alone. If the books have postings that the file lacks, that amount gives another balance. A
+// balance assertion is then false in the books, as when each year's file has an opening entry.
 
 // assignedBalance is a balance that a missing entry assigns or asserts. If inclusive is set, it
 // includes the subaccounts.
@@ -172,6 +172,7 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 	if c.options.Strict {
 		return errors.New(text)
 	}
+	// Without Strict, report the comparison as one that differs, and let the import go on.
 	c.Balances = append(c.Balances, Comparison{true, text})
 	return nil
 }

@@ -21,10 +21,11 @@ const (
 // defeated their preconditions.
 type attempts struct {
 	// The queries of the commit set hint.Distant if the nodes are far away.
-	hint      nearby.Hint
-	began     time.Time
-	count     int
-	overtaken int // the total of other entries between a check and its command
+	hint  nearby.Hint
+	began time.Time
+	count int
+	// overtaken counts, over all attempts, the other entries between a check and its command.
+	overtaken int
 }
 
 // add notes an attempt that was checked at one entry and refused at another.
@@ -34,8 +35,9 @@ func (a *attempts) add(checked, refused juno.Index) {
 }
 
 // hopeless reports whether the ledger is too busy to stay unchanged during an attempt: on average,
-// at least two other entries have got between a check and its command. Within one site attempts are
-// cheap and their times vary widely, so all are made.
+// at least two other entries have got between a check and its command. It gives up only if the
+// nodes are distant, and only after attemptsDistant attempts and the time holdMax. Within one site
+// attempts are cheap and their times vary widely, so all are made.
 func (a *attempts) hopeless() bool {
 	return a.hint.Distant.Load() && a.count >= attemptsDistant && a.overtaken >= 2*a.count &&
 		time.Since(a.began) >= holdMax

@@ -19,8 +19,10 @@ type reading struct {
 	start juno.Index
 	// proven is the last entry with a certificate, as far as that is known without reading.
 	proven juno.Index
-	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
-	// cut says that endAt has limited the reading.
+	// had is the last entry that a directory may have acknowledged, but whose bytes or certificate
+	// it has lost, or 0. A recovered history that ends before it may be incomplete.
+	had juno.Index
+	// cut says that the reading shows the entries only up to an index that was given to endAt.
 	cut bool
 	dir *directory // nil for other kinds
 	// read shows the wanted entries that are intact, and perhaps others, with the proofs and the

@@ -21,14 +21,17 @@ type directory struct {
 	ledger  *embedded.Ledger // nil until it is needed
 	// started says that this session runs the node, and so has the lock.
 	started bool
-	// node and writer are connections to the node that runs in the directory, or nil.
+	// node and writer are connections to the node that runs in the directory, or nil. node asks how
+	// far the ledger has got, for reads, and writer submits commands. If the process that holds the
+	// lock ends and no other replaces it, writer takes the lock itself (holder.reconnect).
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
 	// released is the newest entry when the lock was last released.
 	released juno.Head
-	// overdueAt is the newest head at which deadlines were found to have passed, or 0, and copied
-	// is whether the directory was a copy then.
+	// overdueAt is the newest head at which pending entries were found to be past their deadlines,
+	// or 0. Queries at that head show them as expired or captured, unless copied is set: the
+	// directory was then a copy (IsCopy), which is read as it was. See overdue.go.
 	overdueAt juno.Index
 	copied    bool
 	// began is when the current transaction began. Its queries show the deadlines up to then.
@@ -49,6 +52,7 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 		return s, nil
 	}
 	key, err := dir.ClientPublic(s.name)
+	// next is the error of reading the client's pending key, so nil means that there is one.
 	if _, next := dir.NextPublic(s.name); next == nil && errors.Is(err, datadir.ErrNoKey) {
 		// The client is new, and its key file is still pending. Opening the ledger for writing
 		// installs it.
@@ -56,6 +60,8 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 			key, err = dir.ClientPublic(s.name)
 		}
 	}
+	// The caller has named no client and may only want to read, so a damaged key fails the
+	// session's commands but not its opening.
 	if name == "" && errors.Is(err, datadir.ErrDamagedKey) {
 		s.unsigned = err
 		return s, nil
@@ -79,8 +85,8 @@ func (s *Session) reading() (Backend, error) {
 	if d == nil {
 		return s.backend, nil
 	}
-	// The session's own writes come first, because a refresh alone would wait for their
-	// certificate.
+	// Wait for the session's own writes first. A refresh alone would not show them until the log
+	// has their commit certificate, the signed proof that they are committed.
 	if w := d.writer; w != nil {
 		if err := d.readUpTo(context.Background(), w.current(), w.newest()); err != nil {
 			return s.backend, err
@@ -107,6 +113,7 @@ func (s *Session) writing() (Backend, error) {
 	if d == nil || d.started {
 		return s.backend, nil
 	}
+	// If the writer has taken the lock in place of a holder that ended, it must release it first.
 	if err := d.writer.releaseLock(); err != nil {
 		return nil, err
 	}
@@ -139,12 +146,15 @@ func (s *Session) signer() (Signer, error) {
 	if d != nil && d.writer != nil && d.writer.current().up() {
 		return d.writer.signer, nil
 	}
+	// A node that cannot commit alone is never started by a session. Commands go to the process
+	// that runs it.
 	if d != nil && !d.started && !d.passive() {
 		if dir := clusterNodeDirectory(d.path); dir != nil {
 			return s.nodeSigner(dir)
 		}
 	}
 	if yields {
+		// The service may not have opened its socket yet, so true makes heldSigner wait for it.
 		return s.heldSigner(datadir.ErrLocked, true)
 	}
 	b, err := s.writing()
@@ -154,6 +164,8 @@ func (s *Session) signer() (Signer, error) {
 	case !errors.Is(err, datadir.ErrLocked):
 		return nil, err
 	}
+	// Another process has the lock. If the session has written through an earlier holder, it waits
+	// for the new one to open its socket.
 	return s.heldSigner(err, d.writer != nil)
 }
 
@@ -165,6 +177,7 @@ func (s *Session) ReleaseLock() error {
 	if d == nil {
 		return nil
 	} else if !d.started {
+		// The writer has the lock if it has taken the place of a holder that ended.
 		return d.writer.releaseLock()
 	}
 	ledger := d.ledger

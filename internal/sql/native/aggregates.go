@@ -19,6 +19,8 @@ func (l *list) sums() {
 	avg := l.find("avg", integer)
 	avg.Args = []types.Type{boolean}
 	l.add(avg).juno()
+	// Juno's own signatures of sum and avg would hide the general ones, so copy those into its
+	// profile.
 	l.keep("sum avg")
 
 	ranks := func() types.Aggregator { return new(ranked) }
@@ -73,8 +75,8 @@ type ranked struct {
 	rank   *big.Rat // p/100
 }
 
-// rankedBytes is the memory of a value besides its text: in a list that grows, and in its sorted
-// copy.
+// rankedBytes is the memory of a value besides its text. A types.Value has 40 bytes, which count
+// twice in a list that grows, and once in its sorted copy.
 const rankedBytes = 3 * 40
 
 // Step implements types.Aggregator.

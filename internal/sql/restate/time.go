@@ -37,6 +37,8 @@ func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term 
 		t.text = "now()"
 	case isNamed:
 		t.text = "date(now(), '" + days + " days')"
+	// Refuse numbers, a date literal that is not a plain day, and a timestamp literal with an
+	// offset, which PostgreSQL ignores but the translation would apply.
 	case isInteger(t.typ), t.typ == types.Numeric,
 		x.Op == parse.OpString && to == types.Date && !isDay(word),
 		x.Op == parse.OpString && to == types.Timestamp && endsWithOffset.MatchString(word):
@@ -44,7 +46,8 @@ func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term 
 	case x.Op == parse.OpString && to == types.Timestamptz: // which keeps its microseconds
 		return fill(to, "TIMESTAMP $1", t)
 	}
-	// date would return NULL for an invalid text; instant refuses it.
+	// date would return NULL for an invalid text. instant, Juno's SQL function that reads a time
+	// and cuts it to milliseconds, refuses it.
 	if to == types.Date {
 		return fill(to, "date(instant($1))", t)
 	}

@@ -87,6 +87,8 @@ func ContinuedBy(at objects.Store, g *juno.Genesis, predecessor juno.ClusterID) 
 // choose returns the timeline that a view shows, unless the view is pinned or has its listing.
 func (v view) choose(ctx context.Context, c *chooser) (*Timeline, error) {
 	winner, err := c.winner(ctx, v.remembered)
+	// The winner is shown unless the view asks for a position and the archive has other timelines.
+	// claims finds the records of those among c.shared, the markers in the ledger's folder.
 	if err != nil || v.through.Index == 0 || len(claims(c.ledger, c.shared)) == 0 {
 		return winner, err
 	}
@@ -97,6 +99,7 @@ func (v view) choose(ctx context.Context, c *chooser) (*Timeline, error) {
 	if err != nil {
 		return nil, err
 	}
+	// all[0] is the winner, which was tried above.
 	for _, t := range all[1:] {
 		if has, err := t.has(ctx, v.Store, v.through); has || err != nil {
 			return t, err
@@ -136,6 +139,8 @@ func (p Part) trace(ctx context.Context, at objects.Store, from juno.Pos) (*rela
 // entries from that position on must lead to the hash in its certificate.
 func (p Part) leadsFrom(ctx context.Context, at objects.Store, position juno.Pos) (bool, error) {
 	t, err := p.trace(ctx, at, position)
+	// t.State is the position of the part's snapshot, if it has one. Hashing starts anew at a
+	// snapshot, so one that comes after the position would prove nothing about it.
 	return t != nil && err == nil && t.At == t.Proven && t.State.Index <= position.Index, err
 }
 
@@ -153,7 +158,9 @@ func listMarkers(ctx context.Context, at objects.Store, folder string) ([]string
 	return all, err
 }
 
-// list is ListWhile for one timeline.
+// list returns the timeline's parts from the entry from on, merging the folders of its ancestors
+// with its own. The listing ends before the first part for which wanted is false. It is then marked
+// as Cut, and the timeline's markers are not fetched.
 func (t *Timeline) list(
 	ctx context.Context, at objects.Store, from juno.Index, wanted func(*Listing, Part) bool,
 ) (*Listing, error) {
@@ -204,9 +211,10 @@ func (t *Timeline) listFolder(
 			// after f.Last. In the timeline's own folder it goes on, to reach the markers.
 			return p.From <= f.Last.Index || f.Writer == t.Writer()
 		}
-		// In a folder that counts only up to some entry, selectParts needs all parts that overlap a
-		// wanted one, and the part after them. So the scan goes on past the first unwanted part,
-		// until one begins at or after end, where all parts so far have ended.
+		// l.Cut is set at the first unwanted part. If all files of the folder count, the scan stops
+		// there. Otherwise selectParts needs every part that overlaps a wanted one, and the part
+		// after those. The scan then stops at the first later part that overlaps none before it,
+		// which means that it begins at or after end.
 		enough := l.Cut && p.From >= end
 		if !l.Cut && !wanted(l, p) {
 			l.Cut, enough = true, f.Last.Index == unlimited
@@ -241,7 +249,8 @@ func (t *Timeline) markers(ctx context.Context, at objects.Store, own []string) 
 	return slices.Compact(all), err
 }
 
-// isOverruledFence reports whether a marker is the fence file of a promotion that is overruled.
+// isOverruledFence reports whether a marker is the fence file of a promotion that is overruled. A
+// fence file tells earlier writers that they have been replaced and must stop writing.
 func (t *Timeline) isOverruledFence(marker string) bool {
 	for r, reason := range t.unusable {
 		if errors.Is(reason, errOverruled) && marker == r.writer.FenceName(t.ledger) {
@@ -251,9 +260,10 @@ func (t *Timeline) isOverruledFence(marker string) bool {
 	return false
 }
 
-// selectParts returns the parts of an ancestor that lead to its last position. A resumed writer
-// shares its predecessor's folder, so a late file of the predecessor can arrive before that
-// position. Such a file overlaps the real ones, so only overlapping files are ever read.
+// selectParts returns the parts of an ancestor that lead to its last position. A writer that an
+// operator has started with juno resume uses the same folder as the writer that it replaces, so
+// that folder can have a late file of the replaced writer before that position. Such a file
+// overlaps the real ones, so files are read only where some overlap.
 func (t *Timeline) selectParts(
 	ctx context.Context, at objects.Store, parts []Part, last juno.Pos,
 ) (selected []Part, _ error) {

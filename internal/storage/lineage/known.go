@@ -12,19 +12,23 @@ import (
 // KnownName is the file of a ledger's directory that holds its Known.
 const KnownName = "archive.known"
 
-// Known is what a directory remembers of its archive. For example, Proven 9 and the Writers
-// "5-00c0ffee00c0ffee-resumed" say that another copy has written entries 5 to 9.
+// Known is what a directory remembers of its archive. Above all it stores the fence: a directory is
+// fenced, and refuses to write, once it learns that an operator has chosen another writer in its
+// place. For example, Proven 9 and the Writers "5-00c0ffee00c0ffee-resumed" say that another copy
+// has written entries 5 to 9.
 type Known struct {
-	// Original is the archive of the directory that has written the entries. A relative setting
-	// does not name it in a copy on another disk.
+	// Original is the archive of the directory that has written the entries. A copy needs it
+	// because a relative path in the "archive" setting may lead elsewhere from the copy's
+	// directory.
 	Original string `json:"original,omitempty"`
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`
-	// Setting is the text of the setting archive, if that is a relative path. Such a setting names
-	// another location once the directory is moved, although nobody has edited it.
+	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
+	// names another location once the directory is moved, although nobody has edited it.
 	Setting string `json:"setting,omitempty"`
-	// Unconfigured says that a round has found the fence while there was no setting archive. Such a
-	// fence applies for as long as there is none.
+	// Unconfigured says that the fence was stored while the "archive" setting was empty. Such a
+	// directory can still be compared with an archive whose address the caller gives. The fence
+	// applies for as long as the setting stays empty.
 	Unconfigured bool `json:"unconfigured,omitempty"`
 	// Successor is the ledger that has superseded this one.
 	Successor string `json:"successor,omitempty"`
@@ -35,7 +39,9 @@ type Known struct {
 	// Fence is the writer whose fence file has fenced the directory.
 	Fence string `json:"fence,omitempty"`
 	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
-	// directory. A Proven above 0 means that a fence is stored.
+	// directory: the writers that the archive names, the first entry that is proven to differ from
+	// the directory's log (0 if none is), and the archive's last verified entry. If Fence is set,
+	// Proven is that writer's first entry instead. A Proven above 0 means that a fence is stored.
 	Writers string     `json:"writers,omitempty"`
 	Fork    juno.Index `json:"fork,omitempty"`
 	Proven  juno.Index `json:"proven,omitempty"`
@@ -59,8 +65,9 @@ func (k Known) Write(fsys vfs.FS, dir string) error {
 	return controlfile.WriteJSON(fsys, filepath.Join(dir, KnownName), k)
 }
 
-// MayHold reports whether an archive may have a ledger's entries without listing it. That is true
-// of any bucket, and of a folder with a subfolder for the ledger or for one of its predecessors.
+// MayHold reports whether an archive may have a ledger's entries. It does not list the archive's
+// files, so it returns true for any bucket, and for a folder with a subfolder for the ledger or for
+// one of its predecessors.
 func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 	for ; g != nil && archive != ""; g = g.Predecessor() {
 		_, err := fsys.Stat(filepath.Join(archive, g.ID().String()))
@@ -72,7 +79,7 @@ func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 }
 
 // HistoryArchive returns the archive from which a directory's early entries are read. That is the
-// directory's setting archive, unless the setting names a folder without the ledger, and the
+// directory's "archive" setting, unless the setting names a folder without the ledger, and the
 // original directory's archive may have it.
 func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
 	known, _ := ReadKnown(fsys, dir) // a damaged file names no other archive
