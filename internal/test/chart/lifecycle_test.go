@@ -58,6 +58,10 @@ func TestArchive(t *testing.T) {
 		n.rollNodes()
 	}
 	for _, number := range allNodes {
+		n.sh(fmt.Sprintf("kubectl exec town-node%d-0 -c juno -- juno archive node --to %s "+
+			"--accept-loss", number, n.path("moved")))
+	}
+	for _, number := range allNodes {
 		n.node(number).delete()
 	}
 	const count = `"SELECT count(*) || ' accounts' FROM accounts WHERE name LIKE 'a%'"`
