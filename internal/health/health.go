@@ -106,7 +106,7 @@ type Cluster struct {
 // OfCluster derives the state of a cluster from the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	// The counts are of voters. working counts those that vote and have no consensusFaults, and
-	// accepting those of them that are not halted. ahead counts those in a later epoch than config.
+	// accepting counts the working ones that are not halted. ahead counts those in a later epoch.
 	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
 	comet, ahead, isolated, example := 0, 0, 0, ""
 	for _, r := range voters {

@@ -116,7 +116,7 @@ func ReadTried(rows [][]juno.Value) ([]Tried, error) {
 	return all, nil
 }
 
-// read parses a row. The number of its cells tells which optional cells follow those of Row: none,
+// read parses a row. The number of its cells tells which cells follow the cells of Row: none,
 // the KeyCells, or those and the SumsCell.
 func (t *Tried) read(row []juno.Value) (err error) {
 	if n := len(triedColumns) + len(keySetColumns); len(row) == n+1 {

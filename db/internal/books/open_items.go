@@ -184,7 +184,7 @@ func (c *clearing) settle(b *imports.Book) error {
 	}
 	b.Finish(c.present[b.Currency])
 	b.Settle(LastDate)
-	// Finish and Settle may have changed the statuses, so the open amounts are computed again.
+	// Finish and Settle may have changed the statuses, which decide the open amounts.
 	openOn = b.OpenOn(c.date)
 	for _, it := range items {
 		if open := openOn(it); open.Sign() != 0 {

@@ -81,6 +81,6 @@ func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
 		return next
 	}
 	holds := junction(c.exprs(fallible), false)
-	// A row passes unless the conditions, computed again, fail or are not true.
+	// A row passes unless a second evaluation of the conditions fails or is not true.
 	return func() bool { return c.hasDeferred && !holds().isTrue() || next() }
 }

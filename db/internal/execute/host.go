@@ -59,7 +59,7 @@
 //     but chooses which rows the table has.
 //   - The facts of an expression are the columns that it reads, and traits such as being volatile
 //     (facts.go). Effects are changes outside the statement (effects.go).
-//   - An expression is pure if it is a function of the columns that it reads, and fixed if it also
+//   - A pure expression is a function of the columns that it reads. It is fixed if it also
 //     reads none. A query is correlated if it reads the outer row, and a step is repeated if it
 //     runs for each outer row.
 //   - A side is split, or read in parts, if each operand of an OR or each value of a list gets a
