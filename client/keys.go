@@ -271,16 +271,24 @@ func (l keyLedger) Submit(
 	if err := c.freshNumbers(ctx); err != nil {
 		return juno.Outcome{}, err
 	}
-	request, err := c.take(ctx, 1)
-	if err != nil {
-		return juno.Outcome{}, err
+	// Gateways that sign with the same key can take the number first. The change is then certain
+	// not to be in the log, and is signed again with another number, as a command would be.
+	for attempt := 0; ; attempt++ {
+		request, err := c.take(ctx, 1)
+		if err != nil {
+			return juno.Outcome{}, err
+		}
+		op.Request = request
+		if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
+			return juno.Outcome{}, err
+		}
+		o, err := c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
+		err = errors.Join(err, o.Err)
+		if !submit.NumberUnusable(err) || attempt == submit.RenumberMax {
+			return o, err
+		}
+		c.skip(ctx, request)
 	}
-	op.Request = request
-	if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
-		return juno.Outcome{}, err
-	}
-	o, err := c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
-	return o, errors.Join(err, o.Err)
 }
 
 // Adopted implements submit.Ledger. The next change connects with the new key.

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// renumberMax bounds how often one call takes new numbers. After that its commands end with
+	// RenumberMax bounds how often one call takes new numbers. After that its commands end with
 	// the ledger's error, which says that they are not in the log.
-	renumberMax = 64
+	RenumberMax = 64
 	// RenumberSpread is how many numbers a program skips, at most, at random, after a collision:
 	// programs that collided would otherwise all continue with the same one.
 	RenumberSpread juno.RequestID = 256
@@ -30,7 +30,7 @@ func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID))
 		if s.First != 0 {
 			return outcomes
 		}
-		for range renumberMax {
+		for range RenumberMax {
 			var places []int
 			again, failed := *s, juno.RequestID(0)
 			again.Commands = nil
