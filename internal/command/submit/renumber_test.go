@@ -21,8 +21,8 @@ func TestRenumbering(t *testing.T) {
 	}{
 		{"reused", 0, juno.ErrReused, 1, 2, nil},
 		{"too old", 0, juno.ErrTooOld, 1, 2, nil},
-		{"at the limit", 0, juno.ErrReused, RenumberMax, renumberMax + 1, nil},
-		{"beyond it", 0, juno.ErrReused, RenumberMax + 1, renumberMax + 1, juno.ErrReused},
+		{"at the limit", 0, juno.ErrReused, RenumberMax, RenumberMax + 1, nil},
+		{"beyond it", 0, juno.ErrReused, RenumberMax + 1, RenumberMax + 1, juno.ErrReused},
 		{"unknown", 0, unknown, 1, 1, juno.ErrUnknown},
 		{"refused", 0, juno.ErrRefused, 1, 1, juno.ErrRefused},
 		{"chosen", 5, juno.ErrReused, 1, 1, juno.ErrReused},
