@@ -273,22 +273,28 @@ func (l keyLedger) Submit(
 	}
 	// Gateways that sign with the same key can take the number first. The change is then certain
 	// not to be in the log, and is signed again with another number, as a command would be.
-	for attempt := 0; ; attempt++ {
-		request, err := c.take(ctx, 1)
-		if err != nil {
-			return juno.Outcome{}, err
-		}
-		op.Request = request
-		if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
-			return juno.Outcome{}, err
-		}
-		o, err := c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
-		err = errors.Join(err, o.Err)
-		if !submit.NumberUnusable(err) || attempt == submit.RenumberMax {
-			return o, err
-		}
-		c.skip(ctx, request)
+	run := func(*submit.Submission, juno.Progress) []juno.Outcome {
+		o, err := c.sendKeyOp(ctx, op, key, next)
+		o.Err = cmp.Or(o.Err, err)
+		return []juno.Outcome{o}
 	}
+	skip := func(failed juno.RequestID) { c.skip(ctx, failed) }
+	one := &submit.Submission{Commands: make([]juno.Command, 1)}
+	o := submit.Renumbering(ctx, run, skip)(one, nil)[0]
+	return o, o.Err
+}
+
+// sendKeyOp signs a change under the next request number, and submits it.
+func (c *Client) sendKeyOp(
+	ctx context.Context, op juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey,
+) (_ juno.Outcome, err error) {
+	if op.Request, err = c.take(ctx, 1); err != nil {
+		return juno.Outcome{}, err
+	}
+	if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
+		return juno.Outcome{}, err
+	}
+	return c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
 }
 
 // Adopted implements submit.Ledger. The next change connects with the new key.

@@ -164,3 +164,31 @@ func TestReplacedKeysDelayNoRotation(t *testing.T) {
 		}
 	})
 }
+
+// A program that has just sent something takes the next request number without asking the voters.
+// If a gateway with the same key has used that number meanwhile, the change gets another one.
+func TestKeyChangeWhoseNumberIsTaken(t *testing.T) {
+	eachSeed(t, func(r run) {
+		ctx, bank := r.Context(), client.Options{Name: "bank"}
+		s := &sharedKey{run: r, cluster: Start(r, 4, datadir.Options{Clients: []string{"bank"}})}
+		path := r.TempDir()
+		s.join(path, filepath.Join(s.cluster.Paths[0], "keys", "bank.key"))
+		keys, err := client.OpenKeys(path, bank)
+		r.check(err)
+		defer keys.Close()
+		gateway, err := client.Connect(ctx, s.cluster.Paths[0], bank)
+		r.check(err)
+		defer gateway.Close()
+		r.check(applied(gateway.Submit(ctx, []string{"CreateAccount a"}, juno.Single, nil)))
+
+		first, err := keys.Register(ctx, "shop", juno.RoleClient)
+		r.check(err)
+		taken, texts := first.Request+1, []string{"CreateAccount b"}
+		r.check(applied(gateway.SubmitAt(ctx, taken, texts, juno.Single, nil)))
+		rotation, err := keys.Rotate(ctx)
+		if err != nil || rotation.Result.Status != juno.StatusOK || rotation.Request <= taken {
+			r.Errorf("after the gateway took number %d, the rotation gives %+v, %v", taken,
+				rotation, err)
+		}
+	})
+}
