@@ -406,6 +406,12 @@ func TestDocument(t *testing.T) {
 	for _, r := range (&Gateway{metrics: &metrics{}}).routes() {
 		if !described[r.pattern] {
 			t.Errorf("%s is not in the document", r.pattern)
+			continue
+		}
+		method, path, _ := strings.Cut(r.pattern, " ")
+		success := doc.Paths.Value(path).GetOperation(method).Responses.Status(http.StatusOK)
+		if _, marked := success.Value.Headers[unfitHeader]; marked != (r.role == RoleRead) {
+			t.Errorf("%s has the header %s in the document: %t", r.pattern, unfitHeader, marked)
 		}
 		delete(described, r.pattern)
 	}
