@@ -43,6 +43,38 @@ func TestBehind(t *testing.T) {
 	})
 }
 
+// A process that was paused, as by SIGSTOP, first gets the heartbeats that have waited for it. They
+// must not make it seem up to date.
+func TestBehindAfterAPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := progress{id: 1, members: make(map[juno.NodeID]member)}
+		c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
+		hear := func(echo time.Time, executed ...juno.Index) {
+			for i, index := range executed {
+				h := heartbeat{executed: index, echo: juno.Millis(echo.UnixMilli())}
+				p.hear(juno.NodeID(i+1), h, c)
+			}
+		}
+		want := func(behind bool, when string) {
+			t.Helper()
+			if got := p.behind(); got != behind {
+				t.Errorf("%s: behind is %t", when, got)
+			}
+		}
+		paused := time.Now()
+		hear(paused, 5, 5, 5, 5)
+		want(false, "before the pause")
+		<-time.After(12 * time.Second)
+		want(true, "before the first heartbeat")
+		hear(paused, 5, 5, 5, 5)
+		want(true, "after the heartbeats that have waited")
+		hear(time.Now(), 5, 9, 9, 9)
+		want(true, "after new heartbeats")
+		hear(time.Now(), 9, 9, 9, 9)
+		want(false, "after catching up")
+	})
+}
+
 func TestVotersAtOtherHeightsStallWrites(t *testing.T) {
 	c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
 	for h, want := range map[[4]int64]bool{

@@ -6,10 +6,15 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
+
 	"juno"
+	"juno/internal/health"
 	"juno/internal/test/testcluster"
 	"juno/vfs"
 )
@@ -106,6 +111,47 @@ func TestFeedOutlastsIdlenessHaltsAndElections(t *testing.T) {
 		r.check(f.Nodes[1].Ledger.Halt(&halt))
 		check("a halt")
 		f.wantStatus(3, "/readyz", "", http.StatusServiceUnavailable)
+	})
+}
+
+// An observer is a read replica. While it is cut off, it answers from the state that it has, with a
+// warning, on both ports. It does so before and after it counts as unfit.
+func TestObserverServesStaleReads(t *testing.T) {
+	testcluster.Run(t, func(t *testing.T) {
+		f := newFleet(run{T: t}, false)
+		const count = "SELECT count(*) FROM transfers"
+		f.pay(2)
+		f.Settle()
+		session := f.login("any", observerID)
+		defer session.Close(t.Context())
+		ask := func(conn *pgconn.PgConn) string {
+			results, err := conn.Exec(t.Context(), count).ReadAll()
+			f.check(err)
+			return string(results[0].Rows[0][0])
+		}
+		known := ask(session)
+		f.cutOff(observerID)
+		f.pay(2)
+		for _, step := range []struct {
+			wait  time.Duration
+			unfit string
+		}{{health.GracePeriod / 2, ""}, {failoverWithin, "1"}} {
+			<-time.After(step.wait)
+			response := f.request(observerID, "/v1/query?sql="+url.QueryEscape(count), "")
+			body, err := io.ReadAll(response.Body)
+			f.check(errors.Join(err, response.Body.Close()))
+			if !strings.Contains(string(body), `"rows":[[`+known+`]]`) ||
+				!strings.Contains(response.Header.Get("Juno-Warning"), "may be stale") ||
+				response.Header.Get("Juno-Unfit") != step.unfit {
+				t.Errorf("after %s: %s %v %s", step.wait, response.Status, response.Header, body)
+			}
+			fresh := f.login("any", observerID)
+			if before, after := ask(session), ask(fresh); before != known || after != known {
+				t.Errorf("after %s, an old and a new session count %s and %s payments, want %s",
+					step.wait, before, after, known)
+			}
+			f.check(fresh.Close(t.Context()))
+		}
 	})
 }
 
