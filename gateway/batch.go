@@ -150,7 +150,7 @@ func (g *Gateway) answerAll(
 		at = g.findCulprit(r, &o)
 	}
 	g.completeReplay(r, &o)
-	a := outcomeOf(client, &o)
+	a := g.outcomeOf(r, client, &o)
 	// These two codes concern the batch as a whole, so no entry is named for them.
 	ofAll := a.Code == juno.CodeAtomic || a.Code == journal.CodeKeyReused
 	if s.batch != nil && a.Status == statusRefused && !ofAll {

@@ -129,7 +129,7 @@ func (g *Gateway) answerEach(
 			// Only the first attempt's log entry has the message of the refusal.
 			g.completeReplay(r, o)
 		}
-		answers[i] = outcomeOf(client, o)
+		answers[i] = g.outcomeOf(r, client, o)
 		g.metrics.command(answers[i].Status, string(answers[i].Code))
 	}
 	warnings = append(g.addBalances(r, answers...), warnings...)

@@ -64,6 +64,21 @@ func TestAUsedIDPrecedesAVersionInGo(t *testing.T) {
 	}
 }
 
+// A precondition on an id that the user has written keeps the code that the log has.
+func TestAHandWrittenPreconditionOnAnIDIsAConflict(t *testing.T) {
+	s := signingSite(t)
+	s.expect("POST /v1/journal", `{"id":"p",`+oneDollar+`}`, 200, isApplied)
+	for _, id := range []string{"p", "unused"} {
+		text := `Group expect "` + id + `" state "id:` + strings.Repeat("0", 40) +
+			`" expect "alice" USD version 3 { Do "(now)" }`
+		s.expect("POST /v1/commands", fmt.Sprintf(`{"text":%q}`, text), 200, `"E-CONFLICT"`)
+		o, _ := s.alice.Apply(t.Context(), api.Text(text))
+		if o.Result.Code != juno.CodeConflict {
+			t.Errorf("got %+v, want E-CONFLICT", o.Result)
+		}
+	}
+}
+
 func TestAUsedIDPrecedesAVersionInClients(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		for _, signs := range []bool{true, false} {

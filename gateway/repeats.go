@@ -84,7 +84,7 @@ func (g *Gateway) signRemembered(
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
-	a := outcomeOf(signer.Name(), &o)
+	a := g.outcomeOf(r, signer.Name(), &o)
 	a.Warning = warningKeyInMemory
 	return g.answerCommand(w, r, a, s.notes)
 }

@@ -57,7 +57,7 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
-	return g.answerCommand(w, r, outcomeOf(signer.Name(), &o), s.notes)
+	return g.answerCommand(w, r, g.outcomeOf(r, signer.Name(), &o), s.notes)
 }
 
 // checkText refuses what a signer would refuse before it signs, with the status of a caller's

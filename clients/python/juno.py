@@ -5476,16 +5476,16 @@ def restate_refusal(code: str, message: str) -> dict[str, str]:
     return {"code": code, "message": message}
 
 
-def try_command(gateway: Gateway, keys: Sequence[bytes], text: str) -> Trial:
+def try_command(gateway: Gateway, keys: Sequence[bytes], write: Write) -> Trial:
     signers = retry_read(gateway, lambda: signer_names(gateway, keys))
     trial: dict[str, Any] = {"changes": []}
-    for what, item, before, after in gateway.query(TRIAL_SQL, text, ",".join(signers)):
+    for what, item, before, after in gateway.query(TRIAL_SQL, write.text, ",".join(signers)):
         if what == "change":
             trial["changes"].append(Change(item=item, before=before, after=after))
         elif what in ("status", "code", "message", "value"):
             line = item or ""  # The table has a row for each line, and NULL for an empty one.
             trial[what] = f"{trial[what]}\n{line}" if what in trial else line
-    if "code" in trial and "message" in trial:
+    if "expect" in write.body and "code" in trial and "message" in trial:
         trial |= restate_refusal(trial["code"], trial["message"])
     return cast(Trial, trial)
 
@@ -5855,7 +5855,7 @@ class Ledger(Gateway, Commands[Outcome]):
         signers = [self.key, *self._cosigners] if self.key else []
         with deadline_after(self._timeout):
             self._require_rules(write.needs, write.rules)
-            return try_command(self, [id for _, id in signers], write.text)
+            return try_command(self, [id for _, id in signers], write)
 
     def post_all(
         self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None

@@ -15,12 +15,12 @@ t.buffer,t.byteOffset,t.byteLength)}a(qr,"createView");var As=typeof Uint8Array.
 from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(ke(t),As)return t.toHex();
 let e=[],n="";for(let r of t)e.push(hc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
 "")}a(M,"bytesToHex");function vs(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(vs,"asciiToBase16");function We(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+a(vs,"asciiToBase16");function ze(t){if(typeof t!="string")throw new TypeError("hex string expected,\
  got "+typeof t);if(As)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=vs(t.charCodeAt(s)),c=vs(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(We,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];ke(o),e+=o.length}let n=new Uint8Array(
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(ze,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];ke(o),e+=o.length}let n=new Uint8Array(
 e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function Fr(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
@@ -45,11 +45,11 @@ r,0),n.fill(0)),bs(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();le
 let p=d[f];s?(e[l]=p,e[l+1]=p>>>8,e[l+2]=p>>>16,e[l+3]=p>>>24):(e[l]=p>>>24,e[l+1]=p>>>16,e[l+2]=p>>>
 8,e[l+3]=p)}}digest(){let{buffer:e,outputLen:n}=this;this.digestInto(e);let r=e.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(e){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return e.destroyed=
-s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function zr(t,e,n){
+s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function Wr(t,e,n){
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(zr,"_primeRoots");var Wr=zr(
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(Wr,"_primeRoots");var zr=Wr(
 new Uint32Array(8),Math.sqrt,-1516613119);var Vr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Rs=zr(new Int32Array(64),Math.cbrt,-366505483),_n=new Int32Array(new ArrayBuffer(64)),Yr=!1;function $s(t,e,n){
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Rs=Wr(new Int32Array(64),Math.cbrt,-366505483),_n=new Int32Array(new ArrayBuffer(64)),Yr=!1;function $s(t,e,n){
 t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a($s,"setBig32");var pc=new Int32Array(8);function Bs(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let g=p&15,
 x=e[g];if(p>=16){let A=e[g+1&15],y=e[g+14&15];x=(x+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(e[g+9&15]+
@@ -72,7 +72,7 @@ r,o,e,n))}a(yc,"sha256Wrap");var Xr=class extends Ht{static{a(this,"SHA2_32B")}S
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)_n[r]=e.getInt32(
 n,!1);Bs(this.S,_n)}roundClean(){for(let e=0;e<16;e++)_n[e]=0}destroy(){this.destroyed=!0,this.buffer.
 fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Jr=class extends Xr{static{a(this,"_SHA256")}constructor(){
-super(32,Wr)}};var ks=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
+super(32,zr)}};var ks=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
 do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Nn=new Uint32Array(
 16),Pn=new Uint32Array(16),wc=new Int32Array(16),Zr=!1;function _s(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
@@ -100,19 +100,19 @@ return Fr(t,239,(r,o)=>bc(r,o,e,n))}a(vc,"sha512Wrap");var Qr=class extends Ht{s
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)Nn[r]=e.getUint32(n),Pn[r]=e.getUint32(n+4);_s(this.S,Nn,Pn)}roundClean(){Bn(Nn,Pn)}destroy(){this.
 destroyed=!0,Bn(this.buffer,this.S)}},eo=class extends Qr{static{a(this,"_SHA512")}constructor(){super(
-64,Vr)}};var jt=yc(Gr(()=>new Jr,Kr(1)),Wr);var to=vc(Gr(()=>new eo,Kr(3)),Vr);var z=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Le=class extends z{static{
+64,Vr)}};var jt=yc(Gr(()=>new Jr,Kr(1)),zr);var to=vc(Gr(()=>new eo,Kr(3)),Vr);var W=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Le=class extends W{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Tt(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Le(
 `the format "${t}"`)}a(Tt,"refuseNewerFormat");var Ec=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Ns="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Oc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Ac=new RegExp(`[A-Za-z${Ns}]+|[^${Ec}]`,"g"),Tc=new RegExp(`^[${Ns}]+$`);function Se(t){let e=a(n=>"\
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Ac,n=>Tc.test(n)&&Oc.test(
-n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new z(e)}a(h,"want");function B(t,e){
+n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new W(e)}a(h,"want");function B(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),We(t)}a(B,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Rc=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function no(t){try{return Rc.decode(t)}catch{throw new z("a text th\
-at is not UTF-8")}}a(no,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?We(r):r);return M(
-jt(k(N(t),...n)))}a(j,"hash");function K(t,e){return We(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+"bad hexadecimal digits"),ze(t)}a(B,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Rc=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function no(t){try{return Rc.decode(t)}catch{throw new W("a text th\
+at is not UTF-8")}}a(no,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?ze(r):r);return M(
+jt(k(N(t),...n)))}a(j,"hash");function K(t,e){return ze(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function V(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
 from([...e,Number(n)])}a(V,"uvarint");var ie=a(t=>k(V(t.length),t),"sized"),pe=2n**64n-1n,Dt=2n**63n-
 1n,le=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Ve=class{constructor(e){this.data=e}data;static{
@@ -184,20 +184,20 @@ return Number(e?.[0]?.[0]??0)}a(Hs,"rulesOf");async function js(t,e){let n=await
 `entry ${e} cannot be checked: rules version ${n}`)}a(js,"refuseNewerRules");async function Ds(t,e,n){
 let r=await Hs(t);if(r===void 0||r>=n)return r!==void 0;throw Ft(422,"E-LANG",`${e} needs rules vers\
 ion ${n}: run juno upgrade`)}a(Ds,"requireRules");var at="[A-Z][A-Z0-9]{0,31}",Hn="asset|liability|equity|income|expense",jn="open|blocked|frozen|clos\
-ed",Hc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
+ed",Hc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function z(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
 rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>Hc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(W,"quote");var io=a(t=>t.startsWith("Group")&&$e(t)===3,"isGroup"),ao=a(t=>$e(t)===3?t:`Do ${W(
+e)}"`}a(z,"quote");var io=a(t=>t.startsWith("Group")&&$e(t)===3,"isGroup"),ao=a(t=>$e(t)===3?t:`Do ${z(
 t)}`,"asStatement");function co(t,e){return io(e)?t+e.slice(5):`${t} { ${ao(e)} }`}a(co,"inGroup");var Dn=a(
-(t,e)=>co(`Group key ${W(e)}`,t),"withKey");function Pe(t,e){if(Object.prototype.toString.call(t)!==
+(t,e)=>co(`Group key ${z(e)}`,t),"withKey");function Pe(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
 t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(Pe,"checkNames");var ct=a((t,e)=>Pe(
 t,[...e,"idempotencyKey"]),"checkOptions");function Gt(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return ue(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetReference?"reference":
 "idempotencyKey";console.warn(`juno: ${s} is undefined, so a retry would pay again: set it, or leave\
- it out`)}a(Gt,"keyOf");var Ls=256;function Ne(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} \
+ it out`)}a(Gt,"keyOf");var Ls=256;function Ne(t,e){let n=z(t);if(t==="")throw new RangeError(`${e} \
 is empty`);if(N(t).length>Ls)throw new RangeError(`${e} has more than ${Ls} bytes`);if(/\p{Cc}/u.test(
 t))throw new RangeError(`${e} has a control character`);return n}a(Ne,"quoteName");function ue(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
@@ -220,10 +220,10 @@ words.push(`${e} ${Ne(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 
 e,ue(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ee(e);return this.words.push(r,ue(n,at,"a \
 currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);let o={};
 for(let[s,i]of qs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of qs(
-e))this.words.push("tag",Ne(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,reference:n,
+e))this.words.push("tag",Ne(n,"the key of a tag"),z(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
 r!==void 0&&this.words.push("date",this.body.date=Kt(r)),o!==void 0&&o!==""&&this.words.push("memo",
-W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no pos\
+z(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no pos\
 tings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
 words.pop()},`),this.words.push(ue(r,"debit|credit","debit or credit")),this.words.push(Ne(n,"accoun\
 t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(`${c}\
@@ -249,12 +249,12 @@ payment("/v1/journal",e)}a(qn,"post");function fo(t){let e=!Lt(t);return{text:t,
 /v1/commands",body:{text:t},paysAgain:e}}a(fo,"command");function Ks(t,e){let n=new Ge("Reverse",e,[
 ...Ln,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,Ye),n.write(
 "POST","/v1/journal/reversals")}a(Ks,"reverse");function Fn(t,e,n,r){let o=new Ge(t,n,r);return o.name(
-"","entry",e),o.needs=t,o}a(Fn,"about");function zs(t,e){let n=[...Ln,...Mn,"of","index","force","ex\
+"","entry",e),o.needs=t,o}a(Fn,"about");function Ws(t,e){let n=[...Ln,...Mn,"of","index","force","ex\
 pect"],r=new Ge("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
-force(e.force,Ye),r.payment("/v1/journal/refunds",e)}a(zs,"refund");function Ws(t,e,n,r){let o=Fn("T\
-ag",t,r,uo);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
-ournal/tags")}a(Ws,"tag");function Vs(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
+force(e.force,Ye),r.payment("/v1/journal/refunds",e)}a(Ws,"refund");function zs(t,e,n,r){let o=Fn("T\
+ag",t,r,uo);return o.name("","key",e),o.word(z(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
+ournal/tags")}a(zs,"tag");function Vs(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
 entry needs a reference");let n=["reference","memo","tags",...Gs,"holder","scheduled","expect"],r=new Ge(
 "Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)&&e.scheduled)throw new RangeError(
 "a scheduled payment needs until or duration");return e.holder!==void 0&&r.name("holder","holder",e.
@@ -299,14 +299,14 @@ let n=new lo(t,[...e]),r=so.test(n.peek())?n.journal():n.program();if(n.peek())t
 rguments than parameters; none is inside (\u2026) or quotes");return r}a(ti,"bindCommand");function po(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
 t";return Ee(e?t.value:t)}a(po,"numberText");function Fc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
-)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Kt(r):n(/until/)?W(Rt(r)):n(/kind/)?
+)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Kt(r):n(/until/)?z(Rt(r)):n(/kind/)?
 ue(r,Hn,`one of ${Hn}`):n(/status/)?ue(r,jn,`one of ${jn}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
 "none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?po(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?ue(r,
 at,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
 po(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ue(r,at,"a curre\
-ncy such as USD"):n(/SetQuota \? [^ ]+/)?ue(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):W(r)}a(Fc,"fieldTex\
+ncy such as USD"):n(/SetQuota \? [^ ]+/)?ue(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):z(r)}a(Fc,"fieldTex\
 t");function Gc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
-t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?po(t):(W(t),`"${t.replace(/["\\\n#]/g,
+t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?po(t):(z(t),`"${t.replace(/["\\\n#]/g,
 e=>qc[e]??`\\${e}`)}"`)}a(Gc,"programText");var ni=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Kc(t,e){
 Pe(t,["account","currency","version",...ni.map(([s])=>s)]);let n=Ne(t.account,"account"),r=ue(t.currency,
@@ -314,37 +314,37 @@ at,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
 on ${t.version}`}for(let[s,i,c,u,d]of ni){if(!(s in t))continue;let f=Ee(t[s]),l=`${e}.${i}: ${t.account}\
- would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
+ would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${z(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
-x or availableMin")}a(Kc,"check");function zc(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
-lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(zc,"unusedID");function Ie(t,{expect:e=[]}){
+x or availableMin")}a(Kc,"check");function Wc(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
+lse")));return` expect ${z(t)} state "id:${e.slice(0,40)}"`}a(Wc,"unusedID");function Ie(t,{expect:e=[]}){
 if(!Array.isArray(e))throw new TypeError("expect is a list of conditions");let n=Array.from(e,(d,f)=>{
 try{return Kc(d,`expect[${f}]`)}catch(l){throw l instanceof Error&&(l.message=`expect[${f}]: ${l.message}`),
-l}});if(!n.length)return t;let r=n.flatMap(d=>d.forms),o=r.length?`; Do ${W(r.join(`
-`))}`:"",s=n.map(d=>d.precondition).join("");s&&"id"in t.body&&(s=zc(String(t.body.id))+s,(t.rules??
+l}});if(!n.length)return t;let r=n.flatMap(d=>d.forms),o=r.length?`; Do ${z(r.join(`
+`))}`:"",s=n.map(d=>d.precondition).join("");s&&"id"in t.body&&(s=Wc(String(t.body.id))+s,(t.rules??
 0)<St&&(t={...t,needs:"an id beside a version",rules:St}));let i=`Group${s} { ${t.text}${o} }`,c=n.some(
 d=>"available_min"in d.json)?"available_min":void 0,u={...t.body,expect:n.map(d=>d.json)};return{...t,
 text:i,body:u,needs:t.needs??c}}a(Ie,"withConditions");var ut=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ie(qn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ct(r,["text"]),fo(ti(r.text,n))))}command(e,n={}){
-return this.write(n,()=>(ct(n,[]),W(e),fo(Un(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
-n,()=>Ie(Ks(e,n),n))}refund(e,n){return this.write(n,()=>Ie(zs(e,n),n))}tag(e,n,r,o={}){return this.
-write(o,()=>Ws(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ie(Vs(e,n),n))}capture(e,n={}){return this.
+return this.write(n,()=>(ct(n,[]),z(e),fo(Un(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
+n,()=>Ie(Ks(e,n),n))}refund(e,n){return this.write(n,()=>Ie(Ws(e,n),n))}tag(e,n,r,o={}){return this.
+write(o,()=>zs(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ie(Vs(e,n),n))}capture(e,n={}){return this.
 write(n,()=>Ie(Ys(e,n),n))}adjust(e,n){return this.write(n,()=>Ie(Zs(e,n),n))}void(e,n={}){return this.
 write(n,()=>Ie(Xs(e,n),n))}openAccount(e,n={}){return this.write(n,()=>Js(e,n))}setAccount(e,n){return this.
 write(n,()=>Qs(e,n))}},Gn=class extends ut{constructor(n){super();this.write=n}write;static{a(this,"\
-ForwardedCommands")}};var ri=11e4,go=1e4,Wc=15<<20,Vc=65e3;function Yc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+ForwardedCommands")}};var ri=11e4,go=1e4,zc=15<<20,Vc=65e3;function Yc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
 dempotencyKey");return Ie(qn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
 message}`),n}}a(Yc,"entryWrite");var Kn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
-size+N(e.text).length;if(this.all.length===ri||n>Wc)throw new RangeError(`a batch holds at most ${ri}\
- entries, 15 MiB of text`);this.all.push(e),this.size=n}},zn=class extends ut{static{a(this,"Batch")}list=new Kn;get length(){
+size+N(e.text).length;if(this.all.length===ri||n>zc)throw new RangeError(`a batch holds at most ${ri}\
+ entries, 15 MiB of text`);this.all.push(e),this.size=n}},Wn=class extends ut{static{a(this,"Batch")}list=new Kn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
-he batch has an idempotencyKey");this.list.add(r)}};function zt(t){if(!(t instanceof zn))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(zt,"writesOf");function oi(t){let e=new Kn;for(let[n,r]of t.
+he batch has an idempotencyKey");this.list.add(r)}};function Wt(t){if(!(t instanceof Wn))throw new TypeError(
+"want a Batch");return[...t.list.all]}a(Wt,"writesOf");function oi(t){let e=new Kn;for(let[n,r]of t.
 entries())e.add(Yc(r,n));return e.all}a(oi,"entryWrites");var si=a(t=>t.map(e=>ao(e.text)).join("; "),
-"statements"),Wn=a(t=>!t.some(e=>io(e.text))&&N(si(t)).length<=Vc,"fitsGroup"),mo=a(t=>({entries:t.map(
-e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Wt(t){return{
-text:`Group { ${si(t)} }`,method:"POST",path:"/v1/batches",body:mo(t)}}a(Wt,"batchWrite");function ii(t,e){
+"statements"),zn=a(t=>!t.some(e=>io(e.text))&&N(si(t)).length<=Vc,"fitsGroup"),mo=a(t=>({entries:t.map(
+e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function zt(t){return{
+text:`Group { ${si(t)} }`,method:"POST",path:"/v1/batches",body:mo(t)}}a(zt,"batchWrite");function ii(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
 a(ii,"nameRefusedEntry");var Zc=ArrayBuffer,Q=Uint8Array,Vn=Uint16Array,Xc=Int16Array;var Yn=Int32Array,yo=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
@@ -403,13 +403,13 @@ e.t[b])}var L=e.t=v,I=L[0],C=L[1],G=L[2],q=t[u-1];q||X(0);var P=(u<<3)-8+dt(q)-G
 t[R+1]<<8)>>(P&7)&(1<<G.b)-1;R=(P-=C.b)>>3;var H=(t[R]|t[R+1]<<8)>>(P&7)&(1<<C.b)-1;R=(P-=I.b)>>3;var D=(t[R]|
 t[R+1]<<8)>>(P&7)&(1<<I.b)-1;for(++O;--O;){var re=G.s[_],ce=G.n[_],he=I.s[D],ge=I.n[D],me=C.s[H],je=C.
 n[H];R=(P-=me)>>3;var ot=1<<me,ye=ot+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(P&7)&ot-1);R=(P-=xo[he])>>
-3;var ze=au[he]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<xo[he])-1);R=(P-=wo[re])>>3;var st=iu[re]+((t[R]|
+3;var We=au[he]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<xo[he])-1);R=(P-=wo[re])>>3;var st=iu[re]+((t[R]|
 t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<wo[re])-1);if(R=(P-=ce)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ce)-
 1),R=(P-=ge)>>3,D=I.t[D]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ge)-1),R=(P-=je)>>3,H=C.t[H]+((t[R]|t[R+1]<<8)>>
 (P&7)&(1<<je)-1),ye>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ye-=3;else{var Et=ye-(st!=0);Et?(ye=Et==3?e.
 o[0]-1:e.o[Et],Et>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<st;++b)m[T+b]=
-m[w+b];T+=st,w+=st;var Ot=T-ye;if(Ot<0){var At=-Ot,cc=e.e+Ot;At>ze&&(At=ze);for(var b=0;b<At;++b)m[T+
-b]=e.w[cc+b];T+=At,ze-=At,Ot=0}for(var b=0;b<ze;++b)m[T+b]=m[Ot+b];T+=ze}if(T!=w)for(;w<m.length;)m[T++]=
+m[w+b];T+=st,w+=st;var Ot=T-ye;if(Ot<0){var At=-Ot,cc=e.e+Ot;At>We&&(At=We);for(var b=0;b<At;++b)m[T+
+b]=e.w[cc+b];T+=At,We-=At,Ot=0}for(var b=0;b<We;++b)m[T+b]=m[Ot+b];T+=We}if(T!=w)for(;w<m.length;)m[T++]=
 m[w++];else T=m.length;n?e.y+=T:m=yo(m,0,T)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)m[b]=m[w+b]}else
 w&&(m=yo(m,w));return e.b=u,m}X(2)}},"rzb"),ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var di=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
@@ -435,7 +435,7 @@ if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function ft(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
 : expected function, got ${typeof t}`);return t}a(ft,"afunction");var li=M,bo=a((...t)=>k(...t),"con\
-catBytes"),pi=a(t=>We(t),"hexToBytes"),Qt=Sn,vo=a(t=>Ts(t),"randomBytes"),Zn=BigInt(0),hi=BigInt(1),
+catBytes"),pi=a(t=>ze(t),"hexToBytes"),Qt=Sn,vo=a(t=>Ts(t),"randomBytes"),Zn=BigInt(0),hi=BigInt(1),
 du=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(du(e)+
 "expected boolean, got type="+typeof t);return t}a(ve,"abool");function fu(t){if(typeof t=="bigint"){
 if(!Xe(t))throw new RangeError("positive bigint expected, got "+t)}else Bt(t);return t}a(fu,"abignum\
@@ -445,7 +445,7 @@ number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;thr
 ""?Zn:BigInt("0x"+t)}a(gi,"hexToNumber");function Jn(t){return gi(M(t))}a(Jn,"bytesToNumberBE");function _t(t){
 return gi(M(Je(ke(t)).reverse()))}a(_t,"bytesToNumberLE");function Eo(t,e){if(De(e),e===0)throw new Error(
 "zero output length is invalid");t=fu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return We(r.padStart(n,"0"))}a(Eo,"numberToBytesBE");function mi(t,e){return Eo(
+"number is too large");return ze(r.padStart(n,"0"))}a(Eo,"numberToBytesBE");function mi(t,e){return Eo(
 t,e).reverse()}a(mi,"numberToBytesLE");function Je(t){return Uint8Array.from(de(t))}a(Je,"copyBytes");function Xe(t){return typeof t=="bigint"&&Zn<=t}a(Xe,"isPosBig");function Oo(t,e,n){return Xe(t)&&Xe(
 e)&&Xe(n)&&e<=t&&t<n}a(Oo,"inRange");function Ao(t,e,n,r){if(!Oo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Ao,"aInRange");function To(t){if(t<Zn)throw new Error(
@@ -647,8 +647,8 @@ me,u.toBytes(ot));return de(ye,C.signature,"result")}a(S,"sign");let U={zip215:Z
 Ce(D);let re=Z(D,"context"),ce=Z(D,"zip215"),he=ce===void 0?!!U.zip215:ce,ge=C.signature;T=Je(de(T,ge,
 "signature")),_=de(_,void 0,"message"),H=Je(de(H,C.publicKey,"publicKey")),he!==void 0&&ve(he,"zip21\
 5"),A(Uint8Array.of(),re===void 0?Uint8Array.of():de(re,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
-2,je=T.subarray(0,me),ot=_t(T.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,he),ze=t.fromBytes(je,he),
-st=i.multiplyUnsafe(ot)}catch{return!1}if(!he&&ye.isSmallOrder())return!1;let Et=b(re,je,H,_);return ze.
+2,je=T.subarray(0,me),ot=_t(T.subarray(me,ge)),ye,We,st;try{ye=t.fromBytes(H,he),We=t.fromBytes(je,he),
+st=i.multiplyUnsafe(ot)}catch{return!1}if(!he&&ye.isSmallOrder())return!1;let Et=b(re,je,H,_);return We.
 add(ye.multiplyUnsafe(Et)).subtract(st).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function G(T){return T=T===void 0?l(C.seed):T,de(T,C.seed,"seed")}
 a(G,"randomSecretKey");function q(T){return Qt(T)&&T.length===C.secretKey}a(q,"isValidSecretKey");function P(T,_){
@@ -774,8 +774,8 @@ ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(
 at does not count`),s.push(i.node);let f=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(f(i.
 prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key===Y(u),`a vote unde\
 r a key that is not that of ${c}`),xe(u,qi,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
-length} votes, ${e.quorum} are a quorum`),s}a(pr,"checkCertificate");function zi(t){return{members:t.
-membership,begin:{index:0n,hash:t.origin},time:0n}}a(zi,"firstEpoch");function fn(t,e,n){let{entry:r,
+length} votes, ${e.quorum} are a quorum`),s}a(pr,"checkCertificate");function Wi(t){return{members:t.
+membership,begin:{index:0n,hash:t.origin},time:0n}}a(Wi,"firstEpoch");function fn(t,e,n){let{entry:r,
 before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===Te&&le(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
@@ -801,13 +801,13 @@ path that is too long"),o}a(mr,"merkleRoot");function Me(t){let e=146097n*864000
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function qo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[Y(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(qo,"adminsOrVoters");function hn(t,e){return t.recoveries.find(r=>be(
-e)<=be(r.term))?.predecessor??t.ledger}a(hn,"idOf");function wt(t,e=[]){let n=[zi(t)],r=a(s=>ee(s.before,
+e)<=be(r.term))?.predecessor??t.ledger}a(hn,"idOf");function wt(t,e=[]){let n=[Wi(t)],r=a(s=>ee(s.before,
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(fn(s.predecessor,n.at(-1),
-d)),o.push(r(d))}n.push(zu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
+d)),o.push(r(d))}n.push(Wu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 fn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
-veEpochs");function zu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
+veEpochs");function Wu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:x,first:m}=s;h(x&&m,"a certificate that does not stand alone"),tt(
 t,s.term,s.at),pr(e.predecessor,n,{...s,before:x,first:m}),i=m.type===Te?{index:s.at.index-1n,hash:x}:
 s.at,[c,u]=[s.term,m.time>u?m.time:u]}h(le(e.head,i),"a recovery after another entry than the certif\
@@ -817,19 +817,19 @@ ledger ${e.at.hash}`)));e.sandbox||(et(e.predecessor,d,ir,B("02"+e.at.hash),e.ap
 d,an,f,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,A)=>w>
 A?-1:+(w<A)),m=x[n.faulty]>r.index?x[n.faulty]:r.index;m<l&&(l=m)}let p=[...n.names].filter(([x])=>e.
 approvals.some(m=>m.id===x)),g={...e,committed:l,names:p.map(([,x])=>x)};return{members:e.next,begin:e.
-at,time:e.time,recovery:g}}a(zu,"recoveredEpoch");function Wi(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Wi,"recoveriesOf");function Wu(t){let e=t.filter(
+at,time:e.time,recovery:g}}a(Wu,"recoveredEpoch");function zi(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(zi,"recoveriesOf");function zu(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(Wu,"sandboxSentences");function yr(t){let e=Wi(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(zu,"sandboxSentences");function yr(t){let e=zi(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
 ted ${Me(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...Wu(t),...e]}a(yr,"recoverySentences");function wr(t,e,n){
+ other ledger continues the same one"),[...zu(t),...e]}a(yr,"recoverySentences");function wr(t,e,n){
 let r=e&&$(e,Re),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
 r}a(wr,"readSuccessor");function xr(t,e,n){if(!e)return yr(t.epochs);let r=wt(e);if(e.ledger!==t.ledger){
-let s=Wi(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
+let s=zi(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,be(s.term)+1).every((u,d)=>le(u.begin,r[d].begin));h(c,"t\
 wo histories: an epoch with two ends"),Vu(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
@@ -848,17 +848,17 @@ signed} commands and changes of keys, each there once`,"not checked: what came o
 executes them again",...yr(o.epochs),lr];return e||c.push("not proven: that this is the ledger you m\
 ean; compare its hash"),c}a(Yu,"verifyExport");var Zu=1<<29;function Xu(t){let e=[],n=0,r=new di(o=>{
 n+=o.length,h(n<=Zu,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),k(...e)}catch(o){throw o instanceof z?o:new z(`this export is damaged: ${o}`)}}a(Xu,"unpa\
+push(t,!0),k(...e)}catch(o){throw o instanceof W?o:new W(`this export is damaged: ${o}`)}}a(Xu,"unpa\
 ck");var[br,Fo,Go,Ko,Vi]=[1,4,5,6,7];function Ju(t,e,n){let r=new Ve(t),o=e?[br,Vi,Fo,Ko]:[br,Fo,Go,
 Ko],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let d=new Ve(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===Go?
 Fo:u),l=f>i||f===i&&u!==br;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
-br){let p=$(d.data,Re);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new Wo(p);continue}
+br){let p=$(d.data,Re);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new zo(p);continue}
 if(h(s,"an export without a genesis"),u===Ko){let[p,g,x]=[d.u64(),d.u64(),d.hex(32)],m=!p&&g===s.tip.
 index&&d.at===d.data.length;return h(m&&x===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===Vi)s.end($(d.data,Qu));else if(u===Go)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(Ue(d))}}a(Ju,"readFrames");function Qu(t){let[e,n]=[t.hex(
-32),Ue(t)];return{before:e,entry:n,certificate:Ke(t)}}a(Qu,"readEnd");var zo=2,Yi=4096n,Wo=class{constructor(e){
+32),Ue(t)];return{before:e,entry:n,certificate:Ke(t)}}a(Qu,"readEnd");var Wo=2,Yi=4096n,zo=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=wt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -919,8 +919,8 @@ h(!this.keys.has(c),"a new key that is not new");let[u,d]=n.version===1?[this.si
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
 length)et(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
-e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===zo,"a key that a c\
-lient changed for another");let s=e.action===3?r?.role===zo:r||e.role===zo;h(!(this.protection.on&&s),
+e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===Wo,"a key that a c\
+lient changed for another");let s=e.action===3?r?.role===Wo:r||e.role===Wo;h(!(this.protection.on&&s),
 "a key change that administrators must approve")}}};function ed(t){for(;t.length>1;){let e=[];for(let n=0;n<
 t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(ed,"rootOf");function td(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(td,"debit");function nd(t,e,n){
 return{account:t,side:"credit",amount:e,currency:n}}a(nd,"credit");function Zi(t){let e=typeof t.debit==
@@ -1138,7 +1138,7 @@ e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,e
 index:t.ends[g].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
 {checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Bd,"inWords");function _d(t){h(t.length<=
 32<<20,"a receipt of more than 32 MiB");try{let e=mn(t,!0),n=$d(e);return h(se(e)===se(Bd(n)),"words\
- that are not those of its bytes"),n}catch(e){throw e instanceof z?e:new z(`this is no query receipt\
+ that are not those of its bytes"),n}catch(e){throw e instanceof W?e:new W(`this is no query receipt\
 : ${e}`)}}a(_d,"readQueryReceipt");function Nd(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(be(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===Y(i),`a signature under a key that \
@@ -1162,7 +1162,7 @@ columns:u,rows:d,proven:b.map(Se)}}a(wn,"verifyQuery");function la(t){let e=a(r=
 dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(la,"querySentenc\
-es");var nt=class extends z{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
+es");var nt=class extends W{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}};function Pd(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),_r(
 n),_r(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=pe,"gas tha\
 t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,V(c),_r(t.at??""),B(t.effects,
@@ -1190,7 +1190,7 @@ epochs[l];return{index:f.index,previous_hash:p,entry:g,certificate:x}}),genesis:
 seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Ud,"inWords");function rs(t){h(t.
 length<=32<<20,"a receipt of more than 32 MiB");try{let e=mn(t);Tt(e.format,"juno receipt",3);let n=Cd(
 e);return h(se(e)===se(Ud(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
-z?e:new z(`this is no receipt: ${e}`)}}a(rs,"readReceipt");function rt(t,e,n=[],r=n.length,o,s){if(ns(
+W?e:new W(`this is no receipt: ${e}`)}}a(rs,"readReceipt");function rt(t,e,n=[],r=n.length,o,s){if(ns(
 t))return la(wn(t,e,n,r,o,s));let i=rs(typeof t=="string"?N(t):t),{entry:c,certificate:u,links:d}=i,
 f=i.genesis.ledger,l=wr(i.genesis,o,e),p=wt(i.genesis,i.ends),{members:g,voted:x}=gr(hn(i.genesis,u.
 term),p,u);h(c.index>1n||i.before===i.genesis.origin,"a first entry that follows no genesis");let m={
@@ -1235,7 +1235,7 @@ ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,
 " "),g=`${d.size}, it takes ${n.faulty+1}`,x=`voters of epoch ${n.epoch} who signed that`;return{result:[
 `proven: its result is ${p}; ${x}: ${g}`]}}a(Hd,"checkResult");var os=2n**52n,bn=a(()=>BigInt("0x"+M(Uo(8))),"random64"),Nr=a(()=>os+bn()%os,"newCallTag"),Pr=a(()=>M(
 Uo(16)),"newIdempotencyKey");function vn(t){try{let{expires:e,request:n}=$(t,fe);return e/os===1n?n:
-void 0}catch(e){if(e instanceof z)return;throw e}}a(vn,"taggedRequest");async function Ir(t,e,n){let o=gn(
+void 0}catch(e){if(e instanceof W)return;throw e}}a(vn,"taggedRequest");async function Ir(t,e,n){let o=gn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new oe(`the gateway does not show request ${n} of ${e} yet`);return Number(
 s[0])}a(Ir,"findRequest");async function jd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
@@ -1288,25 +1288,25 @@ o.header.reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side"
 s("credit"),"currency")&&ka(o,r,n)}a(Ra,"isDeadlineStep");function ka(t,e,n){let r={date:n,...t.header},
 {tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,
 r.captures_actor]=[t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].
-filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&zd(t,
-e.postings)}a(ka,"entryMatches");function zd({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
+filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&Wd(t,
+e.postings)}a(ka,"entryMatches");function Wd({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
 redit"].map(i=>({...e,side:i,account:""}));return En(r,s,"side","currency")}if(!n.length)return!0;if(t!==
 "Post")return En(r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Ee(s.amount)}));return se(
-o)===se(n)}a(zd,"postingsMatch");function En(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
+o)===se(n)}a(Wd,"postingsMatch");function En(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
 let i=JSON.stringify(n.map(m=>s[m])),[c,u]=r.get(i)??[0n,1n],[d="",f="1"]=Ee(s.amount).split("%"),[l="",
 p=""]=d.split("."),[g,x]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[c*x+(o<t.length?g:-g)*
 u,u*x])}return[...r.values()].every(([o])=>o===0n)}a(En,"sameTotals");function Sa(t,e,n){return{verb:t,
 target:e,of:n,header:{},tags:[],postings:[]}}a(Sa,"newStatement");function*Mr(t,e){let n=t.matchAll(
 ba),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Kd.includes(o))continue;let s=o===
 "Do"||o==="Post"?"":r(),i=s.startsWith('"')?He(s):void 0,c=Sa(o,i,e);for(let u=r();!c.runs&&!["",";",
-"}"].includes(u);u=r())Wd(c,u,r);yield c}}a(Mr,"readStatements");function Wd(t,e,n){if(e==="run"&&(t.
+"}"].includes(u);u=r())zd(c,u,r);yield c}}a(Mr,"readStatements");function zd(t,e,n){if(e==="run"&&(t.
 runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[He(n()),!0]),
 e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=He(n())),
 e==="memo"&&(t.header.memo=He(n())||void 0),e==="tag"&&t.tags.push([He(n()),He(n())]),e==="amount"&&
 (t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[He(n()),Ee(n()),n()];t.postings.
-push({account:r,side:e,amount:o,currency:s})}}a(Wd,"readClause");var Rn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
-if(typeof t=="string")return t;let e=zt(t);if(e.length===1)return e[0].text;if(!Wn(e))throw new RangeError(
-"a deal is one Group: at most 65,000 bytes, no groups");return Wt(e).text}a(cs,"dealText");function Na(t){
+push({account:r,side:e,amount:o,currency:s})}}a(zd,"readClause");var Rn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
+if(typeof t=="string")return t;let e=Wt(t);if(e.length===1)return e[0].text;if(!zn(e))throw new RangeError(
+"a deal is one Group: at most 65,000 bytes, no groups");return zt(e).text}a(cs,"dealText");function Na(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
@@ -1314,19 +1314,19 @@ f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??=""
 (t,e)=>Na(t).find(n=>n[e])?.[e],"firstClause");function Hr(t){let e=$e(t)===3&&Mt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
 a(Hr,"dealReference");var Tn=a(t=>console.warn(`juno: ${t}`),"warn"),Pa=a(t=>t-$t<Date.now(),"isLate");
-function*$a(t,e){for(let n of Na(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
-n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
-pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
+function*$a(t,e){for(let n of Na(t))n.Open&&!n.owner?yield`the sender will own the account ${z(n.Open)}`:
+n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${z(n.Do)}`:"\
+pending"in n&&!n.holder&&(yield`the sender will be the holder of ${z(n.ref??"")}, and can capture an\
 y part of it, also after the deal's deadline`);Mt(t,"id")||(yield"the deal has no id: no cosigner ca\
 n withdraw it, and it executes twice if two parties propose it"),Xt(e+1n)?Pa(e)&&(yield as):yield"th\
 e deal has no deadline"}a($a,"dealWarnings");function Ia(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
 test(t)&&Tn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
 eal")}a(Ia,"warnOfEmptyGroup");var Ca=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
-{ Do id ${W(t)} "(do unit)" }`}),"idWithdrawal"),Vd={open:"another proposal with its id can still ex\
+{ Do id ${z(t)} "(do unit)" }`}),"idWithdrawal"),Vd={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
 its id may have executed, or may still execute"};function Ba(t,e){let n=Mt(t,"id")&&Vd[e];return n?[
-`deal ${W(Hr(t))}: ${n}`]:[]}a(Ba,"idWarnings");var Ua="1 FROM entry_references WHERE reference = ?",
+`deal ${z(Hr(t))}: ${n}`]:[]}a(Ba,"idWarnings");var Ua="1 FROM entry_references WHERE reference = ?",
 is="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ma="valid_to_index IS NULL",
 Ha=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function ja(t,e){
 let n=Ha(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ma}`,{reference:o,body:s}=Ca(
@@ -1337,9 +1337,9 @@ t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.w
 !await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Ma})`,u.
 key)&&(i="revoked");let c=await ja(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
 pen"&&(i=c),s&&await n(`${Ua} AND actor = ?`,e.reference,s)&&(await n(is,e.text,s)?i!=="paid"&&i!=="\
-superseded"&&(i=await n(is,`Group ref ${W(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
+superseded"&&(i=await n(is,`Group ref ${z(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
 d"),[i,c])}a(Yd,"dealState");function us(t){try{let e=$(t,fe);return e.cosigners.length&&e.expires===
-1n&&Xt(e.request)?e:void 0}catch(e){if(e instanceof z)return;throw e}}a(us,"readProposal");function An(t){
+1n&&Xt(e.request)?e:void 0}catch(e){if(e instanceof W)return;throw e}}a(us,"readProposal");function An(t){
 if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=us(t);return h(
 e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(An,"wantProposal");
 var ss=a(t=>k(t,N("deal")),"proposed"),_a=a(t=>t.some(Boolean),"isSigned"),jr=class{constructor(e,n,r){
@@ -1354,7 +1354,7 @@ test(e))return e;let n=await this.findKey("subject",e);if(n)return Y(n.key);thro
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
 let o=await this.findKey("key_id",e);if(o&&r){let s=cr(te,this.genesis.ledger,n);h(Pt(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[An(e),this.signer];if(n.
-key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new z(`the sender of the de\
+key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new W(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(ss(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Hr(e),N(e).length>65536)throw new RangeError("t\
@@ -1376,11 +1376,11 @@ own(e),o=r.cosigners.filter((i,c)=>!_a(r.cosignatures[c]));h(!o.length,`the deal
 y ${o.join(", ")}`),Pa(r.request)&&Tn(as);let s=Jt(r.key,n,r.request,r.terms);return k(s,this.sign(k(
 s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=An(e);if(n!==
 this.signer.id)return;let o=ja(this.gateway,Mt(r,"id")).catch(()=>"unknown");Ba(r,await o).forEach(Tn)}async withdrawal(e,n){
-if(!An(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
+if(!An(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${z(
 Hr(u))} { }`;h(Mt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
 er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=Ca(r);return`Group re\
-f ${W(i)} ${c}`}};var Da={...On,Capture:"captured"};function La(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
+f ${z(i)} ${c}`}};var Da={...On,Capture:"captured"};function La(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
 command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0}});return{...t,journal:n,
 pending_changes:void 0}}a(La,"withoutAdditions");function qa(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(d=>["expired",d.reference,d.actor]);return e||c.push(
@@ -1395,15 +1395,15 @@ return!e||!Fa(Ga(e),[Da[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta
 o,"account","side","currency")}a(Xd,"changeMatches");async function*Ka(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
 open(`/v1/entries?from=${i}&${c}`);if(r&&l.headers.get("Juno-Journal")!=="all")throw await l.body.cancel(),
-new z("the gateway has postings of journal commands only: upgrade it");if(o&&l.headers.get("Juno-Pen\
-ding")!=="all")throw await l.body.cancel(),new z("the gateway has no pending_changes: upgrade it and\
- the nodes");if(s&&l.headers.get("Juno-Balances")!=="1")throw await l.body.cancel(),new z("the gatew\
+new W("the gateway has postings of journal commands only: upgrade it");if(o&&l.headers.get("Juno-Pen\
+ding")!=="all")throw await l.body.cancel(),new W("the gateway has no pending_changes: upgrade it and\
+ the nodes");if(s&&l.headers.get("Juno-Balances")!=="1")throw await l.body.cancel(),new W("the gatew\
 ay has no balances in its feed: upgrade it");for await(let p of tf(l,t,f)){let g=ds(i,()=>Jd(JSON.parse(
 p),i,u)),m=g.payload===void 0&&g.type==="command"?(await vt(t,e,i)).r:void 0,w=ds(i,()=>Qd(g,m?.entry.
 payload));try{ds(i,()=>{ef(o?La(g):g,r,w);let A=o?qa(g,w):!g.pending_changes;h(A,`the content of ent\
 ry ${i} was altered`)})}catch(A){throw await js(t,i),A}s&&(g.balances??=[]),[u,i]=[g.hash,i+1],yield g}}catch(f){
 if(!_e(f))throw f;d=Math.min(Math.max(Ct(f),d),Zo)}await t.limit.pause(d)}}a(Ka,"followLog");function ds(t,e){
-try{return e()}catch(n){throw n instanceof z?n:new z(`entry ${t} is malformed: ${n}`)}}a(ds,"refuseM\
+try{return e()}catch(n){throw n instanceof W?n:new W(`entry ${t} is malformed: ${n}`)}}a(ds,"refuseM\
 alformed");function Jd(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} was left out`);let r=(t.prev_hash??
 (e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),B(n,32),B(t.payload_hash,32);let[
 o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:Ae.
@@ -1421,7 +1421,7 @@ language===3?Oa(n.text,t.journal,o,s.client):e&&Ta(t.journal,o);h(i&&s.status===
 heckMovements");async function*tf(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
 let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).
 split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(tf,"lines");var za=1e3,fs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",Wa={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(tf,"lines");var Wa=1e3,fs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",za={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
 rrency balance_after client reference date memo committed_at"},Va={sql:a(t=>`SELECT log_index, refer\
@@ -1434,9 +1434,9 @@ stringify(e)}`)}a(hs,"requireAccount");async function Ya(t,e,n){let{rows:r}=awai
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Ft(404,"E-CURRENCY",`there is no cu\
 rrency ${JSON.stringify(e)}`)}a(Ya,"requireCurrency");async function*ls(t,{sql:e,key:n,fields:r},o,s){
 Ne(o,"account");let i=(await hs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
-`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${za}`,at:i},{rows:l}=await t.
+`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${Wa}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let g=Object.fromEntries(c.map((x,m)=>[x,p[m]]));delete g.
-_,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<za)return;u=l.at(-1).slice(0,n.length)}}
+_,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<Wa)return;u=l.at(-1).slice(0,n.length)}}
 a(ls,"accountRows");function nf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
 amount",value:`${t}`}}a(nf,"typed");function Za(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
@@ -1455,7 +1455,7 @@ c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let x=JSON.parse(J
 map(nf),m=x.length===c.args.length&&c.args.every((w,A)=>w.name===void 0&&rf(x[A],w));return h(m,"the\
  receipt has other arguments"),s}a(Xa,"fetchQueryReceipt");var ps=2,gs=1,of=524288,ms=1025,Ja=1n<<22n,Qa=a(t=>t+Ja+bn()%Ja,"farAhead");function ec(t,e){let n=j(
 "juno1/client-batch",N(t.join(`
-`))).slice(0,32);return[co(`Group key ${W(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ec,"keyedTexts");
+`))).slice(0,32);return[co(`Group key ${z(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ec,"keyedTexts");
 function sf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
 r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(sf,"rootOf");function af(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(af,"joinAll");function ys(t,e,n,r,o=ps){
@@ -1481,11 +1481,11 @@ exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(hf,"restat
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new F("the gateway names no client that it signs as: open the ledger with \
-a key")}a(lf,"signerNames");async function ac(t,e,n){let r=await t.retryRead(c=>lf(c,e)),{rows:o}=await t.
-run(cf,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([d])=>d===
-c).map(([,d])=>d);return u.length?[[c,u.join(`
-`)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,d])=>({item:c,before:u,after:d}));return hf({...Object.
-fromEntries(s),changes:i})}a(ac,"tryCommand");var Dr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+a key")}a(lf,"signerNames");async function ac(t,e,n){let r=await t.retryRead(u=>lf(u,e)),{rows:o}=await t.
+run(cf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
+u).map(([,f])=>f);return d.length?[[u,d.join(`
+`)]]:[]}),i=o.filter(([u])=>u==="change").map(([,u,d,f])=>({item:u,before:d,after:f})),c={...Object.
+fromEntries(s),changes:i};return"expect"in n.body?hf(c):c}a(ac,"tryCommand");var Dr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
@@ -1543,13 +1543,13 @@ let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"
 rough several gateways",rules:Us}]);let c=a(u=>new Fe(new Uint8Array,u,s),"unknown");return Cr(()=>i.
 askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Gn(async(n,r)=>{let[o,s]=[r(),this.started()];if(Gt(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),ac(
-s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.declinable(
+s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return this.declinable(
 this.started().sendAll(oi(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return this.
-declinable(this.started().sendAll(zt(n),r,o))}async sendAll(n,r,o){ct(r,[]);let s=Gt(r,n);if(!n.length)
+declinable(this.started().sendAll(Wt(n),r,o))}async sendAll(n,r,o){ct(r,[]);let s=Gt(r,n);if(!n.length)
 throw new RangeError("a batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(
-Wt(n),s);if(o&&Wn(n))return ii(await this.sendWrite(Wt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
+zt(n),s);if(o&&zn(n))return ii(await this.sendWrite(zt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
 "a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
-sendBatch(this.key,i,s)}async applyEach(n,r={}){ct(r,[]);let[o,s]=[zt(n),this.started()],i=Gt(r,o)??
+sendBatch(this.key,i,s)}async applyEach(n,r={}){ct(r,[]);let[o,s]=[Wt(n),this.started()],i=Gt(r,o)??
 Pr();if(o.length>go)throw new RangeError(`applyEach takes at most ${go} commands`);if(await s.requireRules(
 o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:mo(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.send(Dn("(now)",i));if(d.code==="E-IDEMPOTENC\
@@ -1564,7 +1564,7 @@ s of all accounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Kt(r.
 at,u;;){let d=await o.get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...d.balances),d.
 next===null)break;[c,u]=[d.index,d.next]}return n&&!i.length&&!(await o.run(fs,[n])).rows.length&&console.
 warn(`juno: there is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return Pe(r,["start","at"]),
-ls(this.gateway,Wa,n,r)}openHolds(n,r={}){return Pe(r,["at"]),ls(this.gateway,Va,n,r)}async lookup(n,{
+ls(this.gateway,za,n,r)}openHolds(n,r={}){return Pe(r,["at"]),ls(this.gateway,Va,n,r)}async lookup(n,{
 client:r,at:o}={}){try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});
 return s.map(Xi)}catch(s){if(!(s instanceof F)||s.status!==409)throw s;let i=`409: ${JSON.stringify(
 n)} is a pending entry: see lookupPending`;throw Object.assign(new qt(i),{details:s.details})}}async lookupPending(n,{
@@ -1599,8 +1599,8 @@ this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`ther
  want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Mo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return kn.open(this.url,{...n,
 key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Cn(e)}`),this.newest=await this.gateway.
-reply()}close(){return this.gateway.stop()}};export{zn as Batch,kt as Declined,kn as Ledger,Le as Newer,Be as NumberTooOld,qe as NumberUsed,qt as PendingReference,
-F as Problem,z as Refused,ws as Scratch,oe as Unavailable,Fe as Unknown,nt as UnprovenResult,nd as credit,
+reply()}close(){return this.gateway.stop()}};export{Wn as Batch,kt as Declined,kn as Ledger,Le as Newer,Be as NumberTooOld,qe as NumberUsed,qt as PendingReference,
+F as Problem,W as Refused,ws as Scratch,oe as Unavailable,Fe as Unknown,nt as UnprovenResult,nd as credit,
 td as debit,hr as formats,Pt as goodSignature,ns as isQueryReceipt,$e as languageOf,Mo as readKey,rt as verify,
 Yu as verifyExport,wn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:

@@ -163,19 +163,20 @@ var (
 	// The second capture group is therefore optional.
 	unreadBound = pattern(`^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| ` +
 		`\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?`)
-	takenID = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
+	changedID = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
 )
 
-// Restate returns the code and the message with which the refusal of a typed write is reported.
-// They differ from the logged ones if the write's payment id is in use, and a precondition has
-// found that before the statement could (see typed.Write.Expect).
-func Restate(code juno.Code, message string) (juno.Code, string) {
-	if code == juno.CodeConflict {
-		if found := takenID().FindStringSubmatch(message); found != nil {
-			return juno.CodeID, "the id " + found[1] + " is in use"
-		}
+// ChangedID returns the quoted payment id if a refusal says that a precondition on that id has
+// failed.
+func ChangedID(code juno.Code, message string) (quoted string, ok bool) {
+	if code != juno.CodeConflict {
+		return "", false
 	}
-	return code, message
+	found := changedID().FindStringSubmatch(message)
+	if found == nil {
+		return "", false
+	}
+	return found[1], true
 }
 
 // Plain returns the message of a refusal without the parts that mislead the sender of a typed

@@ -3,6 +3,7 @@
 import { Problem } from "./errors.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Key } from "./signatures.ts";
+import type { Write } from "./writes.ts";
 
 /** The result that a command would have now. */
 export interface Trial {
@@ -45,9 +46,9 @@ async function signerNames(gateway: Gateway, keys: readonly Key[]): Promise<stri
   throw new Problem("the gateway names no client that it signs as: open the ledger with a key");
 }
 
-export async function tryCommand(g: Gateway, keys: readonly Key[], text: string): Promise<Trial> {
+export async function tryCommand(g: Gateway, keys: readonly Key[], write: Write): Promise<Trial> {
   const signers = await g.retryRead((gateway) => signerNames(gateway, keys));
-  const { rows } = await g.run(TRIAL_SQL, [text, signers.join(",")]);
+  const { rows } = await g.run(TRIAL_SQL, [write.text, signers.join(",")]);
   // The table has a row for each line.
   const told = ["status", "code", "message", "value"].flatMap((field) => {
     const lines = rows.filter(([what]) => what === field).map(([, item]) => item);
@@ -56,5 +57,6 @@ export async function tryCommand(g: Gateway, keys: readonly Key[], text: string)
   const changes = rows
     .filter(([what]) => what === "change")
     .map(([, item, before, after]) => ({ item, before, after }));
-  return restateRefusal({ ...Object.fromEntries(told), changes });
+  const trial: Trial = { ...Object.fromEntries(told), changes };
+  return "expect" in write.body ? restateRefusal(trial) : trial;
 }

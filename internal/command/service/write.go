@@ -71,7 +71,7 @@ func (c Client) ApplyEach(ctx context.Context, all []api.Command) ([]juno.Outcom
 		return nil, err
 	}
 	outcomes, err := c.Sender.Submit(ctx, b.Texts, juno.Batch, nil)
-	typed.Restate(outcomes)
+	b.Restate(outcomes)
 	return outcomes, cmp.Or(err, typed.Incomplete(outcomes))
 }
 
@@ -112,6 +112,7 @@ func (c Client) DryRun(
 	result := query.TrialResult(rows)
 	trial.Value = result.Value
 	if err == nil && result.Code != "" {
+		typed.Restate(&result, w.Command().Text)
 		err = typed.Refusal(&result)
 	}
 	return trial, err

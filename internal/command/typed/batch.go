@@ -107,7 +107,7 @@ func (b *Batch) Send(
 	if err != nil {
 		return nil, err
 	}
-	Restate(outcomes)
+	b.Restate(outcomes)
 	for i := range outcomes {
 		if outcomes[i].Err != nil {
 			return outcomes, outcomes[i].Err

@@ -1,7 +1,6 @@
 package typed
 
 import (
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"juno"
 	"juno/internal/command"
 	"juno/internal/command/journal"
-	"juno/internal/command/statekey"
 )
 
 // VersionMax is the highest version that a command can expect.
@@ -58,8 +56,8 @@ func (b *bound) form(field string, c *Condition) string {
 // a precondition of the group, and the bounds become one program after its statements.
 //
 // The ledger checks a version before a payment id, so the retry of an applied payment would look
-// like a conflict. A first precondition therefore says that the id is unused, and query.Restate
-// reports its failure as juno.CodeID.
+// like a conflict. A first precondition therefore says that the id is unused, and Restate reports
+// its failure as juno.CodeID.
 func (w Write) Expect(conditions []Condition) Write {
 	if w.err != nil || len(conditions) == 0 {
 		return w
@@ -93,25 +91,6 @@ func (w Write) Expect(conditions []Condition) Write {
 			journal.Statement{Verb: journal.Do, Text: strings.Join(forms, "\n")})
 	}
 	return Write{command: command.Format(group), called: w.called}
-}
-
-// unusedIDs returns the preconditions that hold while the payment ids of statements are unused. It
-// computes the digest of an unused id as the ledger does; docs/FORMATS.md defines it.
-func unusedIDs(statements []journal.Statement) (all []journal.Expectation) {
-	for i := range statements {
-		if id := statements[i].Entry.ID; id != "" {
-			key := statekey.ID.Key(id)
-			content := juno.AppendText([]byte("juno1/key-state"), string(key))
-			digest := journal.DigestOf(juno.AppendText(content, "false"))
-			_, state, _ := key.Expect(hex.EncodeToString(digest[:]))
-			all = append(all, journal.Expectation{Account: id, State: state})
-		}
-	}
-	return all
-}
-
-func expectsID(e journal.Expectation) bool {
-	return strings.HasPrefix(e.State, string(statekey.ID)+":")
 }
 
 // condition checks the fields of a condition, which has the name field.

@@ -138,18 +138,8 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
-	Restate(outcomes)
+	Restate(&outcomes[0].Result, text)
 	return Verdict(outcomes[0])
-}
-
-// Restate corrects the refusals among outcomes for the caller. If the precondition that
-// Write.Expect adds has found a payment id in use, the conflict becomes juno.CodeID; see
-// query.Restate.
-func Restate(outcomes []juno.Outcome) {
-	for i := range outcomes {
-		r := &outcomes[i].Result
-		r.Code, r.Message = query.Restate(r.Code, r.Message)
-	}
 }
 
 // Verdict adds to an outcome an error that is nil only if the command was applied.
@@ -162,8 +152,7 @@ func Verdict(o juno.Outcome) (juno.Outcome, error) {
 
 // Refusal returns the error of a refused command.
 func Refusal(r *juno.Result) *juno.RefusalError {
-	code, message := query.Restate(r.Code, r.Message)
-	return &juno.RefusalError{Code: code, Message: query.WithCaution(code, message)}
+	return &juno.RefusalError{Code: r.Code, Message: query.WithCaution(r.Code, r.Message)}
 }
 
 func checkSize(text string) error {

@@ -7,6 +7,7 @@ from typing import Any, Literal, NotRequired, TypedDict, cast
 
 from .errors import Problem
 from .gateway import Gateway, retry_read
+from .writes import Write
 
 TRIAL_SQL = "SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?"
 # The ledger words these refusals for the group that with_conditions has written.
@@ -59,15 +60,15 @@ def restate_refusal(code: str, message: str) -> dict[str, str]:
     return {"code": code, "message": message}
 
 
-def try_command(gateway: Gateway, keys: Sequence[bytes], text: str) -> Trial:
+def try_command(gateway: Gateway, keys: Sequence[bytes], write: Write) -> Trial:
     signers = retry_read(gateway, lambda: signer_names(gateway, keys))
     trial: dict[str, Any] = {"changes": []}
-    for what, item, before, after in gateway.query(TRIAL_SQL, text, ",".join(signers)):
+    for what, item, before, after in gateway.query(TRIAL_SQL, write.text, ",".join(signers)):
         if what == "change":
             trial["changes"].append(Change(item=item, before=before, after=after))
         elif what in ("status", "code", "message", "value"):
             line = item or ""  # The table has a row for each line, and NULL for an empty one.
             trial[what] = f"{trial[what]}\n{line}" if what in trial else line
-    if "code" in trial and "message" in trial:
+    if "expect" in write.body and "code" in trial and "message" in trial:
         trial |= restate_refusal(trial["code"], trial["message"])
     return cast(Trial, trial)
