@@ -30,7 +30,7 @@ func faulty(wrong int) func(*Digest, *padded, int) {
 
 func TestSelfTestFindsFaults(t *testing.T) {
 	for routine := range 3 { // sumOne, and either half of sumTwo
-		for blocks := range blocksOf(shortMax) + 1 {
+		for blocks := range Blocks(shortMax) + 1 {
 			var wrong [3]int
 			wrong[routine] = blocks
 			got := agrees(faulty(wrong[0]), func(x, y *Digest, a, b *padded, n int) {

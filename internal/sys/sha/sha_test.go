@@ -34,6 +34,27 @@ func TestAgainstStandardLibrary(t *testing.T) {
 	}
 }
 
+// The arrays are full of other bytes, as those of a queue are after longer messages.
+func TestSumInPlace(t *testing.T) {
+	var filled padded
+	_, _ = rand.NewChaCha8([32]byte{}).Read(filled[:]) // never fails
+	for i := range shortMax + 1 {
+		for j := i % 7; j <= shortMax; j += 7 {
+			if Blocks(i) != Blocks(j) {
+				continue
+			}
+			a, b := filled, filled
+			slices.Reverse(b[:])
+			wantA, wantB := sha256.Sum256(a[:i]), sha256.Sum256(b[:j])
+			var gotA, gotB Digest
+			SumInPlace(&gotA, &gotB, &a, &b, i, j)
+			if gotA != wantA || gotB != wantB {
+				t.Fatalf("%d and %d bytes: got %x and %x", i, j, gotA, gotB)
+			}
+		}
+	}
+}
+
 func TestNoAllocations(t *testing.T) {
 	if n := testing.AllocsPerRun(10, func() {
 		var b [1000]byte

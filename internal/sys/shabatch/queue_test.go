@@ -2,6 +2,7 @@ package shabatch
 
 import (
 	"crypto/sha256"
+	"fmt"
 	"math/bits"
 	"math/rand/v2"
 	"slices"
@@ -59,13 +60,17 @@ func TestMerkleRoot(t *testing.T) {
 }
 
 func BenchmarkQueue(b *testing.B) {
-	var q Queue
-	message := make([]byte, 160)
-	for b.Loop() {
-		q.Add(message)
-		if q.Len() == 1024 {
-			q.Truncate(0)
-		}
+	for _, lengths := range [][]int{{160}, {40, 160}} {
+		b.Run(fmt.Sprint(lengths), func(b *testing.B) {
+			var q Queue
+			message := make([]byte, slices.Max(lengths))
+			for b.Loop() {
+				q.Add(message[:lengths[q.Len()&(len(lengths)-1)]])
+				if q.Len() == 1024 {
+					q.Truncate(0)
+				}
+			}
+		})
 	}
 }
 
