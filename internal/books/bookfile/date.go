@@ -69,6 +69,11 @@ func lexDate(cell string) (d dateText, ok bool) {
 		return d, false
 	}
 	s := plain(strings.TrimPrefix(cell, typedMark))
+	// A database's timestamps differ in every row, so their form is tried first.
+	if len(s) > len(time.DateOnly) && s[4] == '-' && s[7] == '-' && !isDigit(s[10]) &&
+		allDigits(s[:4]) && allDigits(s[5:7]) && allDigits(s[8:10]) && isTime(s[10:]) {
+		return fixedDate(dayOf(s[:4], s[5:7], s[8:10])), true
+	}
 	whole, fraction, _ := strings.Cut(strings.Replace(s, ",", ".", 1), ".")
 	if allDigits(whole) && (fraction == "" || allDigits(fraction)) {
 		return lexDigits(whole)

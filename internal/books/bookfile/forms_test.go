@@ -45,6 +45,20 @@ func TestDateForms(t *testing.T) {
 	}
 }
 
+// lexDate has a shortcut for timestamps with hyphens, which the same text with slashes bypasses.
+func TestTimestampsAreReadLikeOtherDates(t *testing.T) {
+	for _, day := range strings.Fields("2026-03-14 2026-02-30 1899-12-31 2026-13-01 2026-3-141") {
+		for rest := range strings.SplitSeq("| 10:00:00.123456+00|T23:30:00-08:00|Z|.|+01:00|5|"+
+			"1 10:00| rent|, 09:05| 10:00;x|T|:10:00|th| 10:00:00,5", "|") {
+			got, gotOK := lexDate(day + rest)
+			want, wantOK := lexDate(strings.ReplaceAll(day, "-", "/") + rest)
+			if got != want || gotOK != wantOK {
+				t.Errorf("%q: got %v, %v, want %v, %v", day+rest, got, gotOK, want, wantOK)
+			}
+		}
+	}
+}
+
 func TestNumberForms(t *testing.T) {
 	for text := range strings.SplitSeq(`-1234.5|-1,234.50|-1.234,5|-1 234,50|−1 234,5|-1'234.50|
 		(1,234.50)|($1,234.50)|$(1,234.50)|-$1,234.50|$-1234.5|1234.50-|1.234,50 S|1,234.50 DR|
