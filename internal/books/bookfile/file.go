@@ -170,11 +170,11 @@ func Open(ctx context.Context, path string, options Options) (*File, error) {
 
 // Read is [Open] for a stream, which it copies to a temporary file.
 func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
-	scratch, err := scratchFile()
+	scratch, err := ScratchFile()
 	if err != nil {
 		return nil, err
 	}
-	defer closeScratch(scratch)
+	defer CloseScratch(scratch)
 	size, err := io.Copy(scratch, io.LimitReader(r, fileBytesMax+1))
 	if err != nil {
 		return nil, err

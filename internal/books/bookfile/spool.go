@@ -101,7 +101,7 @@ func tooLong(line int) error {
 
 func (s *spool) flush() (err error) {
 	if s.file == nil {
-		if s.file, err = scratchFile(); err != nil {
+		if s.file, err = ScratchFile(); err != nil {
 			return err
 		}
 	}
@@ -172,14 +172,14 @@ func number32(s string) int {
 
 // reset empties the spool.
 func (s *spool) reset() error {
-	err := closeScratch(s.file)
+	err := CloseScratch(s.file)
 	*s = spool{ctx: s.ctx}
 	return err
 }
 
-// scratchFile returns a temporary file. Where the system allows it, the file has no name, so that
+// ScratchFile returns a temporary file. Where the system allows it, the file has no name, so that
 // a killed process leaves nothing behind.
-func scratchFile() (*os.File, error) {
+func ScratchFile() (*os.File, error) {
 	file, err := os.CreateTemp("", "juno-import-")
 	if err == nil {
 		_ = os.Remove(file.Name())
@@ -187,7 +187,8 @@ func scratchFile() (*os.File, error) {
 	return file, err
 }
 
-func closeScratch(file *os.File) error {
+// CloseScratch closes and removes a ScratchFile, which may be nil.
+func CloseScratch(file *os.File) error {
 	if file == nil {
 		return nil
 	}

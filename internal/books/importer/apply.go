@@ -156,24 +156,14 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 
 // eachMissing calls add with the command of each missing entry.
 func (p *Plan) eachMissing(add func(text string, entry int) error) error {
-	if p.Known == p.Entries {
+	switch {
+	case p.Known == p.Entries:
 		return nil
+	case p.spool != nil:
+		return p.spool.each(add)
 	}
-	var st journal.Statement
-	var text []byte
-	n := -1
-	return p.file.Each(func(e *bookfile.Entry) error {
-		if n++; p.known[n] {
-			return nil
-		}
-		p.command(e, n, &st)
-		// AppendContent reuses the buffer, but it leaves out the payment id and sorts the postings
-		// of a refund.
-		if st.Entry.ID != "" || st.Verb == journal.Reverse {
-			return add(st.String(), n)
-		}
-		text = st.AppendContent(text[:0])
-		return add(string(text), n)
+	return p.eachMissingEntry(func(n int, _ *bookfile.Entry, st *journal.Statement) error {
+		return add(st.String(), n)
 	})
 }
 

@@ -71,6 +71,7 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 				r.Created++
 			case sent.entries[i] == record:
 				p.parts++
+				p.tookTurn = !outcomes[i].Replayed
 				r.noteID(p.id)
 			// Moves, links, tags and prices are not counted.
 			case sent.entries[i] < 0:

@@ -1,7 +1,9 @@
 package importer
 
 import (
+	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -99,6 +101,86 @@ func TestImportPastTheLimitOfABatch(t *testing.T) {
 	b.wantCells(paid, "70")
 	b.do("transfer(tax->firm, 200 USD)")
 	b.want(file, asWallets, "230 added, 70 known")
+}
+
+// queryCounter counts the queries of an import.
+type queryCounter struct {
+	Ledger
+	queries int
+}
+
+func (c *queryCounter) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	c.queries++
+	return c.Ledger.Query(ctx, q)
+}
+
+// sendInParts makes the ledger refuse batches of more than five entries as too expensive. It calls
+// before with the number of each other batch, from 1.
+func (b *bench) sendInParts(before func(part int)) {
+	part := 0
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		if len(texts) > 1+5 {
+			refused := juno.Result{Status: juno.StatusRefused, Code: juno.CodeBatch}
+			return slices.Repeat([]juno.Outcome{{Result: refused}}, len(texts))
+		}
+		send := b.send
+		b.send, part = nil, part+1
+		before(part)
+		b.send = send
+		return submit(texts)
+	}
+}
+
+func TestPartsFollowEachOtherWithoutQueries(t *testing.T) {
+	b := newFirm(t, 20, 0)
+	b.do(`Open "staff"`)
+	file, o := b.read(payroll(20, ""), asWallets)
+	defer file.Close()
+	ledger := &queryCounter{Ledger: signed{b, o.As}}
+	var queries []int
+	b.sendInParts(func(int) { queries = append(queries, ledger.queries) })
+	plan, err := Check(t.Context(), ledger, file, o.As, o, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := plan.Apply(t.Context(), nil); err != nil || r.Added != 20 {
+		t.Fatalf("%+v, %v", r, err)
+	}
+	if want := slices.Repeat(queries[:1], 4); !slices.Equal(queries, want) {
+		t.Errorf("the queries so far, before each part: %v, want %v", queries, want)
+	}
+}
+
+// References belong to one client, so only the turn keeps the second part from paying twice.
+func TestImportIsOvertakenBetweenParts(t *testing.T) {
+	b := newJointAccount(t, juno.RulesVersion())
+	const first = "1, 2, 3, 4, 5, 6, 7, 8,"
+	b.sendInParts(func(part int) {
+		if part == 2 {
+			b.want(list("memo", first), "as ann", "3 added, 5 known")
+		}
+	})
+	b.want(list("memo", first+" 9, 10,"), "", "7 added, 3 known")
+	b.wantCells(received, "55")
+}
+
+// Two processes that run the same command send the same first part. The slower one must then plan
+// again, and not log a replay of each further part.
+func TestImportDoesNotReplayAnother(t *testing.T) {
+	b := newFirm(t, 20, 0)
+	b.do(`Open "staff"`)
+	parts := 0
+	b.sendInParts(func(part int) {
+		if parts = part; part == 1 {
+			b.sendInParts(func(int) {})
+			b.want(payroll(20, ""), asWallets, "20 added, 0 known")
+		}
+	})
+	b.want(payroll(20, ""), asWallets, "0 added, 20 known")
+	b.wantCells(paid, "20")
+	if parts != 1 {
+		t.Errorf("%d parts were sent, want 1", parts)
+	}
 }
 
 func TestRefusalNamesTheAccountsCell(t *testing.T) {

@@ -267,6 +267,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		c.First = append(c.First, st.String())
 	}
 	c.follow(e, st, nil)
+	c.keepCommand(st, c.Entries-1)
 	if isOrdinary(&st.Entry) {
 		return nil
 	}

@@ -197,17 +197,13 @@ func (c *checker) tryProbes(probes []probe, way int) error {
 
 // extremes returns the successive lowest, or highest, points of a flow.
 func (c *checker) extremes(key flowKey, way int) (steps []extreme, err error) {
-	again, n := &checker{flows: map[flowKey]*flow{}}, -1
-	var st journal.Statement
-	err = c.file.Each(func(e *bookfile.Entry) error {
-		if n++; !c.known[n] {
-			c.command(e, n, &st)
-			again.follow(e, &st, func(f *flow, w int) {
-				if f.flowKey == key && w == way {
-					steps = append(steps, f.far[way])
-				}
-			})
-		}
+	again := &checker{flows: map[flowKey]*flow{}}
+	err = c.eachMissingEntry(func(_ int, e *bookfile.Entry, st *journal.Statement) error {
+		again.follow(e, st, func(f *flow, w int) {
+			if f.flowKey == key && w == way {
+				steps = append(steps, f.far[way])
+			}
+		})
 		return nil
 	})
 	return steps, err

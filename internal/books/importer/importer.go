@@ -169,6 +169,8 @@ type Plan struct {
 	withID []bool
 	// toSuspense has the missing rows that go to suspense against their rules.
 	toSuspense map[int]bool
+	// spool has the commands of the missing entries. If it is nil, they are built from the file.
+	spool *commandSpool
 
 	id, account string // the import's id, and the account of a statement
 	parts       int    // the number of atomic batches applied so far
@@ -181,7 +183,9 @@ type Plan struct {
 	// guards are the preconditions of the first batch, and turn is the turn that it takes.
 	guards []journal.Expectation
 	turn   int
-	lease  int // the next step of the lease; odd while an import holds it
+	// tookTurn says that the last batch was applied, and was no replay of another process's batch.
+	tookTurn bool
+	lease    int // the next step of the lease; odd while an import holds it
 
 	probeNonce string // see leaseProbe
 }
@@ -202,17 +206,24 @@ func Check(
 	if err != nil {
 		return nil, err
 	}
+	if !o.DryRun {
+		c.spool = new(commandSpool)
+	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
 		c.checkRefunds, c.compareBalances, c.planStatements, c.planLinks, c.planMoves,
 		c.planItemized, c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
 		c.checkThirdParty)
 	if err != nil {
+		c.dropSpool()
 		return nil, err
 	}
 	c.noteTransfers()
 	c.reportCategories()
 	c.noteNewAccounts()
-	return c.Plan, c.tryFlows()
+	if err = c.tryFlows(); err != nil {
+		c.dropSpool()
+	}
+	return c.Plan, err
 }
 
 // inTurn runs steps until one fails.

@@ -89,6 +89,7 @@ func (b *bench) run(text, options string) string {
 	var r Result
 	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o, nil)
 	if err == nil {
+		b.wantSpoolAsFile(plan)
 		r, err = plan.Apply(b.t.Context(), nil)
 		if err != nil {
 			err = fmt.Errorf("%s: %w", plan.Written(r), err)

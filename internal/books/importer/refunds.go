@@ -53,7 +53,7 @@ func (c *checker) checkRefunds() error {
 		return err
 	}
 	k := &refundCheck{checker: c, payments: map[string]*refunded{}}
-	err := c.eachMissingEntry(func(_ *bookfile.Entry, st *journal.Statement) error {
+	err := c.eachMissingEntry(func(_ int, _ *bookfile.Entry, st *journal.Statement) error {
 		if id := st.Entry.ReversesID; id != "" {
 			k.payments[strings.Clone(id)] = new(refunded)
 		}
@@ -71,20 +71,6 @@ func (c *checker) checkRefunds() error {
 		return err
 	}
 	return refusal
-}
-
-// eachMissingEntry visits each missing entry with the command that posts it.
-func (c *checker) eachMissingEntry(visit func(*bookfile.Entry, *journal.Statement) error) error {
-	var st journal.Statement
-	n := -1
-	return c.file.Each(func(e *bookfile.Entry) error {
-		n++
-		if c.known[n] {
-			return nil
-		}
-		c.command(e, n, &st)
-		return visit(e, &st)
-	})
 }
 
 // findEarlierPayments handles the payments that are themselves refunds in the ledger. It adds the
@@ -115,7 +101,7 @@ func (k *refundCheck) findEarlierPayments() error {
 }
 
 // add records a missing entry if it is a refund, or a payment that later rows refund.
-func (k *refundCheck) add(e *bookfile.Entry, st *journal.Statement) error {
+func (k *refundCheck) add(_ int, e *bookfile.Entry, st *journal.Statement) error {
 	// A refund of a refund gives its amount back to the first payment, and so on in alternation.
 	part, takes := st.Entry.Postings, true
 	for id := st.Entry.ReversesID; id != ""; id = k.payments[id].reverses {

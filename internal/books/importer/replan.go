@@ -68,6 +68,7 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 
 // attempt applies the plan, unless another import has come first.
 func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
+	defer p.dropSpool() // another attempt has another plan
 	switch {
 	case p.commands() == 0 && !p.restates:
 		return nil

@@ -64,6 +64,20 @@ func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
 	}
 }
 
+// eachMissingEntry visits each missing entry with its number and the command that posts it.
+func (p *Plan) eachMissingEntry(visit func(int, *bookfile.Entry, *journal.Statement) error) error {
+	var st journal.Statement
+	n := -1
+	return p.file.Each(func(e *bookfile.Entry) error {
+		n++
+		if p.known[n] {
+			return nil
+		}
+		p.command(e, n, &st)
+		return visit(n, e, &st)
+	})
+}
+
 // openStatement returns the command that creates an account.
 func (p *Plan) openStatement(name string) journal.Statement {
 	st := journal.Statement{Verb: journal.Open}

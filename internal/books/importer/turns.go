@@ -73,6 +73,11 @@ func (p *Plan) newest(ctx context.Context) *books {
 // checkTurn returns the refusal that the next batch would get if its turn is taken. Checking first
 // keeps the refused batch out of the log.
 func (p *Plan) checkTurn(ctx context.Context) error {
+	// Between two parts of a large file, another import has hardly any time to take the turn. The
+	// query would also leave the ledger idle until it has stored all results of the last part.
+	if p.tookTurn {
+		return nil
+	}
 	// Ignore an error: the ledger checks the turn anyway.
 	if taken, _ := p.isTaken(p.newest(ctx), p.nextTurn()); !taken {
 		return nil

@@ -15,6 +15,9 @@ func (c *Command) String() string { return string(c.appendText(nil, true)) }
 // String returns the canonical text of the statement, which is a command unless it is a Do.
 func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 
+// Append appends the text that String returns.
+func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
+
 // AppendContent appends the content of a group, which its reference identifies: its text without
 // the key, ids, nonces and "expect moves".
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
