@@ -39,6 +39,11 @@ var ErrBehind = errors.New("the archive has later entries")
 // not write. Any other error is a failure to decide, such as the end of ctx.
 func (g *Guard) Admit(ctx context.Context) error {
 	c := g.Check(ctx)
+	// A copy that cannot list the archive takes over without the later entries, so one failed
+	// request must not count as an outage. A resume compares twice anyway, and a promotion refuses.
+	if c.copied && !c.listed && !g.Intent.Has(Prepare|Resume|Promote) {
+		c = g.Check(ctx)
+	}
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err
 	}

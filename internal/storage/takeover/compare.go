@@ -98,6 +98,11 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 			location(address))
 	}
 	c.Err, c.listed = cmp.Or(err, c.Err), err == nil
+	// A listing can fail after it has shown later files, which examine then has not seen. A copy
+	// must not take over without their entries.
+	if err != nil && l.Last() > c.Tip {
+		c.Claimed = max(c.Claimed, l.Last())
+	}
 	for _, p := range slices.Backward(l.Parts[max(0, len(l.Parts)-triesMax):]) {
 		// examine skips the files that begin after the log's next entry, as after a gap. Their
 		// certificates can still prove that the log is behind.

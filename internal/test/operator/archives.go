@@ -227,14 +227,30 @@ func (l *life) wantWhole() {
 	}
 }
 
-// unmount lets the archiver write to the empty mount point of the archive, for a while.
+// lacksEntry is in the refusal of a round whose archive lacks the end of the previous round.
+const lacksEntry = `lacks entry \d+, which was archived before`
+
+// acceptPattern is the remedy that accepts an archive as it is.
+const acceptPattern = `juno archive \S+ --to \S+ --accept-loss`
+
+// unmount gives the archiver the empty mount point of the archive, for a while. A directory that a
+// service has archived must write nothing there. Any other begins the archive again, and warns.
 func (l *life) unmount() {
 	l.archive()
 	n, share, end := l.archiver(), l.newPath("share"), l.archiveEnd()
 	l.check(os.Rename(l.vault, share))
-	l.run("archive", n.path, "--to", l.vault).says("was found empty")
-	l.run("status", n.path).says("was found empty")
+	r, status := l.run("archive", n.path, "--to", l.vault), l.run("status", n.path)
+	if l.isServed(n) {
+		r.exits(1).says(lacksEntry)
+		status.exits(cli.ExitVerify).says(lacksEntry)
+	} else {
+		r.says("was found empty")
+		status.says("was found empty")
+	}
 	l.wantNoDrop(n, end)
+	if written := glob(l.vault, "*/*"); l.isServed(n) && len(written) > 0 {
+		l.Fatalf("the mount point has %v", written)
+	}
 	l.check(os.RemoveAll(l.vault))
 	l.check(os.Rename(share, l.vault))
 	l.wantWhole()
@@ -251,6 +267,10 @@ func (l *life) giveUp() {
 		defer c.stopAll()
 		c.configure(clone.path, "log_kept = archived\narchive = "+c.vault)
 		c.check(c.start(clone))
+		if l.isServed(clone) {
+			r := c.run("archive", clone.path, "--to", c.vault).exits(1).says(lacksEntry)
+			c.follow(r, acceptPattern)
+		}
 		c.must("archive", clone.path, "--to", c.vault).says("entries 1 to .* in neither")
 		c.age()
 		files := c.files("*")
@@ -258,7 +278,7 @@ func (l *life) giveUp() {
 			c.check(os.Remove(f.path))
 		}
 		r := c.run("archive", clone.path, "--to", c.vault).exits(1)
-		c.follow(r, `juno archive \S+ --to \S+ --accept-loss`)
+		c.follow(r, acceptPattern)
 		c.wantLoss(clone, "^$")
 		c.age()
 		c.must("verify", c.vault, "--hash-only").says("lacks entries 1 to")

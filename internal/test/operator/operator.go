@@ -91,6 +91,8 @@ var events = []event{
 	{"every-told", 0, (*life).tellByAll},
 	{"told-running", 0, (*life).tellRunning},
 	{"every-failing-takeover", 0, (*life).everyFailingTakeover},
+	{"every-outage-takeover", 0, (*life).everyOutageTakeover},
+	{"every-failing-write", 0, (*life).everyFailingWrite},
 }
 
 // life is a ledger beside its model.
@@ -116,11 +118,14 @@ type model struct {
 	abandoned []file   // the files of the archive that a promotion has left behind
 	copies    []replica
 	halted    bool
+	// served has the directories that a service has archived with --archive, and their clones.
+	// Their rounds refuse an archive that lacks the end of the previous round.
+	served []string
 }
 
 func (m model) clone() model {
 	m.paid, m.abandoned = slices.Clone(m.paid), slices.Clone(m.abandoned)
-	m.copies = slices.Clone(m.copies)
+	m.copies, m.served = slices.Clone(m.copies), slices.Clone(m.served)
 	return m
 }
 

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"io"
 	"log/slog"
+	"slices"
 	"time"
 
 	"juno/internal/cli"
@@ -27,10 +28,13 @@ func (l *life) startArchiving(n *node) error {
 		return err
 	}
 	l.check(l.start(n))
+	l.served = append(l.served, n.path)
 	var err error
 	n.close, err = flags.Start(n.Ledger, n.close, o, slog.New(slog.NewTextHandler(l.Output(), nil)))
 	return err
 }
+
+func (l *life) isServed(n *node) bool { return slices.Contains(l.served, n.path) }
 
 // payWhileArchiving pays before and after a round of the service, and stops it. The final round
 // must archive everything.

@@ -28,6 +28,9 @@ func (l *life) clone(from string) string {
 	for _, key := range glob(to, "keys/*") {
 		l.check(os.Chmod(key, 0o600))
 	}
+	if slices.Contains(l.served, from) {
+		l.served = append(l.served, to)
+	}
 	return to
 }
 
@@ -163,21 +166,57 @@ func (l *life) everyFailingTakeover() {
 	}
 }
 
+// everyOutageTakeover lets an outage begin at each call of a resume. The archive's newest file
+// begins before the end of the copy's log, so the first listing does not show it.
+func (l *life) everyOutageTakeover() {
+	l.pay()
+	l.pay()
+	backup := l.behindCopy(1)
+	for n := 1; l.tryTakeover(l.clone(backup), n, failsFromThen); {
+		n++
+	}
+}
+
 // tryTakeover resumes a copy while the n-th call to the archive fails, and reports whether there
-// was such a call. Only a copy that has read no file with entries may go on without them.
+// was such a call. The copy may go on without the newest entries only in a lasting outage, and only
+// if no listing before the outage has shown their file.
 func (l *life) tryTakeover(path string, n int, f fault) bool {
 	r, calls := l.runFailing(n, f, "resume", path)
-	opens := func(call string) bool { // a promotion record shows nothing of the newest entries
-		return strings.HasPrefix(call, "open") && !strings.Contains(call, "/promotion-")
-	}
+	answered := calls[:min(len(calls), n-1)]
 	if r.code != 0 {
 		l.must("resume", path)
-	} else if f == failsFromThen && !slices.ContainsFunc(calls, opens) {
+	} else if f == failsFromThen && !slices.ContainsFunc(answered, l.showsNewestFile) {
 		r.says("cannot show whether")
 		return true
 	}
 	l.wantCopy(path, l.paid)
 	return len(calls) == n
+}
+
+// showsNewestFile reports whether a call, such as "list LEDGER/000000000007", lists the folder of
+// the archive's newest file from before that file.
+func (l *life) showsNewestFile(call string) bool {
+	files := l.files("*")
+	newest := files[len(files)-1].path
+	after, lists := strings.CutPrefix(call, "list ")
+	after = filepath.Join(l.vault, after)
+	return lists && filepath.Dir(after) == filepath.Dir(newest) && after < newest
+}
+
+// everyFailingWrite lets each call of a takeover by a write fail once. That must lose no payment.
+func (l *life) everyFailingWrite() {
+	backup := l.behindCopy(1)
+	for n := 1; ; n++ {
+		path := l.clone(backup)
+		r, calls := l.runFailing(n, failsOnce, "shell", path, "--as=bank", "-c", `Open "next"`)
+		if r.code == 0 {
+			l.wantCopy(path, l.paid)
+		}
+		if len(calls) < n {
+			r.exits(0)
+			return
+		}
+	}
 }
 
 // failingScrub requires that a scrub which succeeds has appended all entries of its source.
