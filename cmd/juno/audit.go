@@ -78,7 +78,7 @@ func (a *auditCall) checkFlags() error {
 	if err := checkReader(a.set); err != nil {
 		return err
 	}
-	switch given, o := givenFlags(a.set), &a.options; {
+	switch given, o := cli.GivenFlags(a.set), &a.options; {
 	case a.from == "" && a.after == "" || a.to == "" || a.out == "":
 		return cli.Usagef("want --from DATE or --after FOLDER, --to DATE and -o FOLDER")
 	case given["at"] && o.At == 0:
@@ -107,7 +107,7 @@ func (a *auditCall) readEarlier(ctx context.Context, c cli.Console) error {
 		return fmt.Errorf("--after %w", err)
 	}
 	a.options.After, a.from = earlier, cmp.Or(a.from, earlier.NextDay().String())
-	given := givenFlags(a.set)
+	given := cli.GivenFlags(a.set)
 	if !given["timezone"] {
 		a.zone = earlier.Zone
 	}

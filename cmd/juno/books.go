@@ -27,7 +27,7 @@ func booksFlag(set *flag.FlagSet) *string {
 func checkBooksCall(
 	set *flag.FlagSet, words []string, after string, excluded ...string,
 ) (books bool, _ error) {
-	books = givenFlags(set)["books"]
+	books = cli.GivenFlags(set)["books"]
 	want := len(strings.Fields(after))
 	if !books {
 		want++
@@ -44,7 +44,7 @@ func checkBooksCall(
 
 // refuseWithBooks fails if one of the named flags is given.
 func refuseWithBooks(set *flag.FlagSet, names ...string) error {
-	given := givenFlags(set)
+	given := cli.GivenFlags(set)
 	for _, name := range names {
 		if given[name] {
 			return cli.Usagef("--%s does not go with --books: use it on one book, as ROOT/NAME",

@@ -20,7 +20,8 @@ func explainingBooks(set *flag.FlagSet, action cli.Action) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		err := action(ctx, c, words)
 		noLedger := errors.Is(err, datadir.ErrNoLedger) || errors.Is(err, salvage.ErrKind)
-		if !noLedger || len(words) == 0 || givenFlags(set)["books"] || !bookroot.IsRoot(words[0]) {
+		hasFlag := cli.GivenFlags(set)["books"]
+		if !noLedger || len(words) == 0 || hasFlag || !bookroot.IsRoot(words[0]) {
 			return explainOpenBook(err)
 		}
 		advice := "name one of them, as " + filepath.Join(words[0], "NAME")

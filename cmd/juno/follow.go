@@ -16,7 +16,7 @@ import (
 
 // checkFollow refuses --every without --follow.
 func checkFollow(set *flag.FlagSet, follow bool) error {
-	if givenFlags(set)["every"] && !follow {
+	if cli.GivenFlags(set)["every"] && !follow {
 		return cli.Usagef("--every applies only with --follow")
 	}
 	return nil

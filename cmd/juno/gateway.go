@@ -65,7 +65,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		// An empty address means any free port, as it does for net.Listen.
 		o.HTTP = cmp.Or(o.HTTP, ":0")
 		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
-		given := givenFlags(set)
+		given := cli.GivenFlags(set)
 		if given["books"] {
 			if len(words) > 0 || given["connect"] || given["scratch"] {
 				return cli.Usagef("--books: leave out DIR, --connect and --scratch")

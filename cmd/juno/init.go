@@ -73,7 +73,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 		"with --member: replacing a client's lost key needs the administrators")
 	rules := set.Int("rules", int(juno.RulesVersion()), "the rules `version` to begin with")
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		switch given := givenFlags(set); {
+		switch given := cli.GivenFlags(set); {
 		case *rules < 1 || *rules > int(juno.RulesVersion()):
 			return cli.Usagef("--rules %d: want 1 to %d", *rules, juno.RulesVersion())
 		case len(members) > 0:

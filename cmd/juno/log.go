@@ -57,7 +57,7 @@ func setupLog(set *flag.FlagSet) cli.Action {
 	end.add(set)
 	asJSON := set.Bool("json", false, "print one JSON object per line")
 	return func(_ context.Context, c cli.Console, words []string) error {
-		to, err := end.exclusive(c, givenFlags(set))
+		to, err := end.exclusive(c, cli.GivenFlags(set))
 		if err != nil {
 			return err
 		}

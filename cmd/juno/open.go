@@ -90,7 +90,7 @@ func readerFlag(set *flag.FlagSet) *string {
 // checkReader refuses --as without --connect. It would be ignored, because a directory is read
 // without any client's scope.
 func checkReader(set *flag.FlagSet) error {
-	if givenFlags(set)["as"] && set.Lookup("connect").Value.String() == "" {
+	if cli.GivenFlags(set)["as"] && set.Lookup("connect").Value.String() == "" {
 		return cli.Usagef("--as needs --connect")
 	}
 	return refuseEmpty(set, "as")

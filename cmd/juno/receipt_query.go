@@ -35,7 +35,7 @@ func (f *queryFlags) add(set *flag.FlagSet) {
 
 // wanted reports whether the call is for a query receipt.
 func (f *queryFlags) wanted(set *flag.FlagSet) (bool, error) {
-	given := givenFlags(set)
+	given := cli.GivenFlags(set)
 	for _, name := range []string{"arg", "at", "dialect", "timezone"} {
 		if given[name] && !given["query"] {
 			return false, cli.Usagef("--%s needs --query", name)

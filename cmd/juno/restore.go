@@ -146,7 +146,7 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 
 // restoreWords returns the source and the directory, and refuses flags that exclude each other.
 func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, error) {
-	given := givenFlags(set)
+	given := cli.GivenFlags(set)
 	for _, pair := range [][2]string{
 		{"update", "to"},
 		{"update", "sandbox"},
@@ -205,7 +205,7 @@ func restoreAction(
 		}
 		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)
 		run := func() error { return restoreTo(ctx, c, words[1], *o) }
-		if !givenFlags(set)["connect"] {
+		if !cli.GivenFlags(set)["connect"] {
 			return withDownloads(ctx, c, o.Sources[1:], run)
 		}
 		name := set.Lookup("as").Value.String()

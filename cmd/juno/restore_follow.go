@@ -32,7 +32,7 @@ const takeoverPoll = 200 * time.Millisecond
 
 // checkRestoreFollow refuses the flags and sources with which juno restore cannot follow.
 func checkRestoreFollow(set *flag.FlagSet, update bool, source string, every time.Duration) error {
-	given := givenFlags(set)
+	given := cli.GivenFlags(set)
 	for _, name := range []string{"connect", "from", "partial"} {
 		if given[name] {
 			return cli.Usagef("--follow does not go with --%s: use that in a single update", name)
@@ -60,7 +60,7 @@ func checkRestoreFollow(set *flag.FlagSet, update bool, source string, every tim
 
 // checkSingleRestore refuses the flags that apply only with --follow.
 func checkSingleRestore(set *flag.FlagSet) error {
-	if givenFlags(set)["metrics"] {
+	if cli.GivenFlags(set)["metrics"] {
 		return cli.Usagef("--metrics applies only with --follow")
 	}
 	return checkFollow(set, false)

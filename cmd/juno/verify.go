@@ -89,7 +89,7 @@ func memoryFlag(set *flag.FlagSet) func() int64 {
 	memory := set.Uint64("memory", files.StateBytesDefault>>30,
 		"memory for the replay, in `GiB`; if given, also the largest state in an export")
 	return func() int64 {
-		if !givenFlags(set)["memory"] {
+		if !cli.GivenFlags(set)["memory"] {
 			return 0
 		}
 		// The cap keeps the conversion to bytes from overflowing.

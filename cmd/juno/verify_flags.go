@@ -45,7 +45,7 @@ var verifyFlagKinds = map[string][]pathKind{
 
 // checkFlags refuses flags that do not apply to a kind of path, or that contradict each other.
 func (v *verifyCall) checkFlags(c cli.Console, kind pathKind, path string) (err error) {
-	given := givenFlags(v.set)
+	given := cli.GivenFlags(v.set)
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if kinds := verifyFlagKinds[name]; !slices.Contains(kinds, kind) {
 			names := make([]string, len(kinds))
@@ -76,17 +76,10 @@ func (v *verifyCall) comparesState() bool {
 	return v.state && v.replay && !v.hashOnly && v.from <= 1 && v.to == 0
 }
 
-// givenFlags returns the names of the flags on the command line.
-func givenFlags(set *flag.FlagSet) map[string]bool {
-	given := map[string]bool{}
-	set.Visit(func(f *flag.Flag) { given[f.Name] = true })
-	return given
-}
-
 // refuseEmpty refuses flags with an empty value, as an unset shell variable gives: the check that
 // they ask for would not run.
 func refuseEmpty(set *flag.FlagSet, names ...string) error {
-	given := givenFlags(set)
+	given := cli.GivenFlags(set)
 	for _, name := range names {
 		if given[name] && set.Lookup(name).Value.String() == "" {
 			return cli.Usagef("--%s is empty: give a value, or leave the flag out", name)

@@ -149,3 +149,10 @@ func (v *Verb) checkWords(words []string) error {
 	}
 	return Usagef("want %s, got %s", want, got)
 }
+
+// GivenFlags returns the names of the flags on the command line.
+func GivenFlags(set *flag.FlagSet) map[string]bool {
+	given := map[string]bool{}
+	set.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	return given
+}

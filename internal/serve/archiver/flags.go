@@ -49,9 +49,7 @@ func (f *Flags) Check() (err error) {
 	if f == nil {
 		return nil
 	}
-	given := map[string]bool{}
-	f.set.Visit(func(flag *flag.Flag) { given[flag.Name] = true })
-	switch {
+	switch given := cli.GivenFlags(f.set); {
 	case !given["archive"] && given["archive-every"]:
 		return cli.Usagef("--archive-every applies only with --archive")
 	case !given["archive"]:
