@@ -198,7 +198,8 @@ func (o *Options) existing(ctx context.Context, p *Part) error {
 		}
 		return err
 	}
-	return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)
+	return fmt.Errorf("%w; once the ledger has more entries, a round archives them all under "+
+		"another name", err)
 }
 
 // boundedWriter fails once it is given more bytes than are left.

@@ -69,6 +69,9 @@ func TestOperatorEvents(t *testing.T) {
 		"lost-rotation failover":            operator.OneNode,
 		"halt halt":                         operator.OneNode,
 		"lost-first-file lost-log":          operator.OneNode,
+		"age promote new-archive refill":    operator.Embedded,
+		"age services new-archive promote":  operator.OneNode,
+		"age forked-cluster":                operator.FourNodes,
 		"forged-halt halt":                  operator.FourNodes,
 	} {
 		live(t, plan, *operatorSeed, where, strings.Fields(plan))

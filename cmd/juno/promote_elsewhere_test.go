@@ -90,3 +90,40 @@ func TestRefusedRoundStillFences(t *testing.T) {
 	s.run(strings.Fields(s.fails(3, `promote west`, "status", "west"))...)
 	s.wantOnlyWest()
 }
+
+// TestOlderCopyWithAbandonedEntriesIsFilled uses a copy of the archive from before a promotion with
+// --abandon, which cannot be told from the real archive after a promotion against a stale copy.
+func TestOlderCopyWithAbandonedEntriesIsFilled(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	serve := func(dir, payment string) {
+		gateway := s.serve("gateway", dir, "--archive", "vault", "--archive-every", "1h")
+		gateway.mustPay(t, payment)
+		s.must(gateway.Stop())
+	}
+	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
+	s.run("restore", "vault", "west", "--update", "--keys", "east")
+	serve("east", "abandoned")
+	s.must(os.CopyFS(s.path("older"), os.DirFS(s.path("vault"))))
+	s.run("promote", "west", "--abandon")
+	serve("west", "kept")
+
+	s.must(os.Rename(s.path("vault"), s.path("share")))
+	s.must(os.Rename(s.path("older"), s.path("vault")))
+	s.fails(3, "lacks entry", "status", "west")
+	s.run("archive", "west", "--to", "vault")
+	s.wantOnlyWest()
+	s.run("verify", "vault")
+	s.run("restore", "vault", "first", "--writer", "first")
+	s.wantPayments("first", []string{"abandoned"})
+
+	// The first archive has now become the older copy, and no round may succeed there unasked.
+	serve("west", "later")
+	s.must(os.Rename(s.path("vault"), s.path("older")))
+	s.must(os.Rename(s.path("share"), s.path("vault")))
+	const accept = `archive west --to \S+ --accept-loss`
+	s.run(strings.Fields(s.fails(1, accept, "archive", "west", "--to", "vault"))...)
+	s.run("restore", "vault", "again")
+	s.wantPayments("again", []string{"kept", "later"})
+}

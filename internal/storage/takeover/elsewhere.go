@@ -2,6 +2,7 @@ package takeover
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"juno/internal/storage/archivefile"
@@ -35,9 +36,15 @@ func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
 		return false, err
 	}
 	abandoned, err := t.Abandoned(ctx, r.Store)
-	return slices.ContainsFunc(abandoned, func(a archivefile.Abandoned) bool {
+	proceed = slices.ContainsFunc(abandoned, func(a archivefile.Abandoned) bool {
 		return a.First > c.timeline.Record.BranchPoint()
-	}), err
+	})
+	if proceed {
+		// A copy from before a promotion that has abandoned entries looks the same.
+		r.Note(fmt.Sprintf("%s lacked the timeline of %s, which is archived there again. Make "+
+			"sure that the standbys read this location", c.archive, g.Dir))
+	}
+	return proceed, err
 }
 
 // LacksOwnTimeline reports whether the archive has files of the ledger, but none of the timeline

@@ -1,7 +1,6 @@
 package takeover
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 )
@@ -20,13 +19,15 @@ func (c *Comparison) promote(dir string) string {
 func (c *Comparison) abandon() string { return c.promote(c.dir) + " --abandon" }
 
 // keep is the remedy that keeps the directory's history and gives up the archive's. A cluster has
-// no timelines, so it needs a new archive instead.
+// no timelines, so it needs a new archive instead. The restore fetches the entries that a shortened
+// log has dropped, with which the new archive then begins.
 func (c *Comparison) keep() string {
 	if c.alone {
 		return "stop both directories and run: " + c.abandon()
 	}
-	return fmt.Sprintf("copy the archive's files that end before entry %d to a new location, "+
-		"set archive to that and restart", cmp.Or(c.Fork, c.Tip+1))
+	return fmt.Sprintf("stop the nodes, and begin a new archive in an empty location: juno "+
+		"restore %s COPY && juno archive COPY --to NEWARCHIVE. Then name that archive in the "+
+		"settings and flags of every node, and start the nodes", c.dir)
 }
 
 // switchOver is the remedy that makes a directory the primary, after commands that prepare it. It

@@ -101,6 +101,6 @@ func (l *listing) gap(index, last juno.Index) error {
 	if next != nil {
 		last = next.From - 1
 	}
-	return fmt.Errorf("it lacks entries %d to %d: run juno archive beside a node that has them; "+
-		"from a backup, archive to an empty folder and copy its files here", index, last)
+	return fmt.Errorf("it lacks entries %d to %d: run juno archive on a node or a backup that has "+
+		"them", index, last)
 }

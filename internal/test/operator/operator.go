@@ -87,6 +87,9 @@ var events = []event{
 	{"services", single, (*life).switchOverServices},
 	{"served-copy", single, (*life).serveCopy},
 	{"abandoned-follower", single, (*life).followAbandoned},
+	{"new-archive", single, (*life).leaveArchive},
+	{"forked-cluster", FourNodes, (*life).forkCluster},
+	{"refill", single, (*life).refillFromBackup},
 	{"lost-first-file", 0, (*life).loseFirstFile},
 	{"every-told", 0, (*life).tellByAll},
 	{"told-running", 0, (*life).tellRunning},
@@ -248,6 +251,12 @@ func (l *life) stop(n *node) {
 	if n.Ledger != nil {
 		n.Ledger = nil
 		l.check(n.close())
+	}
+}
+
+func (l *life) startAll() {
+	for _, n := range l.nodes {
+		l.check(l.start(n))
 	}
 }
 

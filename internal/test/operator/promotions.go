@@ -292,16 +292,18 @@ func (l *life) archiveStray() {
 	})
 }
 
+// forgedRecord is the name of a promotion record that outranks all real ones.
+const forgedRecord = "promotion-999-9-0123456789abcdef-resumed"
+
 // forgeRecord stores a promotion record that nobody has signed. It must stop no primary.
 func (l *life) forgeRecord() {
 	l.archive()
 	standby := l.behindCopy(0)
-	const name = "promotion-999-9-0123456789abcdef-resumed"
-	path := filepath.Join(filepath.Dir(l.files("*")[0].path), name)
+	path := filepath.Join(filepath.Dir(l.files("*")[0].path), forgedRecord)
 	l.check(os.WriteFile(path, []byte("forged"), 0o600))
 	l.restart()
 	l.pay()
-	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(name)
+	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(forgedRecord)
 	l.run("restore", l.vault, l.newPath("refused")).exits(cli.ExitVerify).says("--partial")
 	l.must("restore", l.vault, l.newPath("partial"), "--partial")
 	l.run("promote", standby).exits(1).says("--force")
