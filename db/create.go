@@ -81,8 +81,8 @@ func create(
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
-		// Balances go into their history, references and pending entries into sorted files, and all
-		// other elements into badger.
+		// Balances go into their history, the elements of a store.FileSet into its sorted file, and
+		// all other elements into badger.
 		switch f, filed := store.FileSetOf(e.Key); {
 		case store.IsBalance(e.Key):
 			err = balances.Add(history.Change{Key: e.Key, Index: at, Value: e.Value})

@@ -19,10 +19,10 @@
 // the oldest index whose state is stored: 0, or the index of an imported snapshot.
 //
 // Package internal/store keeps every version of every element, and documents the format. It uses
-// the key-value store badger, and sorted files for references and pending entries. Package
-// internal/views makes the rows of SQL from the store and the log. Long scans read column blocks,
-// which are files with the transfers and postings of a range of entries (columns.go). Package
-// internal/compare compares a store with a replay.
+// the key-value store badger, and sorted files for references, pending entries, daily sums and the
+// index of tags. Package internal/views makes the rows of SQL from the store and the log. Long
+// scans read column blocks, which are files with the transfers and postings of a range of entries
+// (columns.go). Package internal/compare compares a store with a replay.
 //
 // Applying an entry and projecting it are separate steps. [Ledger.Apply] executes entries in memory
 // and returns their results. One goroutine, the projector, writes their effects to the store

@@ -264,12 +264,23 @@ func TestFirstReferenceRaisesTheVersion(t *testing.T) {
 // in badger, as the versions before 6 do.
 func makeOldReferences(t *testing.T, l *Ledger, version byte, records []store.Record) {
 	t.Helper()
-	replaceFiles(t, l, referenceFiles, store.KeyReferences, version, records)
+	replaceFiles(t, l, version, records, store.References)
 }
 
-// replaceFiles closes a ledger, and replaces sorted files and their record by records in badger.
+// fileSets has the suffix of each set's files, and the key of the record that accounts for them.
+var fileSets = [store.FileSets]struct {
+	suffix string
+	record []byte
+}{
+	store.References: {references.Suffix, store.KeyReferences},
+	store.Pending:    {references.PendingSuffix, store.KeyPending},
+	store.Books:      {references.BooksSuffix, store.KeyBooks},
+	store.Tags:       {references.TagsSuffix, store.KeyTagFiles},
+}
+
+// replaceFiles closes a ledger, and replaces some sets of sorted files by records in badger.
 func replaceFiles(
-	t *testing.T, l *Ledger, pattern string, key []byte, version byte, records []store.Record,
+	t *testing.T, l *Ledger, version byte, records []store.Record, sets ...store.FileSet,
 ) {
 	t.Helper()
 	id, err := l.store.Identity()
@@ -282,11 +293,15 @@ func replaceFiles(
 	}
 	id.Version = version
 	identity := store.RecordAt(store.KeyIdentity, store.AppendIdentity(nil, id), 0)
-	err = errors.Join(s.DropPrefixes(store.KeyIdentity, key),
-		s.Write(append(slices.Clone(records), identity)), s.Close())
-	for _, name := range baseNames(s.Dir(), pattern) {
-		err = errors.Join(err, os.Remove(filepath.Join(s.Dir(), name)))
+	dropped := [][]byte{store.KeyIdentity}
+	for _, f := range sets {
+		dropped = append(dropped, fileSets[f].record)
+		for _, name := range baseNames(s.Dir(), "*"+fileSets[f].suffix) {
+			err = errors.Join(err, os.Remove(filepath.Join(s.Dir(), name)))
+		}
 	}
+	err = errors.Join(err, s.DropPrefixes(dropped...),
+		s.Write(append(slices.Clone(records), identity)), s.Close())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,8 +22,9 @@ import (
 // wrongMark begins a line with which the process reports a wrong result.
 const wrongMark = "WRONG:"
 
-// paymentsAndHolds fills both sets of sorted files. Of three holds, one is captured, one is voided,
-// and one is tagged and stays open. That happens a sync point later, so it reads a file.
+// paymentsAndHolds fills all sets of sorted files. Of three holds, one is captured, one is voided,
+// and one is tagged and stays open. That happens a sync point later, so it reads a file. Between
+// the holds are backdated entries with a tag.
 func paymentsAndHolds() *payments {
 	const every, later = 10, 255 // in payments
 	w := newBookWriter()
@@ -37,6 +38,9 @@ func paymentsAndHolds() *payments {
 				`debit "bank" 1 USD, credit "shop" 1 USD`, i)
 		case hold >= 0 && hold%every == 0:
 			return fmt.Sprintf(sequels[hold%len(sequels)], hold)
+		case i%every == 1:
+			return fmt.Sprintf(`; Post date 2020-02-%02d tag "order" "%d" `+
+				`debit "bank" 1 USD, credit "shop" 1 USD`, 1+i%28, i)
 		}
 		return ""
 	})
@@ -106,8 +110,8 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	return CopyTables(dir, dir+copySuffix)
 }
 
-// mergeSortedFiles makes both sets merge, however many entries fill a table. Each sync point adds a
-// file to each set, and all but the first are of similar size.
+// mergeSortedFiles makes the sets of elements merge, however many entries fill a table. Each sync
+// point adds a file to each of them, and all but the first are of similar size.
 func mergeSortedFiles(t *testing.T, l *Ledger) error {
 	const syncPoints, entries = 6, 20 // so many entries have one new hold
 	for range syncPoints {
@@ -152,10 +156,11 @@ func faultScenario(t *testing.T) *sysfault.Scenario {
 	return &sysfault.Scenario{Test: "TestFaultyProcess", Fixture: crashed, Check: check}
 }
 
-// finalState is the state hash of a ledger, and every change of its pending entries.
+// finalState is the state hash of a ledger, and every change of its pending entries, its daily sums
+// and its index of tags.
 type finalState struct {
 	hash    juno.Hash
-	pending []store.Record
+	changes []store.Record
 }
 
 // finish applies the rest of the log, which ends with retries.
@@ -167,7 +172,7 @@ func (p *payments) finish(t *testing.T, l *Ledger) finalState {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return finalState{hash, changesUnder(t, l, pendingKindPrefix)}
+	return finalState{hash, append(changesUnder(t, l, pendingKindPrefix), booksAndTags(t, l)...)}
 }
 
 // checkRestart requires that a store is either refused or whole.
@@ -187,9 +192,9 @@ func (p *payments) checkRestart(t *testing.T, dir string, want finalState) {
 	if got.hash != want.hash {
 		t.Errorf("the state hash is %s, want %s", got.hash.Short(), want.hash.Short())
 	}
-	if !reflect.DeepEqual(got.pending, want.pending) {
-		t.Errorf("%d changes of holds differ from the %d without a fault", len(got.pending),
-			len(want.pending))
+	if !reflect.DeepEqual(got.changes, want.changes) {
+		t.Errorf("%d changes differ from the %d without a fault", len(got.changes),
+			len(want.changes))
 	}
 	results, err := l.store.Results(p.first, p.retried)
 	maps.DeleteFunc(results, func(_ juno.Index, r juno.Result) bool {
@@ -236,6 +241,12 @@ func TestFaultMatrix(t *testing.T) {
 		{Phase: "flush", Call: "fsync", File: "#-#.pen.tmp"},
 		{Phase: "flush", Call: "rename", File: "#-#.pen.tmp"},
 		{Phase: "flush", Call: "unlink", File: "#-#.pen"},
+		{Phase: "start", Call: "open", File: "#-#.day"},
+		{Phase: "flush", Call: "write", File: "#-#.day.tmp"},
+		{Phase: "flush", Call: "rename", File: "#-#.day.tmp"},
+		{Phase: "flush", Call: "unlink", File: "#-#.day"},
+		{Phase: "flush", Call: "write", File: "#-#.tag.tmp"},
+		{Phase: "flush", Call: "rename", File: "#-#.tag.tmp"},
 		{Phase: "compaction", Call: "open", File: "#.sst"},
 		{Phase: "compaction", Call: "truncate", File: "#.sst"},
 		{Phase: "compaction", Call: "mmap", File: "#.sst"},
@@ -250,34 +261,57 @@ func TestFaultMatrix(t *testing.T) {
 }
 
 // TestFaultyMigration opens a store of release 64830f6, which moves its pending entries.
-func TestFaultyMigration(t *testing.T) {
+func TestFaultyMigration(t *testing.T) { migrateFaulty(t, logOfHolds) }
+
+// TestFaultyMigrationOfBooks opens a store of release dc40885, which moves its daily sums and tags.
+func TestFaultyMigrationOfBooks(t *testing.T) { migrateFaulty(t, logOfBooks) }
+
+func migrateFaulty(t *testing.T, log func() *writer) {
 	dir, err := sysfault.Attach()
 	if err != nil {
 		t.Fatal(err)
 	}
 	if dir == "" {
-		t.Skip("is run by TestFaultMatrixOfMigration")
+		t.Skip("is run by checkFaultyMigration")
 	}
 	// The store stays open, since TestFaultMatrix has the calls that close it.
 	sysfault.Phase("migration")
-	if _, err := Open(logOfHolds().options(dir)); err != nil {
+	if _, err := Open(log().options(dir)); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// The next start finishes a migration that was killed, could not write its sorted file, or said to
-// start again. Only another failure may need a rebuild, which loses history with a shortened log.
 func TestFaultMatrixOfMigration(t *testing.T) {
 	testenv.Long(t)
 	w := logOfHolds()
 	old, want := oldPendingStore(t, w)
+	check := func(t *testing.T, dir string) { checkMigratedPending(t, w, dir, want) }
 	s := sysfault.Scenario{Test: "TestFaultyMigration", Fixture: old, Kills: true}
+	checkFaultyMigration(t, s, w, check, references.PendingSuffix)
+}
+
+func TestFaultMatrixOfBooksMigration(t *testing.T) {
+	testenv.Long(t)
+	w := logOfBooks()
+	old, want := oldBooksStore(t, w)
+	check := func(t *testing.T, dir string) { checkMigratedBooks(t, w, dir, want) }
+	s := sysfault.Scenario{Test: "TestFaultyMigrationOfBooks", Fixture: old, Kills: true}
+	checkFaultyMigration(t, s, w, check, references.BooksSuffix, references.TagsSuffix)
+}
+
+// checkFaultyMigration fails each call of a migration that writes sorted files with some suffixes.
+// The next start finishes a migration that was killed, could not write its sorted file, or said to
+// start again. Only another failure may need a rebuild, which loses history with a shortened log.
+func checkFaultyMigration(
+	t *testing.T, s sysfault.Scenario, w *writer, checkMigrated func(t *testing.T, dir string),
+	suffixes ...string,
+) {
 	s.Check = func(t *testing.T, dir string, o *sysfault.Outcome) {
 		if o.Kill && o.Injected && o.Err == nil {
 			t.Error("the process was not killed")
 		}
 		resumes := !o.Injected || o.Kill || strings.Contains(o.Output, "start again") ||
-			strings.Contains(o.File, references.PendingSuffix) && !o.Lasting
+			references.IsRun(strings.TrimSuffix(o.File, ".tmp")) && !o.Lasting
 		if !resumes {
 			l, err := Open(w.options(dir))
 			if errors.Is(err, ErrDamaged) {
@@ -290,13 +324,15 @@ func TestFaultMatrixOfMigration(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		checkMigratedPending(t, w, dir, want)
+		checkMigrated(t, dir)
 	}
 	reached := s.Matrix(t)
 	for _, call := range []string{"open", "write", "fsync", "rename"} {
-		place := sysfault.Place{Phase: "migration", Call: call, File: "#-#.pen.tmp"}
-		if !reached[place] {
-			t.Errorf("no call failed at %v", place)
+		for _, suffix := range suffixes {
+			place := sysfault.Place{Phase: "migration", Call: call, File: "#-#" + suffix + ".tmp"}
+			if !reached[place] {
+				t.Errorf("no call failed at %v", place)
+			}
 		}
 	}
 }

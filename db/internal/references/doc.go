@@ -1,8 +1,9 @@
 // Package references keeps every change of every reference, in sorted files that are written once.
 // A reference is the unique name that a client gives to a journal entry. Nearly every command with
 // a reference checks that it is unused, and then adds it for ever, so lookups of absent keys must
-// be cheap. A ledger's store keeps its pending entries in a second [Set], whose files end with
-// .pen. Read set.go first, then lookup.go.
+// be cheap. A ledger's store has three more instances of [Set], whose files have other suffixes:
+// for pending entries, for daily sums, and for the index of tags. Read set.go first, then
+// lookup.go.
 //
 // # Concepts
 //

@@ -16,9 +16,10 @@
 // element that entry i changed has version i+1, because badger cannot read version 0 back. No
 // version is ever removed, so the state at index i is what the store shows at version i+1.
 //
-// Two kinds of elements are stored differently. Balances change with every transfer, so package
-// history packs their changes into pages. References and pending entries are in sorted files beside
-// badger's files, which package references maintains.
+// Some elements are stored differently. Balances change with every transfer, so package history
+// packs their changes into pages. References, pending entries and the elements of the books (daily
+// sums, prices, assertions and a few settings) are in sorted files beside badger's files, which
+// package references maintains. So is the index of tags. See [FileSet].
 //
 // Two more forms keep badger's tables small. Once an element has been overwritten often, its
 // changes are spilled: each gets a key of its own (spill.go). A long value is cut into chunks
@@ -65,7 +66,8 @@
 //	E                as F, for the files of pending entries
 //	F                how far the files of references reach, at sync points (references.go)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
-//	                 labels of transfers have the empty key; a Tag's key follows the byte 1
+//	                 labels of transfers have the empty key; a Tag's key follows the byte 1; these
+//	                 records are in sorted files, and in badger only before version 9
 //	H key index      a change of an element that is overwritten often (spill.go)
 //	H 0 a h(8) index the entry may have changed the existing account whose name has the hash h
 //	H 0 c index      the entry is a command with cosigners
@@ -75,6 +77,8 @@
 //	H 0 p h(8) index reference 0 client: the entry placed that pending entry, with that account
 //	H 0 r index      a journal entry or the group of that entry was reversed
 //	I                A, D and G are complete, at sync points
+//	J                as F, for the files of the books
+//	K                as F, for the files of the index of tags
 //	L                lanes of the state hash, at sync points
 //	M                version (1; see identity.go), cluster (32), base position (40); written
 //	                 when the whole base is durable

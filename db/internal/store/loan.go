@@ -118,7 +118,7 @@ func (l *Loan) findPoint(set *borrowedSet) (err error) {
 		return err
 	}
 	// A store that is being migrated cannot be borrowed, because a migration does remove records.
-	for _, prefix := range migratedPrefixes() {
+	for _, prefix := range append(migratedElements(), fileSets[Tags].prefix) {
 		old, err := set.first(place{key: prefix, version: math.MaxUint64}, placeAfter(prefix))
 		if err != nil || old != nil {
 			return errors.Join(err, errOldFormat)

@@ -32,8 +32,9 @@ func (s *Store) ElementBytes() (sum int64) {
 			sum += t.size
 		}
 	}
-	referenceBytes, _ := s.StoredFiles()
-	return sum + balanceBytes*int64(s.Balances.Keys()) + referenceBytes
+	fileBytes, _ := s.StoredFiles()
+	tagBytes, _ := s.files[Tags].Stored() // the index of tags has no elements
+	return sum + balanceBytes*int64(s.Balances.Keys()) + fileBytes - tagBytes
 }
 
 // StoredFiles returns the size of the sorted files, and the last entry that they cover.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"hash/maphash"
 	"math"
@@ -45,8 +46,9 @@ const (
 // times.
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
-	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
-		journal.PendingKind, journal.ReferenceKind: // in stores before the versions 7 and 6
+	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow,
+		// Badger has the next three kinds only in stores before the versions 9, 7 and 6.
+		journal.BooksKind, journal.PendingKind, journal.ReferenceKind:
 		return true
 	}
 	return false
@@ -63,6 +65,29 @@ func appendSpillPrefix(b, key []byte) []byte { return juno.AppendBytes(append(b,
 // AppendSpillKey appends the key of a spilled change.
 func AppendSpillKey(b, key []byte, index juno.Index) []byte {
 	return juno.AppendU64(appendSpillPrefix(b, key), ^uint64(index))
+}
+
+// spillPrefixes returns prefixes that cover exactly the spilled changes of the elements in sorted
+// files. The key of such a change has the length of the element's key before its kind, so there is
+// one prefix for each length and kind that badger has.
+func (s *Store) spillPrefixes() (all [][]byte, err error) {
+	w := s.NewRecordWalk([]byte{spaceSpill}, ^juno.Index(0)-1)
+	defer w.Close()
+	// The keys with the length 0 belong to the secondary indexes.
+	more, err := w.Seek([]byte{spaceSpill, 1})
+	for more && err == nil {
+		_, n := binary.Uvarint(w.Key[1:])
+		if n <= 0 || 1+n >= len(w.Key) || w.Key[1+n] >= spaceElementsEnd {
+			return nil, s.Damaged(fmt.Errorf("spilled change %.80q", w.Key))
+		}
+		prefix := bytes.Clone(w.Key[:1+n+1])
+		if _, filed := FileSetOf(prefix[1+n:]); filed {
+			all = append(all, bytes.Clone(prefix))
+		}
+		prefix[1+n]++
+		more, err = w.Seek(prefix)
+	}
+	return all, err
 }
 
 // Spiller decides where the changes of elements other than balances are written.

@@ -104,11 +104,29 @@ func writeAged(b *testing.B, payments int) string {
 	return dir
 }
 
+// previousCopy returns a copy of the folder of writeAged for the previous program, which refuses
+// the current format of state/. It builds its own by a restore, which adds no entry to the log.
+func previousCopy(b *testing.B, dir string) string {
+	copied := dir + "/previous"
+	if _, missing := os.Stat(copied); missing == nil {
+		return copied
+	}
+	must(b, os.Mkdir(copied, 0o700))
+	for _, name := range []string{"/books", "/yesterday"} {
+		restored := b.TempDir() + name
+		seconds(b, "cp", "-a", dir+name, copied+name)
+		must(b, os.RemoveAll(copied+name+"/state"))
+		seconds(b, *previous, "restore", copied+name, restored)
+		must(b, os.Rename(restored+"/state", copied+name+"/state"))
+	}
+	return copied
+}
+
 // measure runs the programs in turns.
 func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
-	programs := map[string]string{"juno": ownProgram(b)}
+	programs, dirs := map[string]string{"juno": ownProgram(b)}, map[string]string{"juno": dir}
 	if *previous != "" && !c.unreleased {
-		programs["previous"] = *previous
+		programs["previous"], dirs["previous"] = *previous, previousCopy(b, dir)
 	}
 	sides, work := slices.Sorted(maps.Keys(programs)), b.TempDir()+"/"
 	defer os.RemoveAll(work)
@@ -116,12 +134,12 @@ func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
 		for _, side := range sides {
 			must(b, os.RemoveAll(work+"out"))
 			if c.prepare != "" && round == 0 {
-				seconds(b, programs[side], choreWords(c.prepare, dir, work+side)...)
+				seconds(b, programs[side], choreWords(c.prepare, dirs[side], work+side)...)
 			}
 			if c.prepare != "" {
 				seconds(b, "cp", "-a", work+side, work+"out")
 			}
-			cpu, bytes := usageOf(b, programs[side], choreWords(c.run, dir, work+"out"))
+			cpu, bytes := usageOf(b, programs[side], choreWords(c.run, dirs[side], work+"out"))
 			fmt.Printf("%-10s %-8s %8.2f s %10.3f MB\n", c.name, side, cpu, bytes/1e6)
 			results.Add(side+"/"+c.name, "s", cpu)
 			results.Add(side+"/"+c.name+"/written", "bytes", bytes)

@@ -176,6 +176,8 @@ var portURL = regexp.MustCompile(`postgres(ql)?://[^\s,]+`)
 func startProgram(t *testing.T, program, dir string) func(text string, writing bool) outcome {
 	own := filepath.Join(t.TempDir(), "books")
 	check(t, exec.CommandContext(t.Context(), "cp", "-a", dir, own).Run())
+	// A release may refuse the current format of the store, so each program builds its own.
+	check(t, os.RemoveAll(filepath.Join(own, "state")))
 	server := exec.CommandContext(t.Context(), program, "gateway", own, "--sign-as", "operator",
 		"--listen", "127.0.0.1:0", "--pg", "127.0.0.1:0")
 	output, err := server.StdoutPipe()

@@ -43,7 +43,7 @@ func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 		}
 		if *withReleases && releasedRules[r] >= 3 && releasedRules[r] < juno.RulesVersion() {
 			pay := append([]string{"shell", "-c", "transfer(alice->bob, 1 USD)"}, at...)
-			r.program(t).refuses(t, "version 8, this program knows 1 to", pay...)
+			r.program(t).refuses(t, "/state has version", pay...)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			r.program(t).refuses(t, "this program knows", pay...)
 			if got := fmt.Sprint(now.shell(t, at, old)); got != before {
