@@ -11,7 +11,7 @@ import (
 )
 
 // This file decodes the entries of a batch with a tokenizer, because package json takes longer to
-// decode an entry than the ledger takes to execute it. It words no refusal. An entry
+// decode an entry than the ledger takes to execute it (ADR 0147). It words no refusal. An entry
 // that it does not accept is decoded again by decodeEntry, so a batch has the same messages as the
 // routes for single writes.
 
