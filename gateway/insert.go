@@ -205,6 +205,7 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 	}
 	defer rows.Close()
 	size := 0
+	var growing transaction.Growing
 	for row, more := rows.Next(); more; row, more = rows.Next() {
 		if err := write.Add(row); err != nil {
 			return bad(fmt.Sprintf("Row %d: %v", len(write.Texts)+1, err), nothingWritten)
@@ -216,7 +217,7 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 		if err := s.place.grow(size); err != nil {
 			return err
 		}
-		if err := s.place.reserve(transaction.RowsMemory(write, size)); err != nil {
+		if err := s.place.reserve(growing.WholeMemory(write)); err != nil {
 			return err
 		}
 	}

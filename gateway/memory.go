@@ -74,7 +74,7 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 		}
 	})
 	m := &requestMemory{ReadCloser: r.Body, ctx: ctx, factor: parsedFactor}
-	m.body.Holder, m.commands.Holder = h, h
+	m.body.Holder, m.commands.Holder, m.commands.MayExceed = h, h, true
 	// A write is only buffered at first. serveWrite reserves the memory for parsing it after
 	// admission.
 	if route.role == RoleSubmit {

@@ -77,13 +77,14 @@ func (s *session) copyIn(p *portal) error {
 	} else if err != nil {
 		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
 	}
+	s.memory.message.Set(0) // the data is garbage now
 	r, err := s.submit(w, false, false)
 	if err != nil {
 		return err
 	}
-	if applied := r.Applied(); applied < len(r.Rows) {
+	if applied := r.Applied(); applied < r.Len() {
 		s.notice("WARNING", "23000", fmt.Sprintf("COPY is incomplete: %d of %d rows were refused",
-			len(r.Rows)-applied, len(r.Rows)), "The other rows stay in the ledger. After BEGIN, "+
+			r.Len()-applied, r.Len()), "The other rows stay in the ledger. After BEGIN, "+
 			"or with juno.transactions = strict, COPY applies all rows or none.")
 	}
 	s.complete("COPY", int64(r.Applied()))

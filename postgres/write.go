@@ -140,7 +140,7 @@ func (s *session) submit(
 		Write: w, Mode: s.mode(),
 		Request: s.settings.request, Numbers: s.settings.rows, Isolation: s.isolation(),
 		Locking: locking, Deferred: deferrable && s.implicit.pipelined,
-		Resent: s.implicit.resent,
+		Resent: s.implicit.resent, Brief: true,
 	}
 	s.noteWrite(false)
 	if s.settings.get(settingRead) == string(ReadOrdered) {
@@ -244,7 +244,7 @@ func unknownOutcome(err error, what string) error {
 }
 
 // warningsMax is how many refused rows of a statement are explained.
-const warningsMax = 100
+const warningsMax = transaction.RefusalsListed
 
 // warnOfRefused sends a warning for each refused row.
 func (s *session) warnOfRefused(r *transaction.Result) {
@@ -258,7 +258,7 @@ func (s *session) warnOfRefused(r *transaction.Result) {
 			}
 		}
 	}
-	if more := warned - warningsMax; more > 0 {
+	if more := r.Refusals() - warningsMax; more > 0 {
 		s.notice("WARNING", "23000", strconv.Itoa(more)+" more rows were refused", "")
 	}
 }

@@ -215,3 +215,37 @@ func TestLargestTransactionFitsTheBudget(t *testing.T) {
 		return strings.Contains(metrics, `juno_buffered_bytes{book="south"} 0`)
 	})
 }
+
+// TestLoadsOfRelease8Complete sends statements that 0.8.0 completed in a process of 1 GiB, each to
+// a new gateway. Most of them are within a fifth of the size that ended that process.
+func TestLoadsOfRelease8Complete(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "prlimit")
+	payments := func(memo string, rows int) string {
+		return fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency, memo) "+
+			"SELECT 'shop', 'till', 1, 'USD', %s FROM generate_series(1, %d)", memo, rows)
+	}
+	const postings = "INSERT INTO postings (account, side, amount, currency, reference) " +
+		"SELECT CASE i % 2 WHEN 0 THEN 'shop' ELSE 'till' END, " +
+		"CASE i % 2 WHEN 0 THEN 'D' ELSE 'C' END, 1 + i / 2, 'USD', concat('r', i / 6) " +
+		"FROM generate_series(0, 479999) i"
+	for _, load := range []struct {
+		name     string
+		push     push
+		postings int
+	}{
+		{"COPY", copying("", 500_000, 0), 1_000_000},
+		{"row by row", copying("SET juno.transactions = immediate", 600_000, 0), 1_200_000},
+		{"long memos", sending(payments("repeat('x', 900)", 250_000), 0, ""), 500_000},
+		{"RETURNING", sending(payments("'m'", 360_000)+" RETURNING log_index", 0, ""), 720_000},
+		{"transaction", sending("BEGIN; "+postings+"; COMMIT", 0, ""), 480_000},
+	} {
+		t.Run(load.name, func(t *testing.T) {
+			h := newHosted(t, "north").start("env", "-u", "GOGC", "prlimit", "--data=1073741824")
+			conn := h.furnish("north")
+			h.want("ok"+load.push(h, conn)+".", "ok.")
+			count := h.sql(conn, "SELECT count(*) FROM postings")
+			h.want(count, fmt.Sprintf("[[%d]]", load.postings))
+		})
+	}
+}

@@ -93,7 +93,6 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	b.statements++
 	added := make([]*item, 0, len(w.Texts))
 	for row := range w.Texts {
-		b.memory += rowMemory(w, w.Texts[row])
 		it, err := newItem(w, row, b.statements)
 		if err == nil && it.postings {
 			it, err = b.join(it)
@@ -102,15 +101,16 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 			b.entries = nil
 			return err
 		}
-		if it != nil {
-			added = append(added, it)
+		if it == nil { // the row has joined an item
+			b.memory += postingBytes + len(w.Texts[row]) + returnedBytes*len(w.Returning)
+			continue
 		}
+		b.memory += rowMemory(w, w.Texts[row])
+		added = append(added, it)
 	}
 	if i := slices.IndexFunc(added, (*item).isAmbiguous); i >= 0 {
 		b.entries = nil
-		return fail("23505", "reference %q has a balanced entry already",
-			added[i].entry.Reference).advise("Send a duplicate in a transaction of its own. " +
-			"If they are lines of one entry, leave ON CONFLICT out.")
+		return ambiguousEntry(added[i])
 	}
 	if i := slices.IndexFunc(added, (*item).repeatsEntry); i >= 0 && b.independent {
 		b.entries = nil
@@ -183,12 +183,17 @@ func (b *buffer) addStatement(st *Statement, date journal.Date) error {
 	if d.reference != nil && b.request != 0 { // a resend must produce the same command
 		d.reference = func() string {
 			b.generated++
-			return fmt.Sprintf("request-%d-%d", b.request, b.generated)
+			return requestReference(b.request, b.generated)
 		}
 	}
 	err := b.add(st.Write, d)
 	*written.Of(st.Write) = nil // the items have the fields now, and there may be 100,000
 	return err
+}
+
+// requestReference returns the n-th reference that is generated under a request number.
+func requestReference(request juno.RequestID, n int) string {
+	return fmt.Sprintf("request-%d-%d", request, n)
 }
 
 // live returns the items that were not dropped.

@@ -65,6 +65,13 @@ func (it *item) isAmbiguous() bool {
 	return it.replaces != nil && !it.replaces.incomplete() || it.isPeriodic()
 }
 
+// ambiguousEntry returns the error for an item that isAmbiguous.
+func ambiguousEntry(it *item) error {
+	return fail("23505", "reference %q has a balanced entry already", it.entry.Reference).
+		advise("Send a duplicate in a transaction of its own. " +
+			"If they are lines of one entry, leave ON CONFLICT out.")
+}
+
 // isPeriodic reports whether the item has a reference and balances, and its postings are one
 // sequence repeated several times, such as A, B, A, B.
 func (it *item) isPeriodic() bool {
@@ -114,7 +121,7 @@ type defaults struct {
 // newItem returns the item for one row of a statement. statement is the statement's number in the
 // buffer, from 1.
 func newItem(w *juno.Write, row, statement int) (*item, error) {
-	c, entry, err := command.At(w, row)
+	c, entry, err := rowAt(w, row)
 	it := &item{
 		Parsed: c, entry: entry, optional: w.SkipConflicts, statement: statement, rows: []int{row},
 		several: len(w.Texts) > 1, conflict: *written.Conflict(w),

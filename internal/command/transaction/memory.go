@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/command/written"
 	"juno/internal/sys/budget"
 )
 
@@ -12,40 +13,112 @@ const (
 	// A row takes rowBytes, textCopies times the length of its command, and returnedBytes for each
 	// column of RETURNING.
 	rowBytes, textCopies, returnedBytes = 960, 3, 96
-	// postingBytes is a posting in the copy of an entry that a later statement has continued.
+	// postingBytes is a further posting of an entry, or one in the copy of an entry that a later
+	// statement has continued.
 	postingBytes = 160
+	// A row of a packed statement takes packedBytes besides its text. With RETURNING it also takes
+	// resultBytes, and cellBytes for each column that is inserted or returned.
+	packedBytes, resultBytes, cellBytes = 56, 248, 64
+	// A short row counts as packedBytesMin. The slices of millions of rows leave gaps in the heap
+	// as they grow, and those count against ulimit -d.
+	packedBytesMin = 256
+	// itemBytes is the item of a packed command with its outcome, and outcomeBytes is a command
+	// that is sent by itself, without its item.
+	itemBytes, outcomeBytes = 768, 288
 	// keyBytes is a lock, or a key or balance that a trial or a query has named.
 	keyBytes = 200
 	// recordedBytes is a query that COMMIT checks, without its text, arguments and keys.
 	recordedBytes = 512
 )
 
-// growing is the estimate for the first rows of a statement that is not in the buffer yet.
-type growing struct {
-	write       *juno.Write
-	rows, bytes int
+// Growing follows a statement as rows are added to it, and estimates their memory. It packs a
+// statement that outgrows an atomic batch. The zero value is ready for any statement.
+type Growing struct {
+	write           *juno.Write
+	rows, textBytes int
+	packed          *packed // nil until the statement is packed
+}
+
+// follow takes note of the rows that were added to w, which may be nil.
+func (g *Growing) follow(w *juno.Write) {
+	if g.write != w {
+		*g = Growing{write: w}
+	}
+	if w == nil {
+		return
+	}
+	for ; g.rows < len(w.Texts); g.rows++ {
+		g.textBytes += len(w.Texts[g.rows])
+	}
+	long := g.rows > juno.AtomicCommandsMax || g.textBytes > juno.AtomicTextBytesMax
+	// The fields are missing if an embedding application has set the texts itself.
+	if g.packed == nil && long && len(*written.Of(w)) == g.rows {
+		g.packed = &packed{write: w, entries: make(map[string]int32)}
+	}
+	if g.packed != nil {
+		g.packed.take()
+	}
+}
+
+// memory estimates the rows so far. For a packed statement it leaves out the items.
+func (g *Growing) memory() int {
+	w := g.write
+	switch {
+	case w == nil:
+		return 0
+	case g.packed == nil:
+		return g.rows*rowMemory(w, "") + textCopies*g.textBytes
+	}
+	// Go's allocator rounds the size of a text up by at most an eighth.
+	n := g.rows*packedBytes + g.textBytes/8*9 + len(g.packed.entries)*keyBytes/2
+	if len(w.Returning) > 0 {
+		n += g.rows*(resultBytes+cellBytes*(len(w.Columns)+len(w.Returning))) + g.textBytes
+	}
+	return max(n, g.rows*packedBytesMin)
+}
+
+// itemsMemory estimates the items of so many commands of a packed statement.
+func (g *Growing) itemsMemory(count int) int {
+	commands := len(g.packed.commands)
+	all := commands*itemBytes + (g.rows-commands)*postingBytes + g.textBytes
+	return (all/commands + 1) * count
+}
+
+// partMemory estimates the items of one part of a packed statement, which has the size of b.
+func (g *Growing) partMemory(b *buffer) int {
+	return g.itemsMemory(min(juno.AtomicCommandsMax, juno.AtomicTextBytesMax/(b.bytes/b.count)))
+}
+
+// WholeMemory follows w, and estimates the memory that it takes once all its commands are built.
+func (g *Growing) WholeMemory(w *juno.Write) int {
+	g.follow(w)
+	if g.packed == nil {
+		return g.memory()
+	}
+	return g.memory() + g.itemsMemory(len(g.packed.commands))
 }
 
 // UseMemory makes the session reserve the memory of its transactions as a holder.
-func (s *Session) UseMemory(h *budget.Holder) { s.memory.Holder = h }
+func (s *Session) UseMemory(h *budget.Holder) {
+	s.memory.Holder, s.memory.MayExceed = h, true
+}
 
 // SettleMemory releases the memory of the statements and transactions that have ended. The caller
 // decides when, because the result of a statement is as large as its rows.
 func (s *Session) SettleMemory() {
-	s.growing = growing{}
+	s.growing = Growing{}
 	s.memory.Set(s.memoryBytes())
 }
 
 // reserve reserves the memory of the block, and of the rows of a statement if w is not nil.
 func (s *Session) reserve(ctx context.Context, w *juno.Write) error {
-	g := &s.growing
-	if g.write != w {
-		*g = growing{write: w}
-	}
-	for ; w != nil && g.rows < len(w.Texts); g.rows++ {
-		g.bytes += rowMemory(w, w.Texts[g.rows])
-	}
-	return s.memory.Grow(ctx, s.memoryBytes()+g.bytes)
+	s.growing.follow(w)
+	return s.reserveBeside(ctx, 0)
+}
+
+// reserveBeside reserves n bytes besides the block and the rows of the running statement.
+func (s *Session) reserveBeside(ctx context.Context, n int) error {
+	return s.memory.Grow(ctx, s.memoryBytes()+s.growing.memory()+s.skipped.memory()+n)
 }
 
 // memoryBytes estimates the memory of the block.
@@ -57,11 +130,6 @@ func (s *Session) memoryBytes() int {
 // rowMemory estimates the memory of the row of a statement that has this command.
 func rowMemory(w *juno.Write, text string) int {
 	return rowBytes + textCopies*len(text) + returnedBytes*len(w.Returning)
-}
-
-// RowsMemory estimates the memory of a statement whose commands have size bytes together.
-func RowsMemory(w *juno.Write, size int) int {
-	return len(w.Texts)*rowMemory(w, "") + textCopies*size
 }
 
 // memory estimates the part of a finding that its item keeps.

@@ -60,14 +60,20 @@ func idUsedTwice(id string) juno.Outcome {
 // exceptions: drivers add RETURNING * unasked, and a statement with a request number must be the
 // same command when it is sent again.
 func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
-	if !returns(st.Write, idColumn) || ReturnsAll(st.Write) || b.request != 0 {
-		return nil
-	}
-	err := s.learnRules(ctx)
-	if s.returnsIDs() {
+	identifies, err := s.identifiesReturned(ctx, st, b)
+	if identifies {
 		b.identify()
 	}
 	return err
+}
+
+// identifiesReturned reports whether identifyReturned gives ids.
+func (s *Session) identifiesReturned(ctx context.Context, st *Statement, b *buffer) (bool, error) {
+	if !returns(st.Write, idColumn) || ReturnsAll(st.Write) || b.request != 0 {
+		return false, nil
+	}
+	err := s.learnRules(ctx)
+	return s.returnsIDs(), err
 }
 
 // nameReplays corrects the column payment_id of RETURNING for the rows that are replays. Such a row

@@ -13,7 +13,9 @@ import (
 
 // Result is what became of the rows of a statement.
 type Result struct {
-	// Rows has one element for each row, except those that ON CONFLICT left out.
+	// Rows has one element for each row, except those that ON CONFLICT left out. If
+	// Statement.Brief applies, it omits the newly applied rows, and the refused rows after the
+	// first RefusalsListed commands. Len, Applied and Refusals count those too.
 	Rows []Row
 	// Buffered says that the rows wait for COMMIT. Their outcomes then come from a trial.
 	Buffered bool
@@ -28,6 +30,54 @@ type Result struct {
 	write         *juno.Write
 	returnsStatus bool           // as in Statement
 	outcomes      []juno.Outcome // the outcomes of the commands that were sent
+
+	brief bool
+	// refusedItems counts the listed refusals. The omitted rows are counted by their outcome.
+	refusedItems, omittedApplied, omittedRefused int
+}
+
+// RefusalsListed is the number of refused commands whose rows a brief result has.
+const RefusalsListed = 100
+
+func newResult(st *Statement) *Result {
+	return &Result{write: st.Write, brief: st.Brief && st.Into != "" && len(st.Returning) == 0}
+}
+
+// grow allocates memory for n more rows.
+func (r *Result) grow(n int) {
+	if !r.brief {
+		r.Rows = slices.Grow(r.Rows, n)
+	}
+}
+
+// omit counts so many rows with an outcome and reports true, if Rows does not have to list them.
+func (r *Result) omit(rows int, o *juno.Outcome) bool {
+	switch {
+	case !r.brief || o.Err != nil || o.Replayed && !isRefused(*o):
+		return false
+	case !isRefused(*o):
+		r.omittedApplied += rows
+	case r.refusedItems < RefusalsListed:
+		r.refusedItems++
+		return false
+	default:
+		r.omittedRefused += rows
+	}
+	return true
+}
+
+// Len returns the number of rows, except those that ON CONFLICT left out.
+func (r *Result) Len() int { return len(r.Rows) + r.omittedApplied + r.omittedRefused }
+
+// Refusals returns how many rows the ledger refused.
+func (r *Result) Refusals() int {
+	n := r.omittedRefused
+	for i := range r.Rows {
+		if r.Rows[i].Refused() {
+			n++
+		}
+	}
+	return n
 }
 
 // Row is one row of a statement.
@@ -46,7 +96,8 @@ func (r *Row) Refused() bool { return isRefused(r.Outcome) }
 func (r *Row) Notices() []string { return journal.Notices(&r.Result) }
 
 // Applied returns how many rows were applied, or will be at COMMIT.
-func (r *Result) Applied() (n int) {
+func (r *Result) Applied() int {
+	n := r.omittedApplied
 	for i := range r.Rows {
 		if r.Rows[i].Err == nil && !r.Rows[i].Refused() {
 			n++
@@ -84,7 +135,7 @@ func (r *Result) Err() error {
 		return err
 	}
 	applied := r.Applied()
-	if applied == len(r.Rows) || r.returnsStatus || applied > 0 && len(r.write.Returning) == 0 {
+	if applied == r.Len() || r.returnsStatus || applied > 0 && len(r.write.Returning) == 0 {
 		return nil
 	}
 	first := r.Rows[slices.IndexFunc(r.Rows, func(row Row) bool { return row.Refused() })]
@@ -93,12 +144,12 @@ func (r *Result) Err() error {
 		return e
 	}
 	e.Message = fmt.Sprintf("row %d was refused: %s", first.Number, e.Message)
-	e.Detail += fmt.Sprintf(" Rows applied: %d of %d.", applied, len(r.Rows))
+	e.Detail += fmt.Sprintf(" Rows applied: %d of %d.", applied, r.Len())
 	if applied > 0 {
 		// Say this in the message, which every driver shows, because repeating the statement would
 		// pay twice.
 		e.Message += fmt.Sprintf(" (%d of %d rows were applied and stay in the ledger)", applied,
-			len(r.Rows))
+			r.Len())
 		e.Hint = "Send only the refused rows again. RETURNING status tells the outcome of each row."
 	}
 	return e
@@ -106,6 +157,9 @@ func (r *Result) Err() error {
 
 // add adds the rows of an item. op is the number of its first operation within its command.
 func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
+	if r.omit(len(it.rows), &o) {
+		return
+	}
 	var reference string
 	if it.entry != nil {
 		reference = it.entry.Reference
@@ -142,7 +196,12 @@ func (r *Result) addAll(v *verdict, client string) {
 	} else {
 		r.outcomes = append(r.outcomes, v.each...)
 	}
-	r.Rows = slices.Grow(r.Rows, len(v.items))
+	r.addItems(v, client)
+}
+
+// addItems is addAll without the outcomes of the commands.
+func (r *Result) addItems(v *verdict, client string) {
+	r.grow(len(v.items))
 	for it, p := range v.places {
 		r.add(it, p.Outcome, p.op, client)
 	}

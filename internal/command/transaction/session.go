@@ -62,7 +62,7 @@ type Session struct {
 	skipped skipped
 
 	memory  budget.Holding
-	growing growing
+	growing Growing
 }
 
 // block is the state that begins and ends with a transaction block.

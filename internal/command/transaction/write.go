@@ -37,6 +37,9 @@ type Statement struct {
 	// Awaited says that the caller holds the rows of RETURNING back until Commit, which puts their
 	// positions into the Result. The statement then need not commit by itself.
 	Awaited bool
+	// Brief says that the caller needs only the number of the applied rows of an INSERT without
+	// RETURNING, and the first refusals. See Result.Rows.
+	Brief bool
 	// Query reads the rows of INSERT … SELECT, at quorum consistency or better. If it is nil,
 	// Ledger.Query is used.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
@@ -75,6 +78,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	notes, err := s.fill(ctx, &st)
 	if err == nil {
 		err = s.reserve(ctx, st.Write)
+	}
+	if err == nil && (buffered || s.repeated.inBlock) { // these cases below build all items
+		err = s.memory.Grow(ctx, s.memoryBytes()+s.growing.WholeMemory(st.Write))
 	}
 	if err == nil && st.Review != nil {
 		err = st.Review(ctx, notes)
@@ -263,7 +269,9 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err != nil {
 		return nil, err
 	}
-	r = &Result{write: st.Write, Awaited: st.Awaited, Rows: make([]Row, 0, len(added))}
+	r = newResult(st)
+	r.Awaited = st.Awaited
+	r.grow(len(added))
 	for _, f := range replays {
 		r.add(f.item, f.Outcome, 0, s.ledger.Client())
 	}

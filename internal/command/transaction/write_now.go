@@ -5,25 +5,25 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 
 	"juno"
+	"juno/internal/command/statekey"
 )
 
 // writeAtOnce sends a statement that is not buffered.
 func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, error) {
 	b := &buffer{independent: true}
 	b.request, b.untried = st.Request, st.Untried
-	if err := b.addStatement(st, 0); err != nil {
-		return nil, err
+	p, newBytes := s.growing.packed, 0
+	var err error
+	if p != nil {
+		newBytes, err = s.checkPacked(ctx, st, p, b)
+	} else {
+		err = s.checkUnpacked(ctx, st, b)
 	}
-	if err := s.identifyReturned(ctx, st, b); err != nil {
-		return nil, err
-	}
-	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
-		return nil, err
-	}
-	if err := s.checkWords(ctx, b.items); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	// byRows says that the mode lets the rows apply one by one, and checked that the write depends
@@ -38,8 +38,15 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).
 			advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", b.count))
 	}
-	if byRows && !checked {
-		return s.writeRows(ctx, st, b.items)
+	switch {
+	case !byRows || checked:
+	case p == nil:
+		return s.writeRows(ctx, st, b.count, oneChunk(b.items))
+	default:
+		if err := s.reserveBeside(ctx, b.count*outcomeBytes+newBytes); err != nil {
+			return nil, err
+		}
+		return s.writeRows(ctx, st, b.count, p.chunks)
 	}
 	if err := s.learnRules(ctx); err != nil {
 		return nil, err
@@ -48,37 +55,70 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		return nil, fail("0A000", "a write after a SERIALIZABLE or locked read needs rules "+
 			"version %d", juno.RulesJournal).advise("An administrator runs juno upgrade.")
 	}
-	return s.writeWhole(ctx, st, b, separate)
+	if p != nil {
+		return s.writePacked(ctx, st, p, b, separate)
+	}
+	return s.writeWhole(ctx, st, b, newResult(st), separate)
 }
 
+// checkUnpacked adds the rows of a statement to an empty buffer, and checks what needs no trial.
+func (s *Session) checkUnpacked(ctx context.Context, st *Statement, b *buffer) error {
+	if err := b.addStatement(st, 0); err != nil {
+		return err
+	}
+	if err := s.identifyReturned(ctx, st, b); err != nil {
+		return err
+	}
+	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
+		return err
+	}
+	return s.checkWords(ctx, b.items)
+}
+
+// chunks yields the items of a statement in order, some at a time. It can be iterated repeatedly.
+type chunks = iter.Seq[[]*item]
+
+func oneChunk(items []*item) chunks { return func(yield func([]*item) bool) { yield(items) } }
+
 // writeRows sends each row, or each entry of postings, as a command that stands by itself.
-func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (*Result, error) {
-	if err := s.learnKeys(ctx, items); err != nil {
-		return nil, err
+// count is the number of items.
+func (s *Session) writeRows(
+	ctx context.Context, st *Statement, count int, all chunks,
+) (*Result, error) {
+	texts := make([]string, 0, count)
+	var keys []statekey.Key
+	for items := range all {
+		if err := s.learnKeys(ctx, items); err != nil {
+			return nil, err
+		}
+		keys = append(keys, writtenKeys(items)...)
+		for _, it := range items {
+			texts = append(texts, it.Text)
+		}
 	}
 	defer s.unlock(len(s.locker.held))
-	if err := s.lockWritten(ctx, writtenKeys(items), nil, lockWrite); err != nil {
+	if err := s.lockWritten(ctx, keys, nil, lockWrite); err != nil {
 		return nil, err
-	}
-	texts := make([]string, len(items))
-	for i, it := range items {
-		texts[i] = it.Text
 	}
 	outcomes, err := s.submit(ctx, st.Request, texts)
 	if err != nil {
 		return nil, err
 	}
-	r := &Result{write: st.Write, outcomes: outcomes}
-	for i, it := range items {
-		o := outcomes[i]
-		if it.unique && o.Replayed && (st.Request == 0 || !s.isRequest(ctx, o)) {
-			o = duplicate(it, o)
+	r := newResult(st)
+	r.outcomes = outcomes
+	for items := range all {
+		for i, it := range items {
+			o := outcomes[i]
+			if it.unique && o.Replayed && (st.Request == 0 || !s.isRequest(ctx, o)) {
+				o = duplicate(it, o)
+			}
+			if !it.skips(o, outcomes[i].Replayed) {
+				r.add(it, o, 0, s.ledger.Client())
+			} else if !outcomes[i].Replayed {
+				s.skipped.add(it, o, false)
+			}
 		}
-		if !it.skips(o, outcomes[i].Replayed) {
-			r.add(it, o, 0, s.ledger.Client())
-		} else if !outcomes[i].Replayed {
-			s.skipped.add(it, o, false)
-		}
+		outcomes = outcomes[len(items):]
 	}
 	return r.sorted(), nil
 }
@@ -86,15 +126,17 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 // writeWhole sends a statement atomically, under the preconditions of the block. separate is passed
 // to commit.
 func (s *Session) writeWhole(
-	ctx context.Context, st *Statement, b *buffer, separate bool,
+	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
 ) (*Result, error) {
-	r := &Result{write: st.Write}
 	for attempt := 1; ; attempt++ {
 		if err := s.filterRows(ctx, st, b, r, separate); err != nil || b.count == 0 {
 			return r.sorted(), err
 		}
 		if separate && checkBatch(b.count, b.bytes) != nil {
-			return s.writeParts(ctx, b, r)
+			if err := s.checkBalanced(ctx, b); err != nil {
+				return nil, err
+			}
+			return s.writeParts(ctx, b.request, oneChunk(b.live()), r)
 		}
 		v, err := s.commit(ctx, b, separate)
 		switch {
@@ -127,31 +169,23 @@ func (v *verdict) isPartial() bool {
 // both replays and new commands.
 func (s *Session) filterRows(
 	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
-) (err error) {
+) error {
 	mayReplay := separate && slices.ContainsFunc(b.items, func(it *item) bool {
 		return it.entry != nil && !it.unnamed && !it.unique
 	})
 	// A statement that needs several batches is tried too, so that a refusal is normally found
 	// before any part is committed.
 	tries := st.SkipConflicts || mayReplay || separate && checkBatch(b.count, b.bytes) != nil
-	if st.Request != 0 && (tries || !separate) {
-		var index juno.Index
-		if b.logged, index, err = s.Logged(ctx, st.Request); err != nil {
+	if tries || !separate {
+		if err := s.findLogged(ctx, b); err != nil {
 			return err
-		}
-		if index != 0 && s.state == Idle { // a resend must drop the same rows as the first attempt
-			s.snapshot = index - 1
 		}
 	}
 	if !tries {
 		return nil
 	}
 	s.time = wallClock()
-	replays, err := s.admit(ctx, b)
-	for _, f := range replays {
-		r.add(f.item, f.Outcome, 0, s.ledger.Client())
-		s.repeated.note(repetition{}, f.Outcome)
-	}
+	err := s.admitRows(ctx, b, r)
 	if err := s.checkRepeated(st, b, b.items); err != nil {
 		return err
 	}
@@ -161,19 +195,37 @@ func (s *Session) filterRows(
 	return err
 }
 
+// findLogged looks up the request number of a statement, if it has one.
+func (s *Session) findLogged(ctx context.Context, b *buffer) (err error) {
+	if b.request == 0 {
+		return nil
+	}
+	var index juno.Index
+	b.logged, index, err = s.Logged(ctx, b.request)
+	if index != 0 && s.state == Idle { // a resend must drop the same rows as the first attempt
+		s.snapshot = index - 1
+	}
+	return err
+}
+
+// admitRows tries the rows of a statement, and adds those that are replays to its result.
+func (s *Session) admitRows(ctx context.Context, b *buffer, r *Result) error {
+	replays, err := s.admit(ctx, b)
+	for _, f := range replays {
+		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+		s.repeated.note(repetition{}, f.Outcome)
+	}
+	return err
+}
+
 // writeParts sends a statement that has passed its trial and is too large for one atomic batch.
-func (s *Session) writeParts(ctx context.Context, all *buffer, r *Result) (*Result, error) {
-	items, request := all.live(), all.request
-	for sent := 0; sent < len(items); {
-		part := &buffer{independent: true}
+// request is the number of its first command, or 0.
+func (s *Session) writeParts(
+	ctx context.Context, request juno.RequestID, all chunks, r *Result,
+) (*Result, error) {
+	r.grow(len(r.write.Texts) - len(r.Rows))
+	for part := range partsOf(all) {
 		part.request = request
-		for _, it := range items[sent:] {
-			if checkBatch(part.count+1, part.bytes+len(it.Text)) != nil {
-				break
-			}
-			part.items = append(part.items, it)
-			part.account(it, 1)
-		}
 		v, err := s.commit(ctx, part, true)
 		switch {
 		case err != nil:
@@ -182,16 +234,38 @@ func (s *Session) writeParts(ctx context.Context, all *buffer, r *Result) (*Resu
 		case isRefused(v.Outcome):
 			err = refusedItem(v.culprit, v.Outcome)
 		}
-		if err != nil && sent > 0 {
-			err = &CommittedError{Err: err, Entries: r.Committed(), Rows: items[sent].rows[0]}
+		if err != nil && len(r.outcomes) > 0 {
+			err = &CommittedError{Err: err, Entries: r.Committed(), Rows: part.items[0].rows[0]}
 		}
 		if err != nil {
 			return nil, err
 		}
-		r.addAll(&v, s.ledger.Client())
-		if sent += part.count; request != 0 {
+		// All commands of the part have applied, so the first and the last outcome describe it.
+		r.outcomes = append(r.outcomes, v.outcomeOf(0), v.Outcome)
+		r.addItems(&v, s.ledger.Client())
+		if request != 0 {
 			request += juno.RequestID(part.count)
 		}
 	}
 	return r.sorted(), nil
+}
+
+// partsOf yields items in the largest buffers that an atomic batch holds.
+func partsOf(all chunks) iter.Seq[*buffer] {
+	return func(yield func(*buffer) bool) {
+		part := &buffer{independent: true}
+		for items := range all {
+			for _, it := range items {
+				if checkBatch(part.count+1, part.bytes+len(it.Text)) != nil {
+					if !yield(part) {
+						return
+					}
+					part = &buffer{independent: true}
+				}
+				part.items = append(part.items, it)
+				part.account(it, 1)
+			}
+		}
+		yield(part)
+	}
 }

@@ -58,6 +58,8 @@ type Buffers struct {
 	promised int64 // the part of the shares that callers still wait for
 	leaving  int64 // the part that evicted holders are about to release
 	working  int64 // see Work
+	// alone is the holder that was last allowed to exceed the limit, or nil.
+	alone *Holder
 }
 
 // NewBuffers returns the memory of a server. Its limit is a function, such as BufferBytesMax,
@@ -107,6 +109,9 @@ func (h *Holder) Close() {
 	h.add(-h.bytes)
 	h.share.Leave(h)
 	h.share = nil
+	if p.alone == h {
+		p.alone = nil
+	}
 }
 
 func (h *Holder) add(n int64) {
@@ -123,7 +128,10 @@ func (h *Holder) add(n int64) {
 // The zero value has no limits. One goroutine uses it at a time.
 type Holding struct {
 	Holder *Holder
-	bytes  int64
+	// MayExceed lets the holding exceed the limit while no other holder has much; see fitsAlone.
+	MayExceed bool
+
+	bytes int64
 }
 
 // Set makes the holding n bytes, whatever the limit. It is for memory that is released, or that is
@@ -146,7 +154,7 @@ func (h *Holding) Grow(ctx context.Context, n int) error {
 	if h.Holder == nil || more <= 0 {
 		return nil
 	}
-	if err := h.Holder.book.buffers.grant(ctx, h.Holder, int64(n), more); err != nil {
+	if err := h.Holder.book.buffers.grant(ctx, h, int64(n), more); err != nil {
 		return err
 	}
 	switch {
@@ -161,12 +169,17 @@ func (h *Holding) Grow(ctx context.Context, n int) error {
 	return nil
 }
 
-// grant gives a holder more bytes, by which one of its holdings grows to n.
-func (p *Buffers) grant(ctx context.Context, h *Holder, n, more int64) (err error) {
+// grant gives a holding more bytes, by which it grows to n.
+func (p *Buffers) grant(ctx context.Context, holding *Holding, n, more int64) (err error) {
+	h := holding.Holder
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	h.add(more)
-	if !p.fits(h, n, p.promised) {
+	switch {
+	case p.fits(h, n, p.promised):
+	case holding.MayExceed && p.fitsAlone(h):
+		p.alone = h
+	default:
 		err = p.await(ctx, h, n, more)
 	}
 	if err != nil {
@@ -196,15 +209,27 @@ func (p *Buffers) fits(h *Holder, n, ahead int64) bool {
 	if n > smallBytes || used > p.limit {
 		p.limit = p.bytesMax()
 	}
-	switch {
-	case n > smallBytes:
+	if n > smallBytes {
 		return used+ahead <= p.limit
+	}
+	if p.alone != nil { // its excess is not taken from the reserve
+		used -= max(p.alone.bytes-p.limit, 0)
+	}
 	// A share that is large already gets only half of the reserve, so that it cannot use all of it
 	// up with many small holdings.
-	case h.share.Used() > reserveBytes:
+	if h.share.Used() > reserveBytes {
 		return used <= p.limit+reserveBytes/2
 	}
 	return used <= p.limit+reserveBytes
+}
+
+// fitsAlone reports whether a holder may exceed the limit because the others have almost nothing.
+// The limit of a small heap leaves memory for the commits and garbage of many large writers. One
+// writer needs less of that, and so may have three quarters of any heap, up to half as much again
+// as the limit. Another large writer makes it give way as usual.
+func (p *Buffers) fitsAlone(h *Holder) bool {
+	most := min(p.limit/2*3, debug.SetMemoryLimit(-1)/4*3)
+	return !h.evicted && h.bytes <= most && p.shares.Used()-h.bytes <= p.limit/16
 }
 
 // await waits until a holding that has grown by more bytes to n fits, unless its share is the

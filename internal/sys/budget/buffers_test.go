@@ -56,6 +56,31 @@ func TestBufferBoundary(t *testing.T) {
 	}
 }
 
+func TestLoneHolderExceedsTheLimit(t *testing.T) {
+	_, north, south := newTestBuffers()
+	other, alone := mustHold(t, south, "web", testLimit/16+1), mustHold(t, north, "web", 0)
+	alone.MayExceed = true
+	if alone.Grow(t.Context(), testLimit) == nil {
+		t.Error("the limit is exceeded beside a large holder")
+	}
+	other.Set(testLimit / 16)
+	if alone.Grow(t.Context(), testLimit/2*3+1) == nil {
+		t.Error("the limit is exceeded by more than half")
+	}
+	if err := alone.Grow(t.Context(), testLimit/2*3); err != nil {
+		t.Fatal(err)
+	}
+	mustHold(t, north, "web", smallBytes)
+	mustHold(t, south, "web", smallBytes)
+	if n := north.Evictions[Memory].Load(); n != 0 {
+		t.Errorf("%d evictions for small payments", n)
+	}
+	mustHold(t, south, "web", smallBytes+1)
+	if n := north.Evictions[Memory].Load(); n != 1 {
+		t.Errorf("%d evictions for a large write, want 1", n)
+	}
+}
+
 func TestReserveBoundary(t *testing.T) {
 	_, north, south := newTestBuffers()
 	mustHold(t, north, "web", testLimit)
