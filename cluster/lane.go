@@ -13,7 +13,8 @@ import (
 // sharing must happen before they enter the log. Each client has a lane, which holds its next
 // proposal back while that proposal and the client's earlier unexecuted ones could together cost
 // more than cost.Budget. Every node applies the same rule to its own pool, so that a follower
-// neither forwards nor waits for more proposals than a leader would take.
+// neither forwards nor waits for more proposals than a leader would take. The leader alone may
+// exceed the budget a little; see lane.hasSpaceFor.
 //
 // These lanes are unrelated to the type Lane, which is the priority of a frame.
 
@@ -29,6 +30,11 @@ const (
 	// lagging. The cost of a program then stays in its lane until its writes are stored. Otherwise
 	// one client could, on a slow disk, delay the execution for all clients.
 	lagBytesMin = 1 << 20
+	// overdraftMax is how far the leader lets commands of a fixed cost exceed the budget of a lane.
+	// The estimate of every large batch includes this much for guards, which payments rarely have.
+	// Without the overdraft, the third batch of a call would wait for the execution of the first,
+	// and then need a sync of its own.
+	overdraftMax = cost.Budget / 4
 )
 
 // lane is one client's share of the execution.
@@ -170,8 +176,7 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 		q.giveUp(juno.ErrHalted)
 		return true
 	}
-	// An empty lane releases a proposal of any cost, or an expensive one would never run.
-	if l.cost > 0 && l.cost+q.cost > cost.Budget {
+	if !l.hasSpaceFor(q, now.Role == consensus.Leader) {
 		return false
 	}
 	switch {
@@ -192,6 +197,25 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 	n.pool.admit(q)
 	n.forwardSoon(q, now)
 	return true
+}
+
+// hasSpaceFor reports whether the budget of a lane allows the release of a proposal.
+func (l *lane) hasSpaceFor(q *Proposal, leads bool) bool {
+	total := l.cost + q.cost
+	// An empty lane releases a proposal of any cost, or an expensive one would never run.
+	if l.cost == 0 || total <= cost.Budget {
+		return true
+	}
+	// A follower never overdraws, because its leader may run a release that has no overdraft. The
+	// follower would count the wait of a proposal that this leader rightly holds back, and could
+	// ask to replace it (P3).
+	if !leads {
+		return false
+	}
+	// Estimates are capped at the budget, so a proposal that reaches it may cost far more. Such a
+	// proposal runs alone.
+	runsAlone := max(l.cost, q.cost) >= cost.Budget
+	return q.isCommand() && !q.variable && !runsAlone && total <= cost.Budget+overdraftMax
 }
 
 func (n *Node) overQuota(client string) bool {

@@ -112,6 +112,50 @@ func TestAPaymentWaitsForOneBudgetOfAnotherClient(t *testing.T) {
 	})
 }
 
+func TestOnlyTheLeaderOverdrawsALane(t *testing.T) {
+	h := newHouse(t)
+	const most = cost.Budget + overdraftMax
+	const payment, program = false, true
+	for _, c := range []struct {
+		name             string
+		variable         bool
+		inLane, cost     int64
+		leader, follower bool
+	}{
+		{"within the budget", program, cost.Budget / 2, cost.Budget / 2, true, true},
+		{"in an empty lane", program, 0, cost.Budget, true, true},
+		{"at the limit", payment, most / 2, most / 2, true, false},
+		{"beyond the limit", payment, most / 2, most/2 + 1, false, false},
+		{"a program", program, cost.Budget - 1, 2, false, false},
+		{"after a proposal that runs alone", payment, cost.Budget, 1, false, false},
+		{"a proposal that runs alone", payment, 1, cost.Budget, false, false},
+	} {
+		l, q := lane{cost: c.inLane}, h.command(1, "a command")
+		q.cost, q.variable = c.cost, c.variable
+		leader, follower := l.hasSpaceFor(q, true), l.hasSpaceFor(q, false)
+		if leader != c.leader || follower != c.follower {
+			t.Errorf("%s: the leader releases it: %t, a follower: %t; want %t, %t", c.name, leader,
+				follower, c.leader, c.follower)
+		}
+	}
+}
+
+func TestThreeBatchesOfPaymentsEnterTheLogTogether(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, _ := gatedHouse(t)
+		for i := range 4 {
+			p := h.batch(juno.RequestID(i+1), 1)
+			p.cost, p.variable = (cost.Budget+overdraftMax)/3, false
+			if _, err := h.n.Submit(p); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := h.logged(); got != 3 {
+			t.Errorf("%d batches are in the log and not executed, want 3", got)
+		}
+	})
+}
+
 func TestProgramsWaitUntilTheirWritesAreStored(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h, m := gatedHouse(t)

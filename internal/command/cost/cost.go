@@ -4,7 +4,7 @@
 // One unit is one unit of gas, or work that takes about as long. The state machine measures what
 // each command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
 // cannot measure before it executes, so it schedules by [Estimate]: what one client has in the log
-// and not yet executed stays within the same budget. Together they bound how long one client can
+// and not yet executed stays close to the same budget. Together they bound how long one client can
 // delay another. Clients use the estimates to cut batches that the ledger will not refuse.
 //
 // A guard is the condition that the signers of a command must meet to debit an account. The package
