@@ -74,11 +74,7 @@ func AppendEntry(b []byte, e *effects.Entry) []byte {
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Place)), uint64(e.Date))
 	b = juno.AppendText(juno.AppendText(b, e.Reference), e.Memo)
 	b = juno.AppendText(juno.AppendText(b, e.Reverses), e.Captures)
-	b = append(b, byte(e.Mark))
-	b = juno.AppendUvarint(b, uint64(len(e.Tags)))
-	for _, t := range e.Tags {
-		b = juno.AppendText(juno.AppendText(b, t.Key), t.Value)
-	}
+	b = appendTags(append(b, byte(e.Mark)), e.Tags)
 	b = juno.AppendUvarint(b, uint64(len(e.Payments)))
 	for i := range e.Payments {
 		p := &e.Payments[i]
@@ -102,6 +98,14 @@ func AppendEntry(b []byte, e *effects.Entry) []byte {
 		b = juno.AppendUvarint(b, uint64(l.Payment-effects.NoPayment))
 		b = juno.AppendBool(juno.AppendText(b, l.Account), l.Debit)
 		b = juno.AppendText(juno.AppendAmount(b, l.Amount), l.Currency)
+	}
+	return b
+}
+
+func appendTags(b []byte, tags []journal.Tag) []byte {
+	b = juno.AppendUvarint(b, uint64(len(tags)))
+	for _, t := range tags {
+		b = juno.AppendText(juno.AppendText(b, t.Key), t.Value)
 	}
 	return b
 }
