@@ -197,7 +197,8 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 // for a statement whose effects do not follow from its text, such as a program or a Reverse, so
 // that readers of the log need not execute it again.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
-	j.did.Ops = j.fx.statements[i].AppendHeading(j.did.Ops, i)
+	// The heading is usually one operation.
+	j.did.Ops = j.fx.statements[i].AppendHeading(slices.Grow(j.did.Ops, 1+len(ops)), i)
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
 			"command", journalOpsMax)

@@ -32,6 +32,10 @@ func (a *Applied) Recorded() (ops []hopper.Op) {
 			ops = append(ops, hopper.Op{Kind: opTag, Name: t.Key, Value: hopper.Text(t.Value)})
 		}
 	}
+	// Most captures have no memo and no tags, and their operations need no second copy.
+	if len(ops) == 0 {
+		return a.Operations()
+	}
 	return append(ops, a.Operations()...)
 }
 

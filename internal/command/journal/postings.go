@@ -27,6 +27,7 @@ func (p *Posting) Side() Side { return Side{p.Account, p.Currency, p.Debit} }
 // sum beyond juno.AmountBitsMax.
 func Summed(all []Posting) (sums []Posting, err error) {
 	places := make(map[Side]int, len(all))
+	sums = slices.Grow(sums, len(all))
 	for _, p := range all {
 		at, seen := places[p.Side()]
 		if !seen {

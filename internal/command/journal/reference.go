@@ -3,6 +3,7 @@ package journal
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"juno"
 )
@@ -178,7 +179,10 @@ func encodePostings(b []byte, postings []Posting) []byte {
 }
 
 func decodePostings(d *juno.Decoder) (all []Posting) {
-	for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {
+	n := d.Count(d.Rest())
+	// The count may be damaged, so memory is reserved only for the usual debit and credit.
+	all = slices.Grow(all, min(n, 2))
+	for ; n > 0 && d.Err() == nil; n-- {
 		all = append(all, Posting{
 			Account: d.Name(), Debit: d.Bool(), Amount: d.Amount(), Currency: currency(d),
 		})
