@@ -23,7 +23,8 @@ type applier struct {
 	applied func(juno.Pos) // is called with each newly executed position
 	// answer, if not nil, is called with executed entries and their results.
 	answer func(upto juno.Pos, entries []juno.Entry, results []juno.Result)
-	// executed is called with the state root after every entry that is a checkpoint.
+	// executed is called with the state root of every checkpoint, once that state is durable. Both
+	// executed and fail may be called by another goroutine.
 	executed func(index juno.Index, root juno.Hash)
 	fail     func(error)
 	stopped  <-chan struct{}   // closed when the node has failed
@@ -240,6 +241,12 @@ func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	}
 	if a.states == nil || !a.due {
 		return nil
+	}
+	if s, ok := a.states.(optional.BackgroundStates); ok {
+		begun, err := s.BeginCheckpoint(at, func(root juno.Hash) { a.executed(at.Index, root) },
+			func(err error) { a.fail(fmt.Errorf("checkpoint at %s: %w", at, err)) })
+		a.due = !begun
+		return err
 	}
 	root, ok, err := a.states.Checkpoint(at)
 	if err != nil || !ok {

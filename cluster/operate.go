@@ -44,7 +44,7 @@ func (n *Node) call(run func() error) error {
 	}
 }
 
-// executed passes the state root of a checkpoint to the core. The applier calls it.
+// executed passes the state root of a checkpoint to the core. Any goroutine may call it.
 func (n *Node) executed(index juno.Index, root juno.Hash) {
 	n.request(func() { n.core.Executed(index, root) })
 }

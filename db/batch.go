@@ -62,6 +62,9 @@ type batch struct {
 	// sample, if not nil, marks an empty batch that only asks for the state hash. The projector
 	// calls it after it has projected all earlier batches.
 	sample func(juno.Pos, juno.Hash)
+	// point, if not nil, marks an empty batch that only asks for a sync point at the last entry of
+	// the batch before it.
+	point *request
 
 	// arena holds the keys and values that writes and sessions point to.
 	arena []byte

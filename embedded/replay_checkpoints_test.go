@@ -9,6 +9,7 @@ import (
 	"juno/datadir"
 	"juno/db/state"
 	"juno/internal/storage/walport"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -25,9 +26,14 @@ func TestEveryCopyCanSendItsCheckpoints(t *testing.T) {
 	check(datadir.Create(original, datadir.Options{Open: true, CheckpointEvery: 10}))
 	for range 2 {
 		l := open(t, original)
+		before := l.Head().Index
 		for range 13 {
 			must(t, l, "operator", "ObserveAccounts")
 		}
+		// The commands do not wait for the checkpoint among them.
+		testcluster.Await(t, "the certificate of the checkpoint", func() bool {
+			return len(walport.Checkpoints(l.log.wal(), before+1, 0)) > 0
+		})
 		export := filepath.Join(t.TempDir(), "export")
 		check(l.Export(t.Context(), export, true))
 		check(nil, l.Close())

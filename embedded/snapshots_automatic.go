@@ -166,6 +166,8 @@ func (l *Ledger) stopNode() error {
 	if l.node == nil {
 		return nil
 	}
+	// A checkpoint of acknowledged commands gets its signature, and its snapshot is queued.
+	l.checkpointer.await()
 	if !l.awaitsSnapshots() {
 		l.snapshots.stop()
 		return l.node.Stop()

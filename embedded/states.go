@@ -28,42 +28,13 @@ type states Ledger
 
 var _ cluster.States = (*states)(nil)
 
-// Checkpoint implements cluster.States. It makes a sync point, so that the state at pos can be
-// written to a snapshot while execution goes on.
-func (s *states) Checkpoint(pos juno.Pos) (hash juno.Hash, made bool, err error) {
-	l := (*Ledger)(s)
-	err = l.withSoundState(func() error {
-		hash, made, err = l.checkpoint(pos)
-		return err
-	})
-	return hash, made, err
-}
-
-func (l *Ledger) checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
-	l.backfill.executing.Lock()
-	defer l.backfill.executing.Unlock()
-	// A rebuilt state is beyond pos if pos is inside an atomic batch. No checkpoint is made there.
-	if l.derived.resuming && l.db().Applied() != pos.Index {
-		return juno.Hash{}, false, nil
-	}
-	point, made, err := syncPoint(context.Background(), l.db())
-	if !made {
-		return juno.Hash{}, false, err
-	}
-	if point.Pos != pos {
-		return juno.Hash{}, false, fmt.Errorf("checkpoint at %s: the state is at %s", pos,
-			point.Pos)
-	}
-	l.backfill.noteCheckpoint(pos.Index)
-	l.snapshots.due(point)
-	if l.spoil != nil {
-		l.spoil(&point.StateHash)
-	}
-	return point.StateHash, true, nil
-}
-
 // Certified implements cluster.States.
-func (s *states) Certified(k *juno.CheckpointCertificate) { s.snapshots.certified(k) }
+func (s *states) Certified(k *juno.CheckpointCertificate) {
+	// Faster voters may have certified a checkpoint that this node is still making. Its snapshot
+	// must be queued before the job that adds the certificate.
+	s.checkpointer.await()
+	s.snapshots.certified(k)
+}
 
 // Elements implements cluster.States. The history of the state holds every checkpoint since its
 // beginning.
@@ -188,6 +159,7 @@ func (r *receiving) Abort() { _ = r.file.End(relay.ErrIncomplete) }
 // Open then builds a new one from the snapshot.
 func (s *states) Install(juno.Pos) error {
 	l := (*Ledger)(s)
+	l.checkpointer.await()
 	// The position in the file "held" belongs to the old log.
 	err := l.fsys.Remove(filepath.Join(l.dir.Path, heldName))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

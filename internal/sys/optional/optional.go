@@ -26,6 +26,14 @@ type StateRebuilder interface {
 	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
 }
 
+// BackgroundStates is a cluster.States whose checkpoints do not delay execution.
+type BackgroundStates interface {
+	// BeginCheckpoint is Checkpoint, but waits only for the previous checkpoint. Another goroutine
+	// calls done with the hash once the state at pos is durable, or fail if it cannot be made
+	// durable. It calls neither if that state has been replaced by a later one.
+	BeginCheckpoint(pos juno.Pos, done func(root juno.Hash), fail func(error)) (ok bool, err error)
+}
+
 // LinkedNode is an embedded.Node that has connections of its own beside Juno's transport.
 type LinkedNode interface {
 	// LinkProblem returns why a running member is not connected, or "". Any goroutine may call it.
