@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/datadir"
@@ -15,6 +16,7 @@ import (
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/vfs"
+	"juno/wal"
 )
 
 // backgroundFailures has a way to break each goroutine of "Background work and its failures" in
@@ -30,6 +32,8 @@ var backgroundFailures = map[string]struct {
 	stops bool
 	// says is a part of the error, the warning or the report that tells the operator.
 	says string
+	// realTime is true if the failed store leaves goroutines running, which virtual time forbids.
+	realTime bool
 }{
 	"log writer": {stops: true, says: vfs.ErrInjected.Error(), cause: func(n *failingNode) {
 		n.failWrites(n.dir.LogPath())
@@ -54,11 +58,26 @@ var backgroundFailures = map[string]struct {
 		n.ledger().scrubber.Request()
 	}},
 	"comparison with the archive": {says: "vault", cause: func(n *failingNode) {
-		n.archive = filepath.Join(n.t.TempDir(), "vault")
-		n.check(os.WriteFile(n.archive, []byte("a file instead of a folder"), 0o600))
+		n.spoilArchive()
+	}},
+	"rebuild of the history": {says: "history cannot be rebuilt", cause: func(n *failingNode) {
+		n.shortenLog()
 		n.Stop(watchedNode)
+		n.check(errors.Join(os.RemoveAll(n.dir.StatePath()), os.RemoveAll(n.archive)))
 		n.Start(watchedNode)
 	}},
+	"repair of the log by peers": {says: "X2: repair the log", cause: (*failingNode).damageLog},
+	"repair of the log from the archive": {says: "nothing after entry 0", cause: func(n *failingNode) {
+		n.spoilArchive()
+		n.damageLog()
+	}},
+	"isolation of damage in the log": {
+		stops: true, says: wal.ErrFailed.Error(), cause: (*failingNode).damageNewestSegment,
+	},
+	"merge of references": {
+		stops: true, says: "merge references", realTime: true, cause: (*failingNode).failMerge,
+	},
+	"compaction": {stops: true, says: db.ErrFull.Error(), cause: (*failingNode).failCompaction},
 }
 
 const watchedNode juno.NodeID = 3
@@ -69,7 +88,7 @@ const checkpointEvery = 20
 func TestBackgroundFailuresAreNoticed(t *testing.T) {
 	testenv.Slow(t)
 	for name, failure := range backgroundFailures {
-		testcluster.Subtest(t, name, func(t *testing.T) {
+		test := func(t *testing.T) {
 			n := newFailingNode(t)
 			if told := n.told(); strings.Contains(told, failure.says) {
 				t.Fatalf("before the failure, the node says %q", told)
@@ -84,8 +103,18 @@ func TestBackgroundFailuresAreNoticed(t *testing.T) {
 				n.Settle()
 				return
 			}
+			told := time.Now()
 			_ = n.awaitFailure() // The wait above has checked its text.
-		})
+			// A later write would stop the node too, but an idle node may have none.
+			if took := time.Since(told); !failure.realTime && took > 2*pathCheckEvery {
+				t.Errorf("the node has run on for %s", took)
+			}
+		}
+		if failure.realTime {
+			t.Run(name, test)
+		} else {
+			testcluster.Subtest(t, name, test)
+		}
 	}
 }
 
@@ -103,9 +132,11 @@ func TestFailedSyncPointStopsTheNode(t *testing.T) {
 // failingNode is a cluster in which the files of one node can fail.
 type failingNode struct {
 	*town
-	dir     *datadir.Directory
-	disk    *vfs.Fault
-	archive string // the node's setting, or empty
+	dir   *datadir.Directory
+	disk  *vfs.Fault
+	space *shrinkingDisk // under disk
+	// archive and logKept are the node's settings, or empty.
+	archive, logKept string
 
 	mu       sync.Mutex
 	warnings []string
@@ -113,17 +144,16 @@ type failingNode struct {
 
 func newFailingNode(t *testing.T) *failingNode {
 	n := &failingNode{
-		town: newTown(t, 4, datadir.Options{CheckpointEvery: checkpointEvery}),
-		disk: vfs.NewFault(vfs.OS{}),
+		town:  newTown(t, 4, datadir.Options{CheckpointEvery: checkpointEvery}),
+		space: &shrinkingDisk{},
 	}
+	n.disk = vfs.NewFault(n.space)
 	n.tune = func(_ juno.NodeID, o *Options) {
-		o.FS, o.Warn = n.disk, n.warn
-		o.Lookup = func(name string) (string, bool) {
-			return n.archive, name == "JUNO_ARCHIVE" && n.archive != ""
-		}
+		o.FS, o.Warn, o.SegmentBytes = n.disk, n.warn, 16<<10
+		settings := map[string]string{"JUNO_ARCHIVE": n.archive, "JUNO_LOG_KEPT": n.logKept}
+		o.Lookup = func(name string) (string, bool) { return settings[name], settings[name] != "" }
 	}
-	n.Stop(watchedNode)
-	n.Start(watchedNode)
+	n.restart()
 	n.dir = n.ledger().dir
 	n.submit(1, 3, juno.Single)
 	n.Settle()
@@ -131,6 +161,11 @@ func newFailingNode(t *testing.T) *failingNode {
 }
 
 func (n *failingNode) ledger() *Ledger { return n.Nodes[watchedNode-1] }
+
+func (n *failingNode) restart() {
+	n.Stop(watchedNode)
+	n.Start(watchedNode)
+}
 
 // awaitFailure waits as the owner of a ledger does, closes the ledger, and returns its failure.
 func (n *failingNode) awaitFailure() error {
@@ -141,6 +176,7 @@ func (n *failingNode) awaitFailure() error {
 		n.t.Fatal("the owner of the ledger does not learn of the failure")
 	}
 	n.Nodes[watchedNode-1] = nil
+	n.space.full.Store(false) // A store closes only once it has space.
 	return l.Close()
 }
 
@@ -157,7 +193,7 @@ func (n *failingNode) warn(text string) {
 	n.warnings = append(n.warnings, text)
 }
 
-// told returns what the node has told its operator: its warnings, its failure, and its problems.
+// told returns what the node has told its operator: its warnings, failure, problems and alarms.
 func (n *failingNode) told() string {
 	var problems string
 	if r, err := n.ledger().Report(n.t.Context()); err == nil {
@@ -165,7 +201,7 @@ func (n *failingNode) told() string {
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return fmt.Sprint(n.warnings, n.ledger().Err(), problems)
+	return fmt.Sprint(n.warnings, n.ledger().Err(), problems, n.ledger().Status().Alarms)
 }
 
 func (n *failingNode) failWrites(pathPrefix string) {
@@ -174,5 +210,81 @@ func (n *failingNode) failWrites(pathPrefix string) {
 			return vfs.ErrInjected
 		}
 		return nil
+	})
+}
+
+func (n *failingNode) spoilArchive() {
+	n.archive = filepath.Join(n.t.TempDir(), "vault")
+	n.check(os.WriteFile(n.archive, []byte("a file instead of a folder"), 0o600))
+	n.restart()
+}
+
+// shortenLog makes the node drop entries that its archive has.
+func (n *failingNode) shortenLog() {
+	n.archive, n.logKept = filepath.Join(n.t.TempDir(), "vault"), "archived"
+	n.restart()
+	testcluster.Await(n.t, "the log to shrink", func() bool {
+		n.submit(1, 100, juno.Batch)
+		n.Settle()
+		archiveTo(n.t, n.ledger(), n.archive)
+		return n.ledger().Dropped() > 0
+	})
+}
+
+// damageLog lets the node find a damaged entry in a sealed segment, and fails the writes that would
+// repair it.
+func (n *failingNode) damageLog() {
+	must(n.t, n.Nodes[0], "client1", "CreateAccount "+markName(1))
+	n.Settle()
+	for marked := len(segmentsOf(n.t, n.dir.Path)); len(segmentsOf(n.t, n.dir.Path)) < marked+2; {
+		n.submit(1, 100, juno.Batch)
+		n.Settle()
+	}
+	n.failWrites(n.dir.LogPath())
+	flipMark(n.t, n.dir.Path, 1)
+	n.scrubLog(watchedNode)
+}
+
+// damageNewestSegment lets a reader find damage in the segment that is being written. The log must
+// then seal that segment, and fails for good because it cannot. Only the reader gets the error.
+func (n *failingNode) damageNewestSegment() {
+	must(n.t, n.Nodes[0], "client1", "CreateAccount "+markName(1))
+	n.Settle()
+	n.failWrites(n.dir.LogPath())
+	flipMark(n.t, n.dir.Path, 1)
+	if _, err := n.ledger().log.wal().Scrub(0, nil); !errors.Is(err, wal.ErrFailed) {
+		n.t.Fatalf("the scrub ends with %v", err)
+	}
+}
+
+// failMerge writes references until their files are due for a merge. Folders have taken every name
+// that the merged file could get, because the state's files do not go through n.disk.
+func (n *failingNode) failMerge() {
+	const entriesMax = 10 * checkpointEvery
+	must(n.t, n.Nodes[0], "client1", `Open "x" floor none`, `Open "y"`)
+	for i := range entriesMax {
+		if i == 2*checkpointEvery { // By now, the first file has been written.
+			n.Settle()
+			for last := range entriesMax + checkpointEvery {
+				name := fmt.Sprintf("%020d-%020d.ref.tmp", 1, last)
+				n.check(os.MkdirAll(filepath.Join(n.dir.StatePath(), name, "taken"), 0o700))
+			}
+		}
+		must(n.t, n.Nodes[0], "client1",
+			fmt.Sprintf(`Post ref "r%d" debit "x" 1 XXX, credit "y" 1 XXX`, i))
+	}
+}
+
+// failCompaction restarts the node until its store is due for a compaction, because each stop adds
+// a table. After each start the disk is full for a while, in which the node executes nothing.
+func (n *failingNode) failCompaction() {
+	testcluster.Await(n.t, "a compaction to fail", func() bool {
+		n.space.full.Store(false)
+		n.submit(1, 1, juno.Single)
+		n.Settle()
+		n.restart()
+		n.space.full.Store(true)
+		<-time.After(5 * time.Second)
+		return n.ledger().Err() != nil
 	})
 }

@@ -64,5 +64,5 @@ func (d *shrinkingDisk) FreeBytes(string) (int64, error) {
 	if d.full.Load() {
 		return 100 << 20, nil
 	}
-	return 1 << 40, nil
+	return 2 << 30, nil // With much more, a store would not ask again at once.
 }
