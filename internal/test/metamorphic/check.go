@@ -109,9 +109,13 @@ func (p plan) check(ctx context.Context, s script) *failure {
 				}
 				if c.events {
 					w.checkUndo(w.rules)
+					w.checkConditions()
+					w.checkImportedRefunds()
 					w.checkTransactions(seed)
 					w.checkNodes()
+					w.checkUnfit()
 				} else if c.secret == secret {
+					w.checkNames()
 					w.checkReads(p.reads)
 				} else if eager.On.Load() {
 					w.checkLimitedBlocks()

@@ -15,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
+	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/shell"
 )
@@ -93,17 +94,23 @@ func runHTTP(w *world, client string, texts []string) ([][]string, error) {
 }
 
 func (w *world) request(client, method, path string, body []byte) []byte {
-	url := w.gateway(client).URL() + path
-	r := must(http.NewRequestWithContext(w.ctx, method, url, bytes.NewReader(body)))
-	r.Header.Set("Content-Type", "application/json")
-	r.Close = true
-	response := must(http.DefaultClient.Do(r))
-	defer response.Body.Close()
-	text := must(io.ReadAll(response.Body))
+	response, text := w.respond(w.gateway(client), method, path, body)
 	if response.StatusCode != http.StatusOK {
 		works.failf("%s %s %s: %s: %s", method, path, body, response.Status, text)
 	}
 	return text
+}
+
+// respond returns the response to a request, whatever its status, and the response's body.
+func (w *world) respond(
+	ports *serve.Server, method, path string, body []byte,
+) (*http.Response, []byte) {
+	r := must(http.NewRequestWithContext(w.ctx, method, ports.URL()+path, bytes.NewReader(body)))
+	r.Header.Set("Content-Type", "application/json")
+	r.Close = true
+	response := must(http.DefaultClient.Do(r))
+	defer response.Body.Close()
+	return response, must(io.ReadAll(response.Body))
 }
 
 func isQuery(statement string) bool {

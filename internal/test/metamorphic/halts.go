@@ -93,6 +93,21 @@ func (w *world) setCutOff(n *node, cut bool) {
 
 // nodePayers returns the ways to pay through one node.
 func (w *world) nodePayers(n *node) (_ map[string]payer, stop func()) {
+	ports, closePorts := w.nodePorts(n)
+	unshare := must(backend.Share(n.Ledger, func(error) {}))
+	payers := map[string]payer{"own HTTP": w.httpPayer(ports), "own SQL": w.sqlPayer(ports)}
+	payers["own shell"] = w.shellPayer(n.path)
+	return payers, func() {
+		unshare()
+		closePorts()
+	}
+}
+
+// nodePorts opens a node's own HTTP and PostgreSQL ports, which sign for the operator.
+func (w *world) nodePorts(n *node) (_ *serve.Server, stop func()) {
+	if !w.isCluster() {
+		return w.gateway(operator), func() {}
+	}
 	key := filepath.Join("keys", operator+".key")
 	check(os.WriteFile(filepath.Join(n.path, key), must(os.ReadFile(filepath.Join(w.home, key))),
 		0o600))
@@ -100,11 +115,7 @@ func (w *world) nodePayers(n *node) (_ map[string]payer, stop func()) {
 	ports := must(serve.Start(local, serve.Options{
 		HTTP: "127.0.0.1:0", Flags: serve.Flags{Postgres: "127.0.0.1:0", SignAs: operator},
 	}))
-	unshare := must(backend.Share(n.Ledger, func(error) {}))
-	payers := map[string]payer{"own HTTP": w.httpPayer(ports), "own SQL": w.sqlPayer(ports)}
-	payers["own shell"] = w.shellPayer(n.path)
-	return payers, func() {
-		unshare()
+	return ports, func() {
 		check(ports.Close())
 		local.Disconnect()
 	}

@@ -42,17 +42,21 @@ func TestHostedLedger(t *testing.T) {
 	}
 }
 
-// restoreAllBooks backs up and restores the root, and wants the payments and the tokens back.
+// restoreAllBooks backs up the root, pays once more, and archives the root. After the restore it
+// wants the tokens of the backup, and the payments of the archive.
 func (w *world) restoreAllBooks(t *testing.T) {
-	backup, root := t.TempDir(), t.TempDir()
+	backup, archive, root := t.TempDir(), t.TempDir(), t.TempDir()
 	w.juno("backup", "--books", w.temp, backup)
-	w.juno("restore", "--books", backup, root)
-	w.juno("resume", "--books", root)
+	must(runHTTP(w, operator, []string{onePaymentToY}))
+	w.certify()
+	w.juno("archive", "--books", w.temp, "--to", archive)
+	w.juno("restore", "--books", backup, root, "--from", archive)
+	w.juno("promote", "--books", root, "--archive", archive)
 	w.juno("status", "--books", root)
 	book := filepath.Join(root, filepath.Base(w.home))
 	count := w.juno("shell", book, "--format", "csv", "-c", "SELECT count(*) AS n FROM transfers")
-	if !strings.HasSuffix(strings.TrimSpace(string(count)), "\n6") {
-		sameResults.failf("the restored book has %q payments, want 6", count)
+	if !strings.HasSuffix(strings.TrimSpace(string(count)), "\n7") {
+		sameResults.failf("the restored book has %q payments, want 7", count)
 	}
 	tokens := func(dir string) []byte { return must(os.ReadFile(filepath.Join(dir, "tokens"))) }
 	if !slices.Equal(tokens(book), tokens(w.home)) {

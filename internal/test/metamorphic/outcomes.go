@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os/exec"
 	"slices"
@@ -155,13 +154,8 @@ func (w *world) carryingPayer() payer {
 func (w *world) httpPayer(ports *serve.Server) payer {
 	return func(reference string) (told, any) {
 		text := paymentText(operator, reference)
-		body := bytes.NewReader(must(json.Marshal(map[string]string{"text": text})))
-		r := must(http.NewRequestWithContext(w.ctx, "POST", ports.URL()+"/v1/commands", body))
-		r.Header.Set("Content-Type", "application/json")
-		r.Close = true
-		response := must(http.DefaultClient.Do(r))
-		defer response.Body.Close()
-		got := must(io.ReadAll(response.Body))
+		body := must(json.Marshal(map[string]string{"text": text}))
+		response, got := w.respond(ports, http.MethodPost, "/v1/commands", body)
 		return toldBy(bytes.Contains(got, []byte(`"status":"applied"`)),
 			response.StatusCode == http.StatusGatewayTimeout), string(got)
 	}
