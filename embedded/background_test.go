@@ -67,7 +67,7 @@ var backgroundFailures = map[string]struct {
 		n.Start(watchedNode)
 	}},
 	"repair of the log by peers": {says: "X2: repair the log", cause: (*failingNode).damageLog},
-	"repair of the log from the archive": {says: "nothing after entry 0", cause: func(n *failingNode) {
+	"repair from the archive": {says: "nothing after entry 0", cause: func(n *failingNode) {
 		n.spoilArchive()
 		n.damageLog()
 	}},
