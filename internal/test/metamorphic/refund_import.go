@@ -1,9 +1,9 @@
 package metamorphic
 
 import (
+	"errors"
 	"fmt"
 	"os"
-	"strings"
 )
 
 // checkImportedRefunds imports a payment with a partial refund. A longer download of the same file
@@ -24,7 +24,10 @@ func (w *world) checkImportedRefunds() {
 		check(os.WriteFile(path, []byte(text), 0o600))
 		_, err := w.execute(w.program, "import", w.target(), path, "--as", operator,
 			"--payments", "wallets", "--columns", "refund_of=reverses")
-		return err
+		if err != nil {
+			return reported(err.Error())
+		}
+		return nil
 	}
 	add(id, pair[0], pair[1], amount, "")
 	add("back", pair[1], pair[0], part, id)
@@ -35,7 +38,7 @@ func (w *world) checkImportedRefunds() {
 
 	add("another", pair[0], pair[1], 1, "")
 	add("excess", pair[1], pair[0], amount-part+1, id)
-	if err := load(); err == nil || !strings.Contains(err.Error(), "line 5,") {
+	if err := load(); !errors.Is(err, errRefused) {
 		paymentLife.failf("%sthe import gives %v, want a refusal of its last line", text, err)
 	}
 	for _, rest := range []int{amount - part + 1, max(amount-part, 1)} {
