@@ -101,9 +101,8 @@ func checkBook(
 	if err != nil {
 		return 0, false, err
 	}
-	logBytes, stateBytes, snapshotBytes := log.DiskBytes()
-	limit := log.Internal(inside.Key{}).Settings().SizeBytesMax
-	last, full = log.Head().Index, limit > 0 && logBytes+stateBytes+snapshotBytes > limit
+	last = log.Head().Index
+	_, full = backend.IsFull(log, log.Internal(inside.Key{}).Settings().SizeBytesMax)
 	if err := log.Close(); err != nil {
 		return last, full, err
 	}

@@ -62,10 +62,7 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 		b.size.settings = func() (datadir.Settings, error) {
 			return node.Directory().Settings(os.LookupEnv)
 		}
-		b.size.measure = func() int64 {
-			log, state, snapshots := node.DiskBytes()
-			return log + state + snapshots
-		}
+		b.size.disk = node
 	}
 	if name != "" {
 		b.share = budget.NewClient()

@@ -39,7 +39,7 @@ var duplicateCodes = []juno.Code{
 // the ledger appends itself, for example at deadlines, do not pass through it. The zero value has
 // no limit.
 type sizeLimit struct {
-	measure func() int64
+	disk backend.Disk
 	// settings reads the book's settings as they are now.
 	settings func() (datadir.Settings, error)
 
@@ -93,7 +93,7 @@ func (b *book) checkSize(ctx context.Context, sent submission) error {
 // also returns that limit.
 func (b *book) isFull() (bytesMax int64, full bool) {
 	s := &b.size
-	if s.measure == nil {
+	if s.disk == nil {
 		return 0, false
 	}
 	s.mu.Lock()
@@ -106,11 +106,9 @@ func (b *book) isFull() (bytesMax int64, full bool) {
 	if now, err := s.settings(); err == nil && now.SizeBytesMax != s.written {
 		s.bytesMax, s.written = now.SizeBytesMax, now.SizeBytesMax
 	}
-	bytes, wasFull := int64(0), s.full
-	if s.bytesMax > 0 {
-		bytes = s.measure()
-	}
-	s.measured, s.full = time.Now(), bytes > s.bytesMax
+	bytes, full := backend.IsFull(s.disk, s.bytesMax)
+	wasFull := s.full
+	s.measured, s.full = time.Now(), full
 	switch {
 	case s.full && !wasFull:
 		b.options.Log.Warn("the ledger exceeds size_bytes_max, so new writes are refused",

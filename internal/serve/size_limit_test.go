@@ -84,7 +84,7 @@ func TestSizeBoundary(t *testing.T) {
 	for bytes, want := range map[int64]int{1 << 30: 200, 1<<30 + 1: 429} {
 		w.size.mu.Lock()
 		w.size.bytesMax, w.size.measured = 1<<30, time.Time{}
-		w.size.measure = func() int64 { return bytes }
+		w.size.disk = diskOf(bytes)
 		w.size.mu.Unlock()
 		w.wantHTTP("web", "(now)", want)
 	}
@@ -134,3 +134,8 @@ func TestRetryBoundary(t *testing.T) {
 		now = now.Add(time.Second)
 	}
 }
+
+// diskOf is a ledger whose log has this size.
+type diskOf int64
+
+func (d diskOf) DiskBytes() (log, state, snapshots int64) { return int64(d), 0, 0 }
