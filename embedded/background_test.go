@@ -240,8 +240,9 @@ func (n *failingNode) damageLog() {
 		n.submit(1, 100, juno.Batch)
 		n.Settle()
 	}
-	n.failWrites(n.dir.LogPath())
-	flipMark(n.t, n.dir.Path, 1)
+	// Only the files of that segment fail, because the scrub may sync the newest one.
+	segment := strings.TrimSuffix(flipMark(n.t, n.dir.Path, 1), ".wal")
+	n.failWrites(filepath.Join(n.dir.LogPath(), segment))
 	n.scrubLog(watchedNode)
 }
 
