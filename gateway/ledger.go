@@ -87,9 +87,6 @@ func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if g.isTenant(r.Context()) {
-		report = withoutHost(report)
-	}
 	signs := ""
 	if g.options.Sign != nil {
 		signs = g.options.Sign.Name()

@@ -22,8 +22,7 @@ import (
 type metrics struct {
 	gateway  *Gateway
 	registry *prometheus.Registry
-	// tenants is registry without the figures of the host; see isTenant.
-	tenants *prometheus.Registry
+	handler  http.Handler
 
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec
@@ -32,7 +31,7 @@ type metrics struct {
 
 func newMetrics(g *Gateway) *metrics {
 	m := &metrics{
-		gateway: g, registry: prometheus.NewRegistry(), tenants: prometheus.NewRegistry(),
+		gateway: g, registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "juno_http_requests_total", Help: "Requests served, by route and status.",
 		}, []string{"route", "status"}),
@@ -45,27 +44,21 @@ func newMetrics(g *Gateway) *metrics {
 			Help: "Commands handed on by this gateway, by what became of them.",
 		}, []string{"outcome", "code"}),
 	}
-	m.register(m.registry, false)
-	if g.book != "" {
-		m.register(m.tenants, true)
-	}
-	return m
-}
-
-// register adds the collectors to the registry for operators, or to the one for tenants.
-func (m *metrics) register(own prometheus.Registerer, tenant bool) {
-	g := m.gateway
+	var own prometheus.Registerer = m.registry
 	if g.book == "" {
 		own.MustRegister(runtimeCollectors()...)
 	} else { // the figures of the process would tell a tenant about the others
 		own = prometheus.WrapRegistererWith(prometheus.Labels{"book": g.book}, own)
 	}
-	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g, tenant},
-		budgetCollector{g}, &queryCollector{gateway: g, process: g.book == ""},
-		tokenCollector{g.options.Tokens})
+	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g}, budgetCollector{g},
+		&queryCollector{gateway: g, process: g.book == ""}, tokenCollector{g.options.Tokens})
 	if g.options.Postgres != nil {
 		own.MustRegister(&postgresCollector{g.options.Postgres})
 	}
+	m.handler = promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
+		ErrorHandling: promhttp.HTTPErrorOnError,
+	})
+	return m
 }
 
 func runtimeCollectors() []prometheus.Collector {
@@ -76,12 +69,7 @@ func runtimeCollectors() []prometheus.Collector {
 }
 
 func (m *metrics) serve(w http.ResponseWriter, r *http.Request) error {
-	registry := m.registry
-	if m.gateway.isTenant(r.Context()) {
-		registry = m.tenants
-	}
-	promhttp.HandlerFor(registry, promhttp.HandlerOpts{ErrorHandling: promhttp.HTTPErrorOnError}).
-		ServeHTTP(w, r)
+	m.handler.ServeHTTP(w, r)
 	return nil
 }
 
@@ -100,10 +88,7 @@ func (m *metrics) command(outcome, code string) {
 }
 
 // nodeCollector converts the node's report to metrics at each scrape.
-type nodeCollector struct {
-	gateway *Gateway
-	tenant  bool // the metrics are for a tenant
-}
+type nodeCollector struct{ gateway *Gateway }
 
 // gauge is one metric that is computed from a report. It is exported as a counter if counter is
 // set.
@@ -287,9 +272,6 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(ctx) == nil))
 	if err != nil {
 		return
-	}
-	if c.tenant {
-		r = withoutHost(r)
 	}
 	figures := slices.Clone(gauges)
 	// The node is 0 in a report about a whole cluster.

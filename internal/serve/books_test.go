@@ -347,16 +347,3 @@ func TestRunawayQueriesFailNoOtherBook(t *testing.T) {
 	}
 	h.gateway.Kill()
 }
-
-func TestTenantDoesNotSeeTheDisk(t *testing.T) {
-	testenv.Slow(t)
-	t.Parallel()
-	h := newHosted(t, "north", "south")
-	h.must(os.WriteFile(h.path("north", "tokens"), h.line("north", "submit"), 0o600))
-	h.start()
-	const metric, field = `juno_disk_free_bytes{book="north"} `, `"disk_free_bytes":`
-	h.want(h.ask("north", "GET /north/metrics"), "200", metric+"-1")
-	h.want(h.ask("north", "GET /north/v1/status"), "200", field+"-1")
-	h.want(h.ask("operator", "GET /metrics"), "200", metric, "!"+metric+"-1")
-	h.want(h.ask("south", "GET /south/v1/status"), "200", field, "!"+field+"-1") // a monitor
-}
