@@ -110,7 +110,7 @@ func lowestTerms(num, den int64) Amount {
 }
 
 // twosAndFives reports whether a positive number is 2^twos * 5^fives, with at most MinorScaleMax
-// fives.
+// fives. A fraction with such a denominator is a finite decimal.
 func twosAndFives(n int64) (twos, fives int, ok bool) {
 	twos = bits.TrailingZeros64(uint64(n))
 	// Only one power of five can have that many bits: 55/128 is about 1/log2(5).
@@ -333,6 +333,7 @@ func (a Amount) Minor(scale uint8) (int64, bool) {
 			}
 		}
 	}
+	// This slow path serves large amounts. It also finds the result MinInt64, which mul64 refuses.
 	m := new(big.Rat).Mul(a.view(), new(big.Rat).SetInt64(unit))
 	if !m.IsInt() || !m.Num().IsInt64() {
 		return 0, false
@@ -455,10 +456,11 @@ func (a Amount) smallDecimal() (string, bool) {
 	return string(b[at:]), true
 }
 
-// decimalPlaces returns how many digits 1/den needs after the point, if that is a finite number
-// of at most decimalPlacesMax. Those are the denominators 2^i * 5^j.
+// decimalPlaces returns how many digits 1/den needs after the point, and whether that is a finite
+// number of at most decimalPlacesMax. It is finite for the denominators 2^i * 5^j.
 func decimalPlaces(den *big.Int) (int, bool) {
 	d := new(big.Int).Set(den)
+	// count divides d by p as often as it can, but stops beyond the limit, and returns how often.
 	count := func(p int64) int {
 		n, q, r := 0, new(big.Int), new(big.Int)
 		for n <= decimalPlacesMax {
@@ -507,6 +509,8 @@ func ParseAmount(s string) (Amount, error) {
 // parseParts reads whole.rest if kind is '.', whole%rest if kind is '%', and whole if kind is 0.
 // Both strings consist of digits.
 func parseParts(whole, rest string, kind byte) (Amount, error) {
+	// A number with at most MinorScaleMax digits fits an int64, so the two fast paths need no
+	// big.Int.
 	if kind != '%' && len(whole)+len(rest) <= MinorScaleMax {
 		return lowestTerms(appendDigits(appendDigits(0, whole), rest), powersOfTen[len(rest)]), nil
 	}

@@ -27,11 +27,13 @@ type Answer struct {
 
 const answerVersion = 1
 
+// signedBody returns what the node signs, which has only the hash of the result.
 func (a *Answer) signedBody() []byte {
 	h := a.Result.Hash()
 	return append(a.appendHead(make([]byte, 0, 160)), h[:]...)
 }
 
+// appendHead appends the fields before the result, which the signed and the canonical bytes share.
 func (a *Answer) appendHead(b []byte) []byte {
 	b = AppendU32(append(b, answerVersion), uint32(a.Node))
 	b = AppendU64(AppendText(b, a.Client), uint64(a.Request))
@@ -117,6 +119,7 @@ func AskOf(e *Entry) (Ask, bool) {
 	return Ask{}, false
 }
 
+// askHash computes Ask.Hash. For a key change, l is 0 and text is the payload.
 func askHash(t EntryType, l Language, text []byte) Hash {
 	var short [len(askTag) + 2 + askBytes]byte // on the stack: this runs once per command
 	b := short[:0]
@@ -144,8 +147,7 @@ func (a *AnswerItem) Agrees(b *AnswerItem) bool {
 
 // Limits of an AnswerSheet.
 const (
-	// AnswersMax limits the answers of one sheet. A client's window allows no more requests in
-	// flight than this.
+	// AnswersMax limits the answers of one sheet. A node sends further answers in another sheet.
 	AnswersMax = 4096
 	// AnswerSheetsMax bounds the sheets under one signature.
 	AnswerSheetsMax = 1 << 20
@@ -174,7 +176,8 @@ type AnswerSheet struct {
 	Client KeyID // the key whose commands these are
 	Upto   Pos   // the newest entry that the node has executed
 	Items  []AnswerItem
-	// Legacy selects version 2, of release 5d3b088. It omits a result's Gas, At and Effects.
+	// Legacy selects version 2, which clients of the first release (commit 5d3b088) read. It omits
+	// a result's Gas, At and Effects.
 	Legacy bool
 
 	// These fields link the sheet to the signed Merkle root. The sheet is leaf number leafIndex,
@@ -214,6 +217,7 @@ func (a *AnswerItem) follows(before *AnswerItem) bool {
 		a.Result.Agrees(&before.Result) && a.Result.Message == before.Result.Message
 }
 
+// appendBody appends the body, as described at AnswerSheet.
 func (s *AnswerSheet) appendBody(b []byte) []byte {
 	b = AppendU32(append(b, s.version()), uint32(s.Node))
 	b = append(AppendU64(b, uint64(s.Term)), s.Client[:]...)
@@ -316,6 +320,7 @@ func (d *Decoder) AnswerSheet() *AnswerSheet {
 	return s
 }
 
+// answerSheetBody reads what appendBody wrote, in either version.
 func (d *Decoder) answerSheetBody() *AnswerSheet {
 	s := &AnswerSheet{Legacy: d.Rest() > 0 && d.b[d.off] == legacySheetVersion}
 	d.Version(s.version(), "answers")

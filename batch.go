@@ -7,7 +7,8 @@ import (
 )
 
 // BatchCommandsMax bounds a client batch that is not atomic, so that the head and its commands fit
-// one AppendEntries of 4,096 entries (docs/SPECIFICATION.md, N1).
+// one AppendEntries. That is the message in which a leader sends up to 4,096 entries to the other
+// nodes (docs/SPECIFICATION.md, N1).
 const BatchCommandsMax = 4095
 
 // The limits of an atomic batch: the number of its commands, and the total bytes of their texts.
@@ -115,6 +116,7 @@ func SignAtomicBatch(
 	return BatchHead{FirstRequest: first, Atomic: true}.sign(key, cluster, commands)
 }
 
+// sign implements SignBatch and SignAtomicBatch. Of h, only FirstRequest and Atomic need to be set.
 func (h BatchHead) sign(
 	key PrivateKey, cluster ClusterID, commands []Command,
 ) (BatchHead, [][]byte) {

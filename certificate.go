@@ -128,6 +128,7 @@ func (c *QuorumCertificate) Detach(log History) (*QuorumCertificate, error) {
 			c.Kind, c.Pos, furthest, certificateHeadersMax)
 	}
 	d := &QuorumCertificate{Term: c.Term, Pos: c.Pos, Kind: c.Kind, Votes: c.Votes, Detached: true}
+	// held turns false at the first hash or header that log lacks.
 	var held bool
 	if d.PrevHash, held = log.HashAt(c.Pos.Index - 1); held {
 		d.Head, held = log.HeaderAt(c.Pos.Index)
@@ -216,14 +217,15 @@ func (c *QuorumCertificate) checkPosition(cfg *EpochConfig, log History) error {
 	return nil
 }
 
-// TermMatch is the rule that makes the protocol safe: a vote or certificate of a term counts only
-// at an entry of that very term, or at the entry that ends the term's epoch (docs/SPECIFICATION.md,
-// F1).
+// TermMatch reports whether a vote or certificate of term t may count at the entry with the header
+// head. It counts only at an entry of that very term, or at the entry that ends the term's epoch.
+// The safety of the protocol rests on this rule (docs/SPECIFICATION.md, F1).
 func TermMatch(head EntryHeader, t Term) bool {
 	return head.Term == t || (head.Type == EntryConfig && head.Term.Epoch() == t.Epoch())
 }
 
-// covers reports whether a vote is for c.Pos or for a later position on the same chain.
+// covers reports whether a vote is for c.Pos or for a later position on the same chain. As in
+// support, an accepted position counts only for a prepare certificate.
 func (c *QuorumCertificate) covers(v *SignedVote, log History) bool {
 	on := func(p *Pos) bool {
 		if p == nil || p.Index < c.Pos.Index {
@@ -253,6 +255,7 @@ func (c *QuorumCertificate) Verify(cfg *EpochConfig, ring *Keyring, log History)
 	return nil
 }
 
+// These are the version byte of an encoded certificate, and its only flag.
 const (
 	certificateVersion  = 1
 	certificateDetached = 1
@@ -329,6 +332,7 @@ type Vote struct {
 	Committed Pos
 }
 
+// These are the version byte of an encoded vote, and its two flags.
 const (
 	voteVersion  = 1
 	voteAccepted = 1

@@ -163,6 +163,7 @@ func (c *ConfigChange) recoveryFlags() []*bool {
 
 const configChangeVersion = 1
 
+// body returns the bytes that administrators and the holders of new keys sign.
 func (c *ConfigChange) body() []byte {
 	b := append(make([]byte, 0, 512), configChangeVersion)
 	return AppendConfig(append(b, c.Previous[:]...), &c.Next)
@@ -208,6 +209,8 @@ func (c *ConfigChange) Recovers() bool { return c.Predecessor != ClusterID{} }
 // ParseConfigChange reads the payload of an entry of type EntryConfig.
 func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 	d := NewDecoder(payload)
+	// The version byte says whether this is an ordinary change, a recovery, or a recovery with
+	// flags.
 	flagged := len(payload) > 0 && payload[0] == recoveryFlagsVersion
 	recovers := flagged || (len(payload) > 0 && payload[0] == recoveryVersion)
 	if recovers {
@@ -308,6 +311,7 @@ type ModeChange struct {
 	HoldDeadlines bool
 }
 
+// The encoding versions of a ModeChange. The version also says which kind of change it is.
 const (
 	modeChangeVersion = 1
 	upgradeVersion    = 2
@@ -315,6 +319,9 @@ const (
 	holdVersion       = 4
 )
 
+// body returns the bytes that administrators sign. The first that is set of Halted, Rules,
+// ProtectClients and HoldDeadlines decides the kind of change. If none is set, it is a plain
+// resume.
 func (m *ModeChange) body() []byte {
 	b := AppendBool([]byte{modeChangeVersion}, m.Halted)
 	if m.Rules != 0 && !m.Halted {
@@ -348,6 +355,7 @@ func ParseModeChange(payload []byte) (*ModeChange, error) {
 		d.Version(protectVersion, "change of client protection")
 		m.ProtectClients = new(d.Bool())
 	} else if len(payload) > 0 && payload[0] >= holdVersion {
+		// Higher versions come here too, so that they give ErrNewer.
 		d.Version(holdVersion, "mode change")
 		m.HoldDeadlines = true
 	} else {

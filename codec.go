@@ -301,6 +301,7 @@ func AppendAmount(b []byte, a Amount) []byte {
 	return append(b, den...)
 }
 
+// appendSmallAmount is AppendAmount for a fraction that fits 64 bits.
 func appendSmallAmount(b []byte, num, den int64) []byte {
 	u, d := uint64(max(num, -num)), uint64(den)
 	if d == 1 {
@@ -333,6 +334,7 @@ func (d *Decoder) Amount() Amount {
 		d.fail("amount of %d/%d bytes, at most %d each", numBytes, denBytes, amountPartBytesMax)
 	}
 	num, den := d.Fixed(numBytes), d.Fixed(denBytes)
+	// Zero has only the form 00 00, without a sign or a denominator.
 	if d.err == nil && (leadingZero(num) || leadingZero(den) ||
 		(numBytes == 0 && (denBytes != 0 || negative))) {
 		d.fail("amount is not in its canonical form")

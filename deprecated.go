@@ -2,7 +2,8 @@ package juno
 
 import "fmt"
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps the names of the first release, commit 5d3b088, that have since been replaced, so
+// that programs which use them still compile. See docs/UPGRADING.md.
 
 // Deprecated: use [QuorumCertificate].
 type Certificate = QuorumCertificate

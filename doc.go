@@ -54,6 +54,16 @@
 // least one comes from a correct node. A [Receipt] holds all this in one file. It proves, to a
 // reader who has nothing else, that an entry is committed.
 //
+// A node is a process that keeps the ledger. An observer is a node that follows the log and does
+// not vote. A client is a named key that signs commands and owns accounts. An operator is a client
+// that may also issue money, and manage currencies and the keys of clients. An administrator holds
+// a key that approves changes of the membership, halts and upgrades.
+//
+// The state is the result of executing the log: accounts, balances and the other tables. A snapshot
+// is a copy of the state at one index. A [Checkpoint] is a voter's statement of the state's hash at
+// an index. A witness is a third party's server that signs a ledger's newest position only if it
+// continues the last one that it signed; see [WitnessProof].
+//
 // The rules version says how a ledger executes commands. Each version is frozen, so that old logs
 // replay to the same state, and a [ModeChange] raises it; see [RulesJournal] and the constants
 // beside it. Such a change can also halt the ledger, which then accepts no commands, or resume it.
@@ -62,6 +72,14 @@
 // Commands are written in several languages; see [Language]. Hoplite is the language of the
 // original Juno prototype, Hopper is the language of contracts, and journal commands do the
 // bookkeeping. Gas measures the work of a program.
+//
+// A journal entry is one booking, and is not the same as an [Entry] of the log, which may hold
+// several. A pending entry reserves money without moving it. It ends when it is captured (paid), is
+// voided, or expires at its deadline. A reference is a name that a client gives to a command, such
+// as an order number, so that a retry is applied only once. An account's floor and ceiling are its
+// lowest and highest allowed balance. A deal is a command with a deadline that further clients, its
+// cosigners, sign too. A front end is a layer that takes statements from users and submits
+// commands, such as the shell or the PostgreSQL port.
 //
 // An [Amount] is an exact rational number. Floating point occurs only in a [Query] and its result,
 // never in the ledger's own amounts.
@@ -97,7 +115,7 @@
 // The payload of [EntryTermStart] is the hash of the proof that its leader was elected. The payload
 // of [EntryNoop] is empty.
 //
-// Everything that is hashed or signed begins with a tag that says what it is:
+// The input of a hash or a signature usually begins with a tag that says what it is. For example:
 //
 //	juno1/genesis  ClusterID: | genesis
 //	juno1/entry    chain hash: | h_{i-1} | index (8) | term (8) | time (8) | type (1) |

@@ -54,8 +54,8 @@ func ParseEntryType(s string) (EntryType, error) {
 	return 0, fmt.Errorf("type %.40q of an entry is not known", s)
 }
 
-// EntryPayloadBytesMax limits the payload of one entry. The largest program is 256 KiB, and the
-// largest membership is far smaller; twice that size leaves space for framing.
+// EntryPayloadBytesMax limits the payload of one entry. It leaves ample space for the largest
+// command and for a change to the largest membership.
 const EntryPayloadBytesMax = 512 << 10
 
 // Entry is one step of the log. It never changes once it is committed.

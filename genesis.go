@@ -58,10 +58,12 @@ const (
 	// spelling of a payment follows the same rules.
 	RulesAtomic = 4
 	// RulesHold is the rules version since which deadlines can be held (ModeChange.HoldDeadlines),
-	// captures and refunds keep their lines as written, and payments can be forced.
+	// captures and refunds keep their postings as written, and payments can be forced
+	// (JournalEntry.Force).
 	RulesHold = 5
-	// RulesParties is the rules version for parties who hold their own keys. It only accepts more
-	// than RulesHold, or corrects it; docs/UPGRADING.md lists how.
+	// RulesParties is the rules version for parties who hold their own keys, such as the cosigners
+	// of a deal. It differs from RulesHold by accepting more commands and by corrections;
+	// docs/UPGRADING.md lists them.
 	RulesParties = 6
 )
 

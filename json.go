@@ -43,7 +43,7 @@ func (a *Amount) UnmarshalJSON(data []byte) error {
 	return a.UnmarshalText(data)
 }
 
-// keyOpFields is a KeyOp without its methods.
+// keyOpFields is a KeyOp without its methods, so that encoding it does not call MarshalJSON again.
 type keyOpFields KeyOp
 
 // keyOpJSON is the JSON form of a KeyOp. Approvals is absent for a KeyOp of version 1.
@@ -113,6 +113,8 @@ func (m jsonMembers) decode(fields []reportField) error {
 		}
 		v := f.value()
 		var err error
+		// Booleans and numbers are JSON values of their own type. Every other field is a string,
+		// which set parses.
 		if _, isBool := f.at.(*bool); isBool || v.Kind == Integer {
 			err = json.Unmarshal(data, f.at)
 		} else {

@@ -101,6 +101,8 @@ func (o *KeyOp) approvedBody() []byte {
 	return o.appendKeys(append([]byte(keyApprovalTag), byte(o.Action)))
 }
 
+// body returns the canonical bytes before the proof of possession. In version 1 the new key signs
+// them.
 func (o *KeyOp) body() []byte {
 	b := append(make([]byte, 0, 320), keyOpVersion, byte(o.Action))
 	if o.isVersion2() {
@@ -109,6 +111,7 @@ func (o *KeyOp) body() []byte {
 	return o.appendKeys(AppendUvarint(append(b, o.Key[:]...), uint64(o.Request)))
 }
 
+// appendKeys appends the four fields that say which keys change: Subject, Role, Public and Ends.
 func (o *KeyOp) appendKeys(b []byte) []byte {
 	b = append(AppendText(b, o.Subject), byte(o.Role))
 	b = append(b, o.Public[:]...)
@@ -119,6 +122,7 @@ func (o *KeyOp) appendKeys(b []byte) []byte {
 // change made by NewKeyOp, which has its proof already.
 func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	o.Key = signer.Public().ID()
+	// A change of version 2 keeps the key and the proof that NewKeyOp copied from the request.
 	if !o.isVersion2() {
 		o.Public, o.Possessed = PublicKey{}, Signature{}
 	}
@@ -129,6 +133,7 @@ func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	o.Signature = Seal(signer, cluster, KindKeyOp, o.signedBody()).Signature
 }
 
+// signedBody returns what the sender signs: all canonical bytes before its signature.
 func (o *KeyOp) signedBody() []byte {
 	return append(append(o.body(), o.Possessed[:]...), o.approvals...)
 }
@@ -220,6 +225,8 @@ func (o *KeyOp) VerifyUnder(p KeyPolicy, ring *Keyring, index Index) (Verified, 
 func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
 	records := ring.bySubject[o.Subject]
 	if o.Action == KeyRegister {
+		// Version 2 refuses a name that has ever had a key. Version 1 refuses only a name whose key
+		// is still valid.
 		switch {
 		case o.isVersion2() && len(records) > 0: // rule: key-first
 			return fmt.Errorf("register %s: %w: the name is taken; juno key replace gives its "+
@@ -275,6 +282,8 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 		}
 		return nil
 	}
+	// Without approvals, a key may rotate itself, and a client may revoke its own key. Every other
+	// change needs an operator.
 	switch {
 	case o.Action == KeyRotate && (signer.ID != o.Ends || signer.Role != o.Role):
 		return fmt.Errorf("rotate key %s: only that key itself can, to its own role", o.Ends)

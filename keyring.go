@@ -344,8 +344,9 @@ func (d *Decoder) KeyRecord() (r KeyRecord) {
 	return r
 }
 
-// RecordKind says what a record of the log is. The numbers are part of the format. The log itself
-// knows them only by two ranges: kinds of state and kinds of history.
+// RecordKind says what a Record is. The numbers are part of the format. The write-ahead log
+// (package wal) distinguishes only two ranges: kinds of state, of which it keeps the newest record,
+// and kinds of history, of which it keeps all.
 type RecordKind uint8
 
 // Kinds of state: the newest record of a kind replaces the older ones.
@@ -356,7 +357,8 @@ const (
 	RecordHeaders   RecordKind = 0x13 // headers of the uncommitted AppendEntries, to relay
 )
 
-// Kinds of history: every record is kept, and found by its index.
+// Kinds of history: every record is kept, and found by its index. The comments give the contents of
+// the record, and the meaning of Record.Index.
 const (
 	RecordProof      RecordKind = 0x20 // commit certificate; index: the position that it proves
 	RecordEpoch      RecordKind = 0x21 // EpochRecord; index: the Config entry

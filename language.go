@@ -34,8 +34,8 @@ var adminVerbs = []string{
 }
 
 // CommandLanguage returns the language to sign a text with. It differs from DetectLanguage in two
-// ways: it knows LanguageJournal, and a CodeMark in a string or a comment of a journal command or a
-// program does not end a memo.
+// ways. It knows LanguageJournal. And where a journal command or a program has a CodeMark inside a
+// string or a comment, it does not take the text before that mark for a memo.
 func CommandLanguage(text string) Language {
 	if strings.HasPrefix(text, VerbTransfer) {
 		return LanguageHoplite // most commands
@@ -55,9 +55,10 @@ func CommandLanguage(text string) Language {
 	return DetectLanguage(text)
 }
 
-// marksAreText reports whether every CodeMark of s is inside a string or a comment, and all strings
-// and parentheses are closed. program says whether s is a program. A semicolon outside all
-// parentheses begins a comment only in a program.
+// marksAreText reports whether every CodeMark and every backslash of s is inside a string or a
+// comment, and all strings and parentheses are closed. program is true if s is a Hopper program,
+// and false if it is a journal command. A semicolon outside all parentheses begins a comment only
+// in a program.
 func marksAreText(s string, program bool) bool {
 	depth, quoted, comment := 0, false, false
 	for i := 0; i < len(s); i++ {
@@ -91,6 +92,7 @@ func DetectLanguage(text string) Language {
 		return LanguageHoplite
 	}
 	for _, verb := range adminVerbs {
+		// Comparing the first byte is only a shortcut.
 		if trimmed == "" || trimmed[0] != verb[0] {
 			continue
 		}
@@ -152,6 +154,7 @@ func TransferText(source, target string, a Amount, currency, memo string) (strin
 	return text, nil
 }
 
+// checkTransfer returns a *CellError that names the first invalid part of a transfer.
 func checkTransfer(source, target string, a Amount, currency string) error {
 	if err := checkAccount(source); err != nil {
 		return &CellError{"source", err}

@@ -173,6 +173,7 @@ func (c *EpochConfig) checkKeys() error {
 	return nil
 }
 
+// sortedMembers reports whether the ids ascend strictly, and none of them is 0.
 func sortedMembers(all []Member) bool {
 	for i, m := range all {
 		if m.ID == 0 || (i > 0 && all[i-1].ID >= m.ID) {
@@ -346,8 +347,8 @@ func ReplaceMember(m Member) ConfigEdit {
 	}
 }
 
-// MoveMember is an edit: a member is reached at another address from now on. It keeps its key, and
-// so its disk.
+// MoveMember is an edit: a member is reached at another address from now on. It keeps its key, so
+// it can go on with the same directory.
 func MoveMember(id NodeID, address string) ConfigEdit {
 	return func(next *EpochConfig) error {
 		m, _, ok := next.Member(id)
@@ -365,7 +366,7 @@ func MoveMember(id NodeID, address string) ConfigEdit {
 	}
 }
 
-// moveLead picks another FirstLeader if the present one is gone, the node that has stopped voting.
+// moveLead picks another FirstLeader if the present one is the node gone, which has stopped voting.
 // It returns an error if no voter is left.
 func moveLead(next *EpochConfig, gone NodeID) error {
 	if len(next.Voters) == 0 {

@@ -32,6 +32,7 @@ func merkleNode(left, right *Hash) Hash {
 	return sha.Sum(nodePrefix, b[:])
 }
 
+// children returns the concatenation of two hashes.
 func children(left, right *Hash) (b [2 * HashBytes]byte) {
 	*(*Hash)(b[:]), *(*Hash)(b[HashBytes:]) = *left, *right
 	return b
@@ -55,6 +56,8 @@ func MerkleRoot(leaves []Hash) Hash {
 // foldLevel overwrites the first half of level, rounded up, with the parents of its nodes.
 func foldLevel(level []Hash) {
 	i := 0
+	// Two parents are hashed in one call, which is faster on some CPUs. The second loop does the
+	// rest.
 	for ; i+3 < len(level); i += 4 {
 		a, b := children(&level[i], &level[i+1]), children(&level[i+2], &level[i+3])
 		level[i/2], level[i/2+1] = sha.SumPair(nodePrefix, a[:], b[:])

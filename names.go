@@ -265,6 +265,8 @@ func checkHostName(host string) string {
 // address is allowed: a single node needs none, nor do nodes that are not connected by a network.
 func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 	all := slices.Concat(c.Voters, c.Observers)
+	// owner maps each normalized address to its member. It first gets the unchanged addresses,
+	// which need not be valid. fresh collects the members whose addresses must be checked.
 	owner := make(map[string]NodeID, len(all))
 	var fresh []Member
 	for _, m := range all {

@@ -16,8 +16,8 @@ type Query struct {
 	// At makes the statement read the ledger as if that entry were the newest; 0 means the newest.
 	// An `AS OF` in the statement takes precedence.
 	At Index
-	// Whole refuses a result that would be incomplete because this ledger does not retain the
-	// history of some entries.
+	// Whole refuses a result that would be incomplete because the node or directory that runs the
+	// statement lacks old entries, for example because it began with a snapshot.
 	Whole bool
 	// Shared refuses, with ErrLocal, a statement whose result depends on the node. Set it when
 	// several nodes run the statement and their results are compared.
@@ -160,7 +160,7 @@ func Args(values ...Value) []Arg {
 // Named returns an argument by name.
 func Named(name string, v Value) Arg { return Arg{Name: name, Value: v} }
 
-// CheckArgName reports whether s can be the name of a parameter.
+// CheckArgName returns an error unless s can be the name of a parameter.
 func CheckArgName(s string) error {
 	if s == "" || len(s) > ArgNameBytesMax {
 		return fmt.Errorf("parameter name %.80q: %d bytes, want 1 to %d", s, len(s),
@@ -177,9 +177,9 @@ func CheckArgName(s string) error {
 	return nil
 }
 
-// CheckArgs checks arguments by themselves, whatever the statement is: their number and bytes,
-// that all have names or none, that no name comes twice, and that every value is one of its kind.
-// The error is a *QueryError that names the argument.
+// CheckArgs checks arguments by themselves, whatever the statement is: their number and bytes, that
+// all have names or none, that no name comes twice, and that every value is valid for its kind. The
+// error is a *QueryError.
 func CheckArgs(args []Arg) error {
 	if len(args) > ArgsMax {
 		return argError("%d arguments, at most %d", len(args), ArgsMax)
@@ -228,6 +228,7 @@ func (a *Arg) bytes() int {
 	return len(a.Name) + argFixedBytes
 }
 
+// called completes a sentence about the argument in an error: "is called id", or "has no name".
 func (a *Arg) called() string {
 	if a.Name == "" {
 		return "has no name"
@@ -287,7 +288,7 @@ type FunctionInfo struct {
 	Doc   string // one line: what it returns
 }
 
-// KindRevolution is the kind of an administrator's demand for another leader
+// KindRevolution is the kind of a signed statement by which an administrator demands another leader
 // (docs/SPECIFICATION.md, E6).
 const KindRevolution Kind = 16
 

@@ -10,9 +10,9 @@ const (
 	// ReceiptBytesMax limits the text of a receipt. It fits the longest allowed chains of entry
 	// headers in hexadecimal, with space for the other fields.
 	ReceiptBytesMax = 32 << 20
-	// receiptHeadersMax bounds the entries between the one that is proven and the certificate. A
-	// ledger keeps a certificate for every batch, so a handful is normal. The first command of an
-	// atomic batch has all the others in between.
+	// receiptHeadersMax bounds the entries between the one that is proven and the certificate.
+	// Usually a certificate follows soon, and there are few. But for the first command of an atomic
+	// batch, all the other commands of the batch lie in between.
 	receiptHeadersMax = 2 * certificateHeadersMax
 	// ReceiptEpochsMax bounds the membership changes that a receipt can go through.
 	ReceiptEpochsMax = 4096

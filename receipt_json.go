@@ -21,10 +21,13 @@ const (
 )
 
 // receiptJSON is the text of a receipt: one JSON object with these fields, in any order. Most of
-// the proof is in fields that hold canonical bytes in lower-case hexadecimal, such as bytes, links
-// and genesis. The result and the witnesses' checkpoint are text. The remaining fields repeat the
-// bytes in readable form. ParseReceipt computes those again from the bytes and compares, so they
-// cannot mislead a reader.
+// the proof is in fields that hold canonical bytes in lower-case hexadecimal, such as "bytes",
+// "genesis" and "links", which has Receipt.Headers. The result and the witnesses' checkpoint are
+// text. The remaining fields repeat the bytes in readable form. ParseReceipt derives those from the
+// bytes and compares, so they cannot mislead a reader.
+//
+// The functions named describe… build the JSON form of a part of a Receipt, and the functions named
+// read… convert it back.
 type receiptJSON struct {
 	Format      string             `json:"format"`
 	Cluster     string             `json:"cluster"`
@@ -318,6 +321,7 @@ func (w *receiptJSON) read() (*Receipt, error) {
 		Certificate: field(&f, "certificate", w.Certificate.Bytes,
 			(*Decoder).Certificate),
 	}
+	// A public key has 32 bytes, like a hash.
 	if w.Signer != "" {
 		r.Signer = PublicKey(field(&f, "signer", w.Signer, (*Decoder).Hash))
 	}
@@ -374,6 +378,7 @@ func (w *receiptResult) read(f *hexFields) *Result {
 	if w.Gas != 0 {
 		r.Effects = field(f, "effects", w.Effects, (*Decoder).Hash)
 	}
+	// An unknown status stays 0, which the check below refuses.
 	for _, s := range []Status{StatusOK, StatusRefused} {
 		if s.String() == w.Status {
 			r.Status = s

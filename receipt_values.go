@@ -134,6 +134,7 @@ func countFields(text []byte) int {
 // it as U+FFFD, and other parsers do not.
 func checkSurrogates(text []byte) error {
 	const escapeBytes = len(`\ud800`)
+	// unit returns the UTF-16 code unit of the \u escape at an offset, or 0 if none begins there.
 	unit := func(at int) rune {
 		if !bytes.HasPrefix(text[at:], []byte(`\u`)) {
 			return 0
@@ -195,6 +196,7 @@ func (r *valueReader) value(depth int) (any, error) {
 	return r.array(depth + 1)
 }
 
+// literal reads a number, or null where that is allowed.
 func (r *valueReader) literal() (any, error) {
 	word := r.text[r.at:]
 	if end := strings.IndexAny(word, ",]} \t\r\n"); end >= 0 {
@@ -210,6 +212,7 @@ func (r *valueReader) literal() (any, error) {
 	return exactInteger(word)
 }
 
+// quoted reads a string. It leaves one with escapes to encoding/json.
 func (r *valueReader) quoted() (string, error) {
 	rest, end, escaped := r.text[r.at:], 1, false
 	for ; rest[end] != '"'; end++ {
@@ -226,6 +229,7 @@ func (r *valueReader) quoted() (string, error) {
 	return text, err
 }
 
+// object reads the members of an object, whose opening brace has been read.
 func (r *valueReader) object(depth int) (any, error) {
 	object := map[string]any{}
 	for r.peek() != '}' {
@@ -244,6 +248,7 @@ func (r *valueReader) object(depth int) (any, error) {
 	return object, nil
 }
 
+// array reads the elements of an array, whose opening bracket has been read.
 func (r *valueReader) array(depth int) (any, error) {
 	start := len(r.elements)
 	for r.peek() != ']' {
@@ -310,6 +315,7 @@ func valueDifference(path string, got, want any) string {
 	return path
 }
 
+// objectDifference is valueDifference for two objects. A member that is null counts as absent.
 func objectDifference(path string, got, want map[string]any) string {
 	for _, key := range slices.Sorted(maps.Keys(got)) {
 		if want[key] == nil {

@@ -24,8 +24,9 @@ type Recovery struct {
 	Time   Millis // the time of the Config entry
 	// Change is the payload of the entry. It names the predecessor and its head.
 	Change ConfigChange
-	// Certificate is a detached prepare or commit certificate for the head, or for a Config entry
-	// right after it. It is nil if the head is where its epoch begins.
+	// Certificate shows that the predecessor has reached the head. It is a detached prepare or
+	// commit certificate for the head, or for a Config entry right after it. It is nil if the head
+	// is where its epoch begins.
 	Certificate *QuorumCertificate
 	// Approvals are the signatures by which the administrators at the head approve the recovery.
 	// Halts are their signatures over the order that halts the predecessor permanently.
@@ -60,7 +61,8 @@ func (r *Recovery) Pos() Pos {
 	return Pos{Index: e.Index, Hash: e.ChainHash(r.Change.Head.Hash)}
 }
 
-// End returns the end of the predecessor's last epoch. Its certificate has no votes.
+// End returns the recovery as the end of the predecessor's last epoch. Its certificate has no
+// votes, because no quorum commits the recovery's entry.
 func (r *Recovery) End() EpochChange {
 	e, prev := r.Entry(), r.Change.Head.Hash
 	return EpochChange{Prev: prev, Entry: e, Certificate: &QuorumCertificate{
@@ -91,8 +93,9 @@ func (r *Recovery) Approve(admin PrivateKey) {
 	r.Halts = halt.Approvals
 }
 
-// CheckApprovals requires both signatures of enough administrators of the membership at the head.
-// A ledger without administrators can only be rewound, and its voters approve that.
+// CheckApprovals requires both signatures of enough administrators of the membership at the head. A
+// ledger without administrators can only be rewound (see ConfigChange.Rewound), and all its voters
+// must approve that.
 func (r *Recovery) CheckApprovals(present *EpochConfig) error {
 	predecessor, check := r.Change.Predecessor, checkApprovals
 	if present.AdminThreshold == 0 && r.Change.Rewound {
@@ -146,6 +149,8 @@ func (g *Genesis) checkRecoveries() error {
 	if len(g.Recoveries) > recoveriesMax {
 		return fmt.Errorf("genesis: %d recoveries, at most %d", len(g.Recoveries), recoveriesMax)
 	}
+	// Each recovery must end the next epoch that has not ended yet. epoch counts the epochs that
+	// have: the Epochs of each recovery, and one more for the recovery itself.
 	predecessor, epoch := g.Origin(), 0
 	for i := range g.Recoveries {
 		r := &g.Recoveries[i]

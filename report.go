@@ -22,8 +22,9 @@ type NodeReport struct {
 	Leader  NodeID // the leader of Term
 	Epoch   uint32
 	// Observing says that the node does not vote, although the membership has a voter with its id.
-	// Either that voter has another key, or Forgotten is set: the node's key has signed something
-	// that is missing from its log.
+	// One reason is that this voter has another key. The other is Forgotten: the node's key has
+	// signed something that is missing from its log, as after a restore from an old backup, so new
+	// votes could contradict the lost ones.
 	Observing, Forgotten bool
 	// Recalling says that the node has just started, and does not vote until a quorum has told it
 	// what it signed before.
@@ -102,7 +103,9 @@ type NodeReport struct {
 	Engine string
 }
 
-// HistoryReport says which entries a node holds. It is zero if the node does not report that.
+// HistoryReport says which entries a node retains. A node may drop old entries from its log once an
+// archive, a copy in a folder or a bucket, has them. The report is zero if the node does not send
+// it.
 type HistoryReport struct {
 	// LogFrom is the first entry of the node's log, and From the first that it can query.
 	LogFrom, From Index
@@ -124,8 +127,8 @@ type StorageReport struct {
 	// Found and Repaired count since the node started. Repair describes the newest repair.
 	Found, Repaired uint64
 	Repair          string
-	// Scrubs counts the complete passes over the directory. ScrubAgeMillis is the age of the
-	// newest; -1: there was none.
+	// Scrubs counts the complete passes in which the node has reread its directory to find damage.
+	// ScrubAgeMillis is the age of the newest; -1: there was none.
 	Scrubs         uint64
 	ScrubAgeMillis int64
 	// ScrubbedBytes of about ScrubBytes have been read in the pass that is under way.
@@ -133,7 +136,8 @@ type StorageReport struct {
 }
 
 // InboundReport counts the connections to a node's port, and what the node has refused there since
-// the port was opened.
+// the port was opened. A connection begins with the transport's handshake, such as ZeroMQ's CURVE,
+// and then a hello, the message in which the other side says who it is. Later messages are frames.
 type InboundReport struct {
 	Newcomers, NewcomersMax int // connections without a valid hello
 	Clients, ClientsMax     int // connections of clients
@@ -433,6 +437,8 @@ func ReadNodeReport(facts []Fact) *NodeReport {
 		if len(words) < 3 {
 			continue
 		}
+		// The facts of one peer or alarm are consecutive, so another prefix begins the next
+		// element.
 		if at := words[0] + words[1]; at != newest {
 			newest = at
 			switch words[0] {
@@ -488,6 +494,7 @@ type jsonObject struct {
 	err error
 }
 
+// fields adds the fields of a report as members, with underscores for the spaces in their names.
 func (o *jsonObject) fields(all []reportField) {
 	for i := range all {
 		var value any

@@ -102,10 +102,10 @@ var (
 	errOtherBytes = errors.New("not the canonical encoding of its point")
 )
 
-// Check reports whether a public key is one that an honest key generator can have made: the
-// canonical encoding of a point of the curve that is not of small order. Under a key of small
-// order there are signatures that are valid for every message, so whoever registers one could
-// deny everything that was signed with it. About 10 µs.
+// Check returns an error unless a public key is one that an honest key generator can have made: the
+// canonical encoding of a point of the curve that is not of small order. Under a key of small order
+// there are signatures that are valid for every message, so whoever registers one could deny
+// everything that was signed with it. Check takes about 10 µs.
 func (p PublicKey) Check() error {
 	var point curve.EdwardsPoint
 	compressed := curve.CompressedEdwardsY(p)
@@ -375,6 +375,8 @@ func newKeyCache() keyCache {
 	return keyCache{recent: make(map[PublicKey]*batchKey), older: make(map[PublicKey]*batchKey)}
 }
 
+// get returns a key decompressed. When the recent generation is full, it becomes the older one, and
+// the keys of the previous older one are dropped.
 func (c *keyCache) get(public PublicKey) *batchKey {
 	k := c.recent[public]
 	if k != nil {
@@ -406,7 +408,9 @@ func newBatchKey(public PublicKey) *batchKey {
 // one kind can never be presented as another (docs/SPECIFICATION.md, B9).
 type Kind uint8
 
-// The kinds of signed statements. The numbers are part of the format.
+// The kinds of signed statements. The numbers are part of the format. Further kinds are declared
+// beside their statements, such as KindAnswers. Snapshot manifests and checkpoints can share
+// KindSnapshot because their bodies have different lengths.
 const (
 	KindCommand    Kind = 1  // a client's single command
 	KindBatch      Kind = 2  // a client's BatchHead over many commands
@@ -456,6 +460,8 @@ func ClientEnvelope(e *Entry) (Envelope, bool, error) {
 		if err != nil || c.Batched {
 			return Envelope{}, false, err
 		}
+		// In the long form the cosigners' signatures follow the sender's, so the signed bytes are
+		// no prefix of the payload.
 		if c.needsLongForm() {
 			c.Text = string(text)
 			return c.Envelope(), true, nil

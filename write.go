@@ -23,6 +23,9 @@ import (
 // to Add. It then submits Texts, as a Batch if there are several. Finally it answers with Row for
 // each outcome, or with Tag. For the table postings, each text is a Post of a single posting, and
 // the front end has to join the postings of one entry.
+//
+// A row becomes one of the older commands, a transfer or a CreateAccount, if that can express it.
+// Otherwise it becomes a journal command: Post books a journal entry, and Open opens an account.
 type Write struct {
 	// Into is the table of an INSERT, one of WrittenTables; it is empty for a CALL.
 	Into string
@@ -118,6 +121,8 @@ func (w *Write) Add(row []Value) error {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
 	}
 	r := writtenRow{into: w.Into, columns: WrittenTables[w.Into]}
+	// If RETURNING names the reference or the date, the front end fills them in where a row has
+	// none. Only a Post has a place for them.
 	r.journal = slices.ContainsFunc(w.Returning, func(c Returned) bool {
 		return c.Of == "reference" || c.Of == "date" // only a Post can be given them later
 	})
@@ -368,9 +373,10 @@ func (v *Value) amount() (Amount, error) {
 	return Amount{}, fmt.Errorf("want an exact amount, not %s", v.Kind)
 }
 
-// journalColumns are the columns that make a row a Post or an Open, in the canonical text of
-// internal/command/journal. A NULL is left out of that command. A NULL in payment_id, tags or
-// currencies counts as if the column had not been named.
+// The columns in journalColumns exist only in journal commands, so a row that names one becomes a
+// Post or an Open, written in the canonical form of internal/command/journal. A NULL is left out of
+// that command. A NULL in payment_id, tags or currencies counts as if the column had not been
+// named.
 
 var journalColumns = [...]string{
 	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",
@@ -397,6 +403,8 @@ func (r *writtenRow) clause(column string, v *Value) error {
 	return err
 }
 
+// clauseText checks a value of one of journalColumns that is not NULL, and returns it as a command
+// writes it.
 func clauseText(column string, v *Value) (string, error) {
 	switch {
 	case column == "date":
@@ -418,6 +426,7 @@ func clauseText(column string, v *Value) (string, error) {
 			return "", fmt.Errorf("%.40q cannot be given: %w", v.Text, err)
 		}
 		return syntax.Quote(v.Text), CheckName(v.Text)
+	// The remaining columns are reference and owner, which are names, and kind, which is a keyword.
 	case column != "kind":
 		return syntax.Quote(v.Text), CheckName(v.Text)
 	case !slices.Contains(accountKinds, v.Text):
@@ -486,6 +495,8 @@ func (r *writtenRow) post() (string, error) {
 	return r.entry(r.appendPosting(debit, ", credit ", r.Target, amount))
 }
 
+// appendPosting appends one posting, such as debit "cash" 12.5 USD. side has its own blanks and
+// separator.
 func (r *writtenRow) appendPosting(b []byte, side, account, amount string) []byte {
 	b = append(syntax.AppendQuoted(append(b, side...), account), ' ')
 	return append(append(append(b, amount...), ' '), r.Currency...)
@@ -510,7 +521,8 @@ func (r *writtenRow) posting() (string, error) {
 	return r.entry(r.appendPosting(make([]byte, 0, 128), side, r.Account, r.Amount.String()))
 }
 
-// entry returns the Post with the header of the row and these postings.
+// entry returns the Post that consists of the row's id, reference, date, memo and tags, and then
+// the given postings. If the text is too long, the error names the longer of the tags and the memo.
 func (r *writtenRow) entry(postings []byte) (string, error) {
 	tags := *r.clauseOf("tags")
 	r.Post, r.Tagged = true, tags != ""
@@ -540,6 +552,7 @@ func (r *writtenRow) open() (string, error) {
 		r.optional("kind", "kind")
 	for _, limit := range []string{"floor", "ceiling"} {
 		text += r.optional(limit, limit)
+		// An amount is followed by its currency. An absent limit and "none" have no currency.
 		switch amount := *r.clauseOf(limit); {
 		case amount == "" || amount == "none":
 		case r.Currency != "":

@@ -25,8 +25,9 @@ type directoryLedger interface {
 }
 
 // readBack returns the entry up to which an earlier call of Held has compared the archive with this
-// ledger, or 0. An earlier result counts only if the ledger still has its position, and if the
-// compared range began no later than the log does now.
+// ledger, or 0. It considers the last result with these Options, and the result that is stored in
+// the directory. A result counts only if the ledger still has the position at which it ends, and if
+// the compared range began no later than the log does now.
 func (o *Options) readBack() (last juno.Index) {
 	results := []datadir.Archived{o.lastHeld}
 	if l, ok := o.Ledger.(directoryLedger); ok {
@@ -43,9 +44,12 @@ func (o *Options) readBack() (last juno.Index) {
 }
 
 // replaceCold archives the entries after the given one again, because a part became cold before
-// Held had read it back. It returns the error of the cold part instead if this process is no
-// archiver, if the log has dropped those entries, or if the newest part cannot be read either. In
-// the last case every round would repeat the upload in vain.
+// Held had read it back. In three cases it returns the error of the cold part instead:
+//
+//   - This process is no archiver.
+//   - The log has dropped some of those entries.
+//   - The newest part cannot be read either. The new copy would then probably be cold too, and
+//     every round would repeat the upload in vain.
 func (h *holding) replaceCold(ctx context.Context, after juno.Index) (err error) {
 	listed := chain(h.listing.all)
 	if !h.archiver || after < h.Ledger.Dropped() || h.reader.check(&listed[len(listed)-1]) != nil {

@@ -22,23 +22,38 @@
 // of a part that begins with a snapshot ends in .state.juno. A part is never changed or removed,
 // because the storage may forbid both.
 //
+// An export is passed to a receiver (snapshot.Receiver), which has one method for each section: the
+// genesis, the ends of epochs, the snapshot with its manifest and its elements (keys and values),
+// the entries, and records such as certificates. A tracer (relay.Tracer) is a receiver that notes
+// the position that the entries have reached, and the position that the certificates name.
+//
+// A certificate is the signed votes of a quorum, which prove that an entry and all before it are
+// committed; those entries are then certified. Not every entry has a certificate of its own, and a
+// part ends at one that has. An epoch is a period with one membership. A halt stops all writes to a
+// ledger until a resume, and the order of either is a juno.ModeChange that administrators sign.
+//
 // Parts can overlap, for example if several nodes of a cluster archive to one location. A chain is
 // a sequence of parts from entry 1 on, in which each part begins where the previous one ends. A gap
 // is a range of entries that the archive lacks although it has later ones. An operator can accept a
 // gap, which gives its entries up. A part is cold if it is in a storage class from which it must be
 // restored before it can be read.
 //
-// A round is one call of [Update]. Besides parts, it stores small objects called markers. For
-// example, LEDGER/writer-FIRST-ID records that a copy of the ledger took over at entry FIRST.
+// A round is one call of [Update], and a process that calls it is an archiver. Besides parts, a
+// round stores small objects called markers. For example, LEDGER/writer-FIRST-ID records that a
+// copy of the ledger took over at entry FIRST.
 //
 // After a failover, the new primary's parts are in the folder timelines/LEDGER/WRITER, and a signed
 // promotion record says which parts of the old primary still count. All functions see only that
 // history. It is called the archive's timeline. A writer is a copy of a single-node ledger that has
-// taken over as its primary (package lineage).
+// taken over as its primary (package lineage). A copy that takes over without a promotion record,
+// for example by juno resume, is said to be resumed. It archives to the folder of the old primary.
 //
-// A ledger may drop old entries from its log once the archive has them. A tracker (package
-// coverage) compares each complete listing of the archive with the dropped entries, which is called
-// a survey, and reports those that neither has.
+// A ledger may drop old entries from its log once the archive has them. To be sure that it has,
+// [Held] reads them back: it downloads their parts and compares them with the log.
+//
+// A listing is the list of the archive's files. It is complete if it was not limited to the newest
+// ones. A tracker (package coverage) compares each complete listing with the dropped entries, which
+// is called a survey, and reports the entries that are neither in the log nor in the archive.
 //
 // A placeholder is a Part without a name or a file. It stands for parts that were not listed, or
 // for a gap, so that the parts after it still form a chain from entry 1.

@@ -21,9 +21,11 @@ import (
 func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
 
 // survey passes a complete listing to the tracker, if there is one. dropped is the last entry that
-// the ledger has dropped from its log. survey reports whether the archiver may continue after a
-// gap. It may if the archive has at some time reached the entry dropped, or if an operator has
-// given that entry up. Otherwise another node may still archive the entries in between.
+// the ledger has dropped from its log.
+//
+// It reports whether the archiver may continue after a gap. It may if the archive has at some time
+// reached entry number dropped, or if an operator has given that entry up. Otherwise the archive
+// may only be behind, and another node may still archive the entries in between.
 func (o *Options) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (reached bool, err error) {
@@ -58,7 +60,8 @@ func (o *Options) endsEarly(last juno.Index) error {
 
 // afterAcceptedGap removes the parts that lead to a gap, if an operator has accepted that gap.
 // Parts with a snapshot stay, so that a chain of the rest can begin with one. end is the last entry
-// of the chain of all parts. If no accepted gap follows it, ok is false and rest is all.
+// of the chain of all parts. If no accepted gap follows that entry, ok is false and nothing is
+// removed.
 func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno.Index, ok bool) {
 	end = endOf(chain(all))
 	if end == 0 || !coverage.Accepted(l, end+1) {
@@ -68,9 +71,9 @@ func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno
 	return slices.DeleteFunc(slices.Clone(all), beforeGap), end, true
 }
 
-// skipAcceptedGap returns the parts from which a reader gets the newest entries. A chain normally
-// prefers entries to a snapshot, but the entries before an accepted gap do not lead to the end of
-// the archive.
+// skipAcceptedGap returns the parts from which a reader gets the newest entries. If there is an
+// accepted gap, and a part with a snapshot leads beyond it, the parts before the gap are left out.
+// Otherwise chain would choose them, because it prefers entries to a snapshot, and end at the gap.
 func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	rest, end, ok := afterAcceptedGap(all, l)
 	// Keep all parts if the receiver has a history of its own that ends before the gap or in it,
@@ -92,10 +95,12 @@ func (o *Options) track(after, last juno.Index) error {
 }
 
 // bridge returns a list of parts from which a chain can be made despite a gap among the dropped
-// entries. It keeps the parts that reach the entry dropped or a later one, unless they begin with
-// entry 1. It adds placeholders that lead from entry 1 to the beginning of the log, and to each
-// kept part that begins earlier. For example, with dropped 500 and the parts 1-100 and 401-600, it
-// returns the part 401-600 and placeholders for 1-400 and 1-500.
+// entries. dropped is the last entry that the ledger has dropped from its log.
+//
+// It keeps the parts that reach that entry or a later one, unless they begin with entry 1. It adds
+// placeholders that lead from entry 1 to the beginning of the log, and to each kept part that
+// begins earlier. For example, with dropped 500 and the parts 1-100 and 401-600, it returns the
+// part 401-600 and placeholders for 1-400 and 1-500.
 func bridge(all []Part, dropped juno.Index) []Part {
 	var parts []Part
 	for _, p := range all {
@@ -124,6 +129,8 @@ func (h *holding) survey(
 // gap is an error, unless the tracker reports it.
 func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
 	if o.listing.needsSnapshot {
+		// The new part begins with entry 1, so the next listing must be complete. Writing from
+		// entry 0 gives a snapshot, because the log has dropped its first entries.
 		o.listing.from = 0
 		return o.writeAll(ctx, 0, certified)
 	}
@@ -143,7 +150,8 @@ func (o *Options) writeAll(ctx context.Context, after, certified juno.Index) (er
 }
 
 // fillBeforeSnapshot archives the whole log of a ledger whose archive begins with a snapshot inside
-// that log. The entries before the snapshot could otherwise never be dropped.
+// that log. The entries before the snapshot could otherwise never be dropped. It then repeats
+// holding.last with a complete listing, and returns the result.
 func (h *holding) fillBeforeSnapshot(ctx context.Context) (juno.Index, error) {
 	if err := h.writeAll(ctx, h.Ledger.Dropped(), h.updated); err != nil {
 		return 0, err

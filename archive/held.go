@@ -12,15 +12,15 @@ import (
 	"juno/snapshot"
 )
 
-// heldFor is the period for which a part that was read back counts as intact. It is then read
-// again, because storage can lose or damage a file.
+// heldFor is the period within which a part that was read back counts as intact; see isCurrent. It
+// is then read again, because storage can lose or damage a file.
 const heldFor = listedFor
 
 // Held returns the range (after, to] of the ledger's log that the archive has too. The ledger can
 // drop those entries without loss. Held reads them back and compares them with the ledger. Parts
-// that have only older entries must be listed, and are not read. to is zero if the range is empty.
-// A caller that repeats the call should pass the same Options, so that each part is read only once
-// a day.
+// that have only entries before the log must be in the listing, but are not read. to is zero if the
+// range is empty. A caller that repeats the call should pass the same Options, so that each part is
+// read only once a day.
 //
 // A part in a cold storage class counts if its entries were read back earlier. Otherwise Held fails
 // with the name of the part to restore. After an Update with the same options, it first tries to
@@ -38,9 +38,9 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 		h.reader.survey, h.reader.dropped = h.survey, after
 	}
 	last, err := h.last()
-	// The archive begins with a snapshot inside the log, so no chain covers the log's first
-	// entries: the gap is at entry 1, and nothing was confirmed although Update has archived later
-	// entries.
+	// The archive may begin with a snapshot inside the log, so that no part has the log's first
+	// entries. The signs are a gap at entry 1, and that no entry of the log could be read back
+	// (last == after), although no part was cold and Update has archived later entries.
 	if err == nil && o.listing.gap == 1 && h.cold == nil && last == after && last < o.updated {
 		last, err = h.fillBeforeSnapshot(ctx)
 	}
@@ -76,11 +76,12 @@ type holding struct {
 	cold error
 }
 
-// last returns the last entry of the longest chain whose parts pass check, but at most h.end.
+// last returns the last entry of the best chain whose parts pass check, but at most h.end.
 func (h *holding) last() (juno.Index, error) {
 	l := &h.listing
 	// The listing must include the first entry that has not been read back yet.
 	l.from = min(l.from, max(l.held, h.Ledger.Dropped())+1)
+	// The argument true ends the chain before a damaged part, instead of failing.
 	parts, _, err := h.reader.sound(true, func(all []Part, i int, alone bool) error {
 		err := h.check(all, i, alone)
 		if err != nil && !all[i].State && all[i].From <= h.Ledger.Dropped() {
@@ -96,7 +97,7 @@ func (h *holding) last() (juno.Index, error) {
 }
 
 // check returns an error unless all[i] has the same entries as the ledger's log, as far as both
-// have them. It is a partCheck.
+// have them. It is a partCheck, so all is a chain.
 func (h *holding) check(all []Part, i int, _ bool) error {
 	p, dropped := &all[i], h.Ledger.Dropped()
 	at, held := h.held[p.Name]
@@ -127,6 +128,7 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 			got = at
 		}
 	})
+	// Given makes the tracer compute the hashes of the following entries from that position.
 	c.Given = before
 	switch err := h.reader.contents(p, c); {
 	// The part cannot be read, but an earlier call has compared all of its entries.

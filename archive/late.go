@@ -13,10 +13,10 @@ import (
 	"juno/vfs"
 )
 
-// After a failover, an upload of the former primary can still arrive at any time. Its name does not
-// say who wrote it, so it lies among the parts of a primary that was resumed in the same folder,
-// and makes every restore fail. A round that compared only the newest part would go on reporting
-// success. This file detects such late parts.
+// After a failover, an upload of the former primary can still arrive at any time. If the new
+// primary was resumed, the two share a folder, and the name of a part does not say who wrote it.
+// Such a late part has entries that the ledger does not have, and makes every restore fail. A round
+// that compared only the newest part would go on reporting success. This file detects late parts.
 
 // checkLateParts returns ErrConflict if a listed part overlaps another one, and has entries that
 // differ from the ledger's.
@@ -57,7 +57,7 @@ func lateError(late ...Part) error {
 
 // overlapping returns the parts that share an entry with another. all is sorted by first entries.
 func overlapping(all []Part) (found []Part) {
-	// A part with a snapshot overlaps all before it, and a part without a name stands for many.
+	// A part with a snapshot overlaps all before it, and a placeholder stands for many parts.
 	all = slices.DeleteFunc(slices.Clone(all), func(p Part) bool { return p.State || p.Name == "" })
 	var end juno.Index // of the parts so far, exclusive
 	for i, p := range all {
@@ -71,7 +71,8 @@ func overlapping(all []Part) (found []Part) {
 }
 
 // differs reports whether the certificate of a part names another hash than the ledger has at the
-// part's last entry. Hashes are chained, so that covers all entries of the part.
+// part's last entry. Hashes are chained, so that covers all entries of the part. It returns false
+// if the two cannot be compared.
 func (o *Options) differs(ctx context.Context, p *Part) (bool, error) {
 	last := p.To - 1
 	if last < o.Ledger.Dropped() {

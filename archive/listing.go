@@ -30,10 +30,11 @@ type listing struct {
 	timeline *archivefile.Timeline
 	// listed is when the whole archive was last listed.
 	listed time.Time
-	// The next listing begins with the part that has the entry from, and is expected to reach the
-	// entry end. If from is 0, it lists everything.
+	// The next listing begins with the part that has entry number from, or lists everything if from
+	// is 0. It is expected to reach entry number end, as the last one did.
 	from, end juno.Index
-	// held is the entry up to which Held has read back since the whole archive was listed.
+	// held is the entry up to which Held has read the archive back. It returns to 0 with every
+	// complete listing.
 	held juno.Index
 	// gap is the first missing entry that the last listing has bridged, or 0; see bridge.
 	gap juno.Index
@@ -44,14 +45,16 @@ type listing struct {
 	needsSnapshot bool
 }
 
-// listingNear returns a listing that continues near the entry end, for an archive that was complete
-// up to that entry at the given time.
+// listingNear returns a listing that continues near entry number end, for an archive that was
+// complete up to that entry at the given time. It goes back listedParts entries, and so at most
+// about that many parts.
 func listingNear(end juno.Index, at time.Time) listing {
 	return listing{from: end - min(end, listedParts), end: end, listed: at}
 }
 
-// InternalResume continues after the round of an earlier process, so that only the first round of
-// a day lists the whole archive. It is for Juno's own programs.
+// InternalResume continues after a round of an earlier process, which had archived up to entry
+// number last at the given time. So only the first round of a day lists the whole archive. It is
+// for Juno's own programs.
 func (o *Options) InternalResume(_ inside.Key, last juno.Index, at time.Time) {
 	o.listing = listingNear(last, at)
 }
@@ -62,7 +65,9 @@ func isCurrent(t time.Time, period time.Duration) bool {
 }
 
 // sound lists the archive, and returns the results of choose for its parts: the best chain, and all
-// parts that were not found damaged. short and check are passed to choose.
+// parts that were not found damaged. check finds the damage. If short is set, the chain ends before
+// a damaged part that has no substitute; otherwise such a part is an error. sound also updates
+// r.listing, which decides where the next listing begins.
 //
 // Usually only the end of the archive is listed. The chain then begins with a placeholder for the
 // unlisted parts. If such a chain does not reach the end of the archive, the whole archive is
@@ -98,18 +103,20 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	if parts, all, err = choose(slices.Clone(l.all), short, check); err != nil {
 		return nil, nil, err
 	}
+	// An archive that has lost its first part can be restored only from a new snapshot.
 	l.gap, l.needsSnapshot = 0, !found.Has(1)
 	// Only a complete listing can show a gap among the entries that the ledger has dropped.
 	if !abridged && r.survey != nil {
 		var reached bool
 		reached, err = r.survey(r.ctx, found, r.dropped)
-		// The chain ends among the dropped entries, so the ledger cannot fill the gap. Choose
-		// again, with placeholders across it.
+		// The chain ends among the dropped entries, so the ledger cannot fill the gap, and the
+		// survey allows continuing after it. Choose again, with placeholders across the gap.
 		if err == nil && reached && endOf(parts) < r.dropped {
 			rest, _, accepted := afterAcceptedGap(all, found)
 			l.gap, l.all = endOf(parts)+1, bridge(all, r.dropped)
 			parts, all, err = choose(slices.Clone(l.all), short, check)
-			// A restore begins at a snapshot after an accepted gap. None leads to the end yet.
+			// After an accepted gap, a restore must begin with a snapshot. A new one is needed if
+			// the chain of the parts after the gap does not reach the end of the archive.
 			if accepted && endOf(chain(rest)) < endOf(parts) {
 				l.needsSnapshot = true
 			}
@@ -123,7 +130,8 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	if abridged && end < max(found.Last(), l.end) {
 		return r.sound(short, check)
 	}
-	// The next listing begins with the newest parts, and after a bridged gap.
+	// The next listing begins with the newest listedParts parts. It begins no earlier than the
+	// first part that was really listed, nor before the end of the placeholder across a gap.
 	l.end, l.from = end, parts[max(0, len(parts)-cmp.Or(l.newest, listedParts))].From
 	l.from = max(l.from, found.Parts[0].From)
 	if l.gap > 0 {

@@ -25,6 +25,8 @@ func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error
 	all := lineage.Read(vfs.OS{}, ledger.Directory().Path).UpTo(to)
 	for i, w := range all {
 		name := w.ObjectName(o.ID)
+		// A writer that began in the entries that are archived already is skipped, unless it is the
+		// newest.
 		if w.First <= after && i < len(all)-1 || slices.Contains(o.listing.markers, name) {
 			continue
 		}
@@ -42,8 +44,9 @@ type memberLedger interface {
 	Epochs(from uint32) ([]juno.EpochChange, error)
 }
 
-// enterTimeline runs before the entries (after, to] are uploaded. It refuses a single node that a
-// promotion has replaced, and stores markers for the changes of membership.
+// enterTimeline runs before the entries (after, to] are uploaded. It returns an error if the ledger
+// is a single node that a promotion has replaced. Otherwise it stores markers for the changes of
+// membership up to entry number to.
 func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error {
 	t := o.listing.timeline
 	ledger, ok := o.Ledger.(memberLedger)
@@ -51,10 +54,13 @@ func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error
 		return nil
 	}
 	dir := ledger.Directory()
-	// The ledger may write to the archive's timeline in four cases. There was no promotion. Or the
-	// store is pinned: it comes from Juno's own archiver, which has chosen the timeline by
-	// comparing the log with the archive. Or the ledger is a cluster. Or the promoted writer is
-	// among the directory's own writers.
+	// The ledger may write to the archive's timeline in four cases:
+	//
+	//   - There was no promotion.
+	//   - The store is pinned: it comes from Juno's own archiver, which has chosen the timeline by
+	//     comparing the log with the archive.
+	//   - The ledger is a cluster.
+	//   - The promoted writer may be among the directory's own writers.
 	continues := t.Record == nil || archivefile.IsPinned(o.To, o.ID) ||
 		len(ledger.Membership().Voters) > 1 ||
 		lineage.Read(vfs.OS{}, dir.Path).MayInclude(t.Writer())
@@ -79,7 +85,7 @@ type haltable interface {
 }
 
 // recordHalt records in the archive that the ledger is halted, or that a recorded halt has ended. A
-// halt is no entry of the log, so no part shows it.
+// halt can be in force without being an entry of the log, so the parts need not show it.
 func (o *Options) recordHalt(ctx context.Context) (err error) {
 	var s halt.State
 	if ledger, ok := o.Ledger.(haltable); ok {
@@ -105,6 +111,7 @@ func (o *Options) recordHalt(ctx context.Context) (err error) {
 	return nil
 }
 
+// halts returns the archive's records of halts and resumes, as the last listing showed them.
 func (o *Options) halts() halt.Archive {
 	return halt.Archive{Store: o.To, Ledger: o.ID, Markers: o.listing.markers}
 }

@@ -12,11 +12,12 @@ import (
 )
 
 var (
-	// ErrDamaged is an archive with files that are named like parts and cannot be read as such,
-	// beside the parts that make up its history. Errors that wrap it also wrap snapshot.ErrCorrupt.
-	ErrDamaged = errors.New("the archive has damaged files")
-	// ErrConflict is an archive whose parts disagree about an entry. Errors that wrap it also wrap
+	// ErrDamaged means that an archive has files that are named like parts and cannot be read as
+	// such, beside the parts that make up its history. Errors that wrap it also wrap
 	// snapshot.ErrCorrupt.
+	ErrDamaged = errors.New("the archive has damaged files")
+	// ErrConflict means that the parts of an archive disagree about an entry. Errors that wrap it
+	// also wrap snapshot.ErrCorrupt.
 	ErrConflict = errors.New("the archive has conflicting histories")
 )
 
@@ -94,6 +95,8 @@ func conflict(chain, conflicting []Part) error {
 // not show it, as before the chain's snapshot.
 func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
 	hashes := map[juno.Index]juno.Hash{}
+	// Enter the wanted indexes as keys with a zero hash, and then read the chain up to the last of
+	// them.
 	t, end := r.hashing(hashes), juno.Index(0)
 	for _, p := range others {
 		last := min(p.To, chain[len(chain)-1].To) - 1
@@ -118,8 +121,9 @@ func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Has
 	got, want := map[juno.Index]juno.Hash{last: none}, hashes[last]
 	t := r.hashing(got)
 	t.At.Hash = hashes[p.From-1]
-	// The hashes of the part's entries mean something only if the hash before them is known.
-	// Otherwise only its certificate can be compared.
+	// The hashes of the part's entries mean something only if the hash before them is known. It can
+	// come from the chain, from the receiver's last position, or from the part's own snapshot.
+	// Otherwise only the part's certificate can be compared.
 	anchored := t.At.Hash != none || p.From <= r.after.Index || p.State
 	if err := r.contents(p, t); err != nil {
 		return false, err
@@ -134,7 +138,8 @@ func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Has
 	return !anchored || got[last] == none || got[last] == want, nil
 }
 
-// hashing returns a receiver that fills in the hashes of the entries that are keys of a map.
+// hashing returns a receiver that stores in hashes the chain hash of each entry whose index is
+// already a key of that map.
 func (r *reader) hashing(hashes map[juno.Index]juno.Hash) *relay.Tracer {
 	t := relay.Trace(func(at juno.Pos, _ *juno.Entry) {
 		if _, wanted := hashes[at.Index]; wanted {

@@ -78,9 +78,10 @@ func ways(all []Part) map[juno.Index]way {
 	return best
 }
 
-// spareOf reports for each part of a chain whether there is a substitute for it. That is another
-// part with the same first entry, or an overlapping part on another way from entry 1 to the end of
-// the chain.
+// spareOf reports for each part of a chain whether there is a substitute for it. A substitute is
+// another part with the same first entry. It can also be an overlapping part that belongs to
+// another sequence of parts from entry 1 to the end of the chain. For example, if the chain is
+// 1-100 and 101-200, then a part 1-200 is a substitute for both.
 func spareOf(all, chain []Part) []bool {
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b Part) int { return int(int64(a.From) - int64(b.From)) })

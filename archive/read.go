@@ -38,13 +38,15 @@ func ReadPartial(
 	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
 }
 
-// show implements Read and ReadPartial. It chooses a chain, checks the parts outside it, and then
-// passes the chain's parts to the receiver.
+// show implements Read, and ReadPartial if partial is set. It chooses a chain, checks the parts
+// outside it, and then passes the chain's parts to the receiver.
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial
 	// List only from near the receiver's last entry. For an empty receiver that is everything.
 	r.listing = new(listingNear(r.after.Index, time.Now()))
+	// The argument false makes damage an error where check finds it and no other part can replace
+	// it.
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
 			return nil
@@ -67,6 +69,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if err != nil {
 		return err
 	}
+	// A partial read tolerates gaps and damaged files, unless they leave nothing to read.
 	if !partial || len(parts) == 0 {
 		if err := r.complete(parts, all, damaged); err != nil {
 			return err
@@ -82,9 +85,12 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if err != nil {
 		return err
 	}
+	// The last part is read even if it has nothing new, because the receiver must get the newest
+	// certificate.
 	for len(parts) > 1 && r.skips(parts[0]) {
 		parts = parts[1:]
 	}
+	// Each part counts its progress from 0. before is the total of the parts that are done.
 	before := uint64(0)
 	for i := range parts {
 		var count func(uint64)
@@ -123,7 +129,8 @@ func (r *reader) gap(chain, all []Part) error {
 	if len(chain) > 0 {
 		end = chain[len(chain)-1].To
 	}
-	// A part with a snapshot goes last, because the others tell which entries are missing.
+	// The first part with a snapshot is moved after the parts without one, because those tell which
+	// entries are missing.
 	state := func(p Part) bool { return p.State }
 	if i := slices.IndexFunc(all, state); i >= 0 {
 		all = append(slices.DeleteFunc(slices.Clone(all), state), all[i:]...)
@@ -137,7 +144,8 @@ func (r *reader) gap(chain, all []Part) error {
 			return corruptError{fmt.Errorf("%w: entries %d to %d are missing before %s", ErrGap,
 				end, p.From-1, p.Name)}
 		}
-		// It overlaps the chain, or has a state in place of the chain's history.
+		// The part reaches beyond the chain, but overlaps it or has a snapshot in place of its
+		// history. That shows a gap only if the part is intact.
 		if err := r.check(p); err == nil {
 			return corruptError{fmt.Errorf("%w: no part begins with entry %d, and %s has "+
 				"entries up to %d", ErrGap, end, p.Name, p.To-1)}
@@ -237,7 +245,7 @@ func (r *reader) contents(p *Part, to *relay.Tracer) error {
 	return r.part(p, &joined{Tracer: to, ledger: r.ledger, part: p}, nil)
 }
 
-// prologue refuses the genesis of another ledger.
+// prologue is a receiver that passes everything on, but refuses the genesis of another ledger.
 type prologue struct {
 	snapshot.Receiver
 	ledger juno.ClusterID
@@ -258,9 +266,9 @@ func sameLedger(g *juno.Genesis, want juno.ClusterID) error {
 	return nil
 }
 
-// joined is the receiver of one part among several. It drops the genesis, the ends of epochs before
-// the entries, and End, which a history has only once. It also checks that the contents match the
-// part's name.
+// joined is the receiver of one part among several. It does not pass on the genesis, the ends of
+// epochs before the entries, or the call of End, because the joined history has each only once. It
+// also checks that the contents match the part's name.
 type joined struct {
 	*relay.Tracer
 	ledger juno.ClusterID

@@ -47,7 +47,8 @@ type Options struct {
 	// read is reader.read, kept between calls. Parts never change, so the next call need not read
 	// them again.
 	read map[string]juno.Pos
-	held map[string]time.Time // when parts were found to have the entries of the ledger
+	// held has, by name, the time at which Held found each part to have the ledger's entries.
+	held map[string]time.Time
 
 	lastHeld datadir.Archived // the last result of Held
 	archiver bool             // Update was called, so Held may write too
@@ -56,8 +57,8 @@ type Options struct {
 	tracker *coverage.Tracker // may be nil
 
 	listing listing
-	// fitting is how many entries a part of this round gets, after a longer one had too many bytes.
-	// It is 0 until then.
+	// fitting replaces PartEntries for the rest of a round once a part has had too many bytes. It
+	// is 0 until then.
 	fitting juno.Index
 	// bytesCut and bytesMax, if not 0, replace partBytesCut and partBytesMax in tests.
 	bytesCut, bytesMax int64
@@ -107,6 +108,8 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.checkLateParts(ctx, o.listing.all); err != nil {
 		return last, err
 	}
+	// The listing has bridged a gap among the dropped entries, which may need a snapshot or a
+	// report.
 	if o.listing.gap > 0 {
 		return last, o.afterGap(ctx, certified)
 	}
@@ -128,6 +131,7 @@ func (o *Options) reader(ctx context.Context) *reader {
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
 	r.survey, r.dropped = o.survey, o.Ledger.Dropped()
+	// The argument true ends the chain before a damaged part, instead of failing.
 	parts, _, err := r.sound(true, func(all []Part, i int, _ bool) error {
 		if i < len(all)-1 {
 			// Earlier parts count by their names.

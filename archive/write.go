@@ -23,7 +23,7 @@ const (
 	partBytesMax = archivefile.BytesMax
 )
 
-// errLong is a part with more bytes than it may have.
+// errLong means that a part has more bytes than it may have.
 var errLong = errors.New("the part is too long")
 
 // writeNext writes the part after an entry, and returns its last entry. A certificate proves that
@@ -40,6 +40,7 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 		}
 		least = 0
 	}
+	// shortest is the first entry with a certificate at which the part could end.
 	shortest, err := o.end(ctx, begin, least, certified)
 	if err != nil {
 		return 0, err
@@ -65,7 +66,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 }
 
 // settle finishes the part (after, to], given the result err of writing it, and returns its last
-// entry. A part that is too long and cannot be cut is written again with the higher limit.
+// entry. A part that is too long and cannot be cut is written again with the higher limit. If its
+// name is taken by a file that cannot be read, the part is extended until the name is free.
 func (o *Options) settle(
 	ctx context.Context, after, to, certified juno.Index, err error,
 ) (juno.Index, error) {
@@ -96,7 +98,8 @@ func (o *Options) end(
 	}
 	c, err := o.Ledger.Proof(ctx, begin+entries)
 	if dropped := o.Ledger.Dropped(); err != nil && begin+entries <= dropped {
-		// The ledger has looked for the dropped entry in its archive, which is only being begun.
+		// The entry is no longer in the log, and the ledger has looked for its certificate in the
+		// archive, which is only being begun. Take the first certificate of the log instead.
 		c, err = o.Ledger.Proof(ctx, dropped+1)
 	}
 	if err != nil || c == nil {
@@ -139,8 +142,8 @@ func (o *Options) export(
 }
 
 // write writes the part (after, to], and commits it only if it decodes. If the name exists already,
-// another process has written the part, and write checks that file instead. long allows up to
-// partBytesMax bytes.
+// another process has written the part, and write checks that file instead. The part may have
+// partBytesCut bytes, or partBytesMax if long is set; beyond that the error is errLong.
 func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) error {
 	p := o.newPart(after+1, to+1, after < o.Ledger.Dropped())
 	create, most := o.To.CreateNew, cmp.Or(o.bytesCut, partBytesCut)
@@ -184,7 +187,9 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	return o.track(after, to)
 }
 
-// existing checks a part that another process may have written.
+// existing checks a part that another process may have written. It returns nil if the file is
+// intact and is not known to differ from the ledger, and an error that wraps fs.ErrNotExist if
+// there is no such file.
 func (o *Options) existing(ctx context.Context, p *Part) error {
 	err := o.reader(ctx).check(p)
 	if archivefile.IsCold(err) {
