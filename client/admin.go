@@ -22,13 +22,15 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 	c.mu.Unlock()
 	request := &rpc.Admin{Kind: kind, Payload: payload}
 	results := make(chan error, len(voters))
-	// wanted ends the repeated sending, but not the requests under way, which use ctx: the other
-	// voters should get the change, too.
+	// The context wanted ends the repeated sending, but not the requests under way, which use ctx:
+	// the other voters should get the change, too.
 	wanted, enough := context.WithCancel(ctx)
 	defer enough()
 	for _, l := range voters {
 		c.spawn(func() { results <- c.handIn(ctx, wanted, l, request) })
 	}
+	// took counts the voters that have accepted, and refused those that have not. last is the
+	// newest of their errors.
 	took, refused, last := 0, 0, error(nil)
 	// Continue while the voters that have not responded yet could still bring the count to f+1.
 	for left := len(voters); took+left >= m.CorrectMin() && left > 0; left-- {

@@ -41,7 +41,9 @@ func (c *Client) cancel(l *link, number uint64) {
 	l.conn.Send(c.frame(&rpc.Cancel{Of: number}, 0))
 }
 
-// askAny asks one node after the other until one answers.
+// askAny asks one node after the other, the nearest first, until one sends a response of type T.
+// Each has firstAnswerMax. The response is not verified. If all fail, askAny returns the last
+// error.
 func askAny[T rpc.Response](ctx context.Context, c *Client, r rpc.Request) (answer T, err error) {
 	err = fmt.Errorf("%w: no node at all", ErrNoQuorum)
 	for _, l := range c.byDistance() {

@@ -34,7 +34,8 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	defer cancel()
 	// A node sends a result only to the sessions of the command's signer, and to a session that
 	// submits a command which the node already has. This client may not be the signer, so it
-	// submits the command twice in one request.
+	// submits the command twice in one request: when the node comes to the second copy, it has the
+	// first.
 	item := rpc.Submission{Type: juno.EntryCommand, Payload: payload}
 	k := &carried{
 		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
@@ -66,6 +67,7 @@ type carried struct {
 	request *rpc.Submit
 	inParts bool          // the request is a batch, which sendParts transfers
 	timeout time.Duration // how long a node may take to answer once it has the request
+	// copies tracks the copies that were sent, and the voters' verdicts on them.
 	copies  copies
 	outcome juno.Outcome // valid once round has succeeded
 }
@@ -131,6 +133,7 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 	return func(yield func(*link, rpc.Response) bool) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
+		// Each item of the request is a copy that a node will give a verdict on.
 		for range k.request.Items {
 			k.copies.sentTo(to...)
 		}
@@ -164,8 +167,8 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 // or else the verdicts that have arrived when it stops waiting. It returns nil if the request could
 // not be sent.
 //
-// If enough is 0, send waits for k.timeout. Otherwise it waits until the node has executed an entry
-// after index enough, or is not the leader; carryBatch uses that to wait for a batch.
+// If enough is 0, send waits at most for k.timeout. Otherwise it waits until the node has executed
+// an entry after index enough, or is not the leader; carryBatch uses that to wait for a batch.
 func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
 	c := k.client
 	call, h := c.newCall(l, 0)

@@ -34,6 +34,8 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	b.timeout = c.batchTimeout(len(payload), u.Count)
 	c.mu.Unlock()
 	inTransit := transit.Time(len(payload), 0)
+	// Without a deadline, allow the usual timeout, and in addition the time for the leader to pass
+	// the batch on.
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*(b.timeout+inTransit))
@@ -61,6 +63,7 @@ func (c *Client) headOf(l *link) juno.Index {
 	return l.info.Head.Index
 }
 
+// leads reports whether the client regards the node as the leader.
 func (c *Client) leads(l *link) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

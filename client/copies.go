@@ -18,7 +18,9 @@ import (
 // rejected by a node that has not passed it on. Otherwise the outcome is unknown.
 type copies struct {
 	unanswered []juno.NodeID // one element for each copy without a verdict
-	escaped    bool          // there may be a copy that no verdict will account for
+	// escaped says that there may be a copy that no verdict will account for, such as one that a
+	// node has passed on.
+	escaped bool
 	// refusals has the voters that gave each verdict code.
 	refusals map[rpc.Code]*voterSet
 	// refusal is the verdict that enough voters have given (see members.final), or nil. refused is
@@ -34,7 +36,7 @@ func (s *copies) sentTo(links ...*link) {
 	}
 }
 
-// answered notes that a node has got rid of one copy.
+// answered notes that one copy that was sent to a node no longer awaits a verdict.
 func (s *copies) answered(l *link) {
 	if i := slices.Index(s.unanswered, l.node.ID); i >= 0 {
 		s.unanswered = slices.Delete(s.unanswered, i, i+1)
@@ -81,6 +83,7 @@ const haltedUnknownText = "the ledger is halted, and a node may execute its copy
 // in the log.
 func (m *members) final(code rpc.Code, voters int) bool {
 	switch code {
+	// A used or too old request number stays so for ever, so one correct voter is enough.
 	case rpc.CodeReused, rpc.CodeTooOld:
 		return m.Correct(voters)
 	case rpc.CodeRefused, rpc.CodeHalted:
@@ -115,7 +118,8 @@ func address(units []*unit, now time.Time, to ...*link) []*link {
 	return to
 }
 
-// endRefused ends a unit if its verdicts suffice, and reports whether they do. The caller holds mu.
+// endRefused ends a unit if the verdicts on it show that it is refused, or that a halt leaves its
+// outcome unknown. It reports whether it has. The caller holds mu.
 func (c *Client) endRefused(u *unit) bool {
 	if u.left == 0 || u.copies.refusal == nil {
 		return false

@@ -33,14 +33,18 @@ func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, err
 	return c.service(ctx).SubmitDeal(ctx, file)
 }
 
-// WithdrawDeal uses up the reference of the client's deal, or the id of one that it cosigns. The
-// error is nil only if this file was not executed, and never will be. If another proposal with the
-// id has executed or still can, it warns through log/slog.
+// WithdrawDeal makes a deal impossible to execute. For the deal's sender, it submits a command that
+// takes the deal's reference, which the ledger accepts only once. For a cosigner, it does the same
+// with the deal's payment id, as CancelDeal does.
+//
+// The error is nil only if this file was not executed, and never will be. If another proposal with
+// the id has executed or still can, it warns through log/slog.
 func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service(ctx).WithdrawDeal(ctx, file, false)
 }
 
-// CancelDeal uses up the id of a deal of which the client is a party. The error is nil only if no
+// CancelDeal submits a command that takes the payment id of a deal of which the client is a party.
+// An id can be used only once, so that ends every proposal with it. The error is nil only if no
 // proposal with that id was executed, and none will be.
 func (c *Client) CancelDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service(ctx).WithdrawDeal(ctx, file, true)

@@ -5,7 +5,7 @@ import (
 	"juno/internal/command/submit"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps a name of the first release, commit 5d3b088, working. See docs/UPGRADING.md.
 
 // SetNext sets the next request number, for a program that keeps count itself. From then on the
 // client counts on from it, and skips no number that the ledger or another program has used.

@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// distanceStep is the resolution of distances. All nodes of one site are at distance 0, so
-	// that reads keep to the same ones.
+	// distanceStep is the resolution of distances. All nodes of one site are at distance 0, so that
+	// small differences in timing do not move reads from node to node.
 	distanceStep = 10 * time.Millisecond
 	// distanceUnknown is the distance of a node that is down, silent, or not measured yet.
 	distanceUnknown = time.Hour
@@ -24,6 +24,7 @@ type roundTrip struct {
 	least   time.Duration // the shortest sample, since load only adds to the network's delay
 }
 
+// begin starts to time the hello with the given frame number, unless one is being timed.
 func (r *roundTrip) begin(number uint64) {
 	if r.number == 0 {
 		r.number, r.sent = number, time.Now()
@@ -70,7 +71,8 @@ func (c *Client) byDistance() []*link {
 	return all
 }
 
-// quorumDistance returns the round trip to the nearest quorum, 0 if it is unknown.
+// quorumDistance returns the round trip to the nearest quorum, which is the distance of its
+// furthest voter. It returns 0 if that is unknown.
 func (c *Client) quorumDistance() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -29,10 +29,17 @@
 //
 // The source also uses these terms:
 //
+//   - A session is one run of a Client. Its random id is in every request, and a node keeps it
+//     alive as long as requests arrive.
 //   - A frame is one message to or from a node (package cluster/rpc). A response repeats the frame
 //     number of its request. Frame numbers are unrelated to the request numbers of commands.
 //   - A hello is a periodic request to each node. Its response, an rpc.Info, has the node's term,
 //     its head, the client's next request number, and proofs of new epochs.
+//   - A certificate is the signed votes of a quorum for an entry. A commit certificate proves that
+//     the entry is committed. A receipt is a file that proves an entry, or a query result, offline.
+//   - A term is a period with one leader. The mode of a ledger is whether it is halted, together
+//     with its rules version and similar settings; see juno.ModeChange.
+//   - The window is the range of request numbers that a node remembers; see Commands below.
 //   - The head is the newest executed entry, of one node or as far as the client knows.
 //   - Credit is the number of frames of a long response that a node may send before the client has
 //     consumed the earlier ones.
@@ -41,6 +48,9 @@
 //   - A trial is a query that reports what the uncommitted writes of a SQL transaction would do. A
 //     node can keep those writes, so that the next trial need not send them again.
 //   - The field mu, which many functions require the caller to hold, is Client.mu.
+//
+// The methods for bookkeeping use the terms of package juno, such as journal entry, pending entry,
+// reference and deal.
 //
 // A node reports a request of a kind that it does not know as malformed. That is how the client
 // recognizes a node of an older release.

@@ -17,8 +17,9 @@ func (c *Client) Post(ctx context.Context, entry juno.JournalEntry) (juno.Outcom
 	return c.sendTyped(ctx, typed.Post(entry))
 }
 
-// Reverse posts this client's entry with a reference again, with debit and credit swapped. The
-// reversal has its own reference, date, memo and tags, all optional, and no postings.
+// Reverse takes back the entry that this client posted under reference, by posting it again with
+// debit and credit swapped. reversal gives the new entry's own reference, date, memo and tags, all
+// optional, and has no postings.
 func (c *Client) Reverse(
 	ctx context.Context, reference string, reversal juno.JournalEntry,
 ) (juno.Outcome, error) {
@@ -53,19 +54,24 @@ func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.Balanc
 	return typed.Balances(ctx, c.queryTyped, q)
 }
 
-// Lookup returns the entry that a client posted under a reference, or all entries of its group with
-// that reference; none if it is unused. The empty client stands for all clients. If only a pending
-// entry has the reference the error wraps juno.ErrPending, until it is captured as scheduled.
-// A limited client sees no other signer, so it finds incoming payments only without a client.
+// Lookup returns the entry that a client posted under a reference, or none if the reference is
+// unused. If the reference belongs to a group, it returns all entries of the group. The empty
+// client stands for all clients.
+//
+// If only a pending entry has the reference, the error wraps juno.ErrPending, unless that is a
+// scheduled payment which has been captured. A limited client cannot see who else has signed an
+// entry, so it must leave client empty to find incoming payments.
 func (c *Client) Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error) {
 	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0, nil)
 	return entries, err
 }
 
+// sendTyped submits a command that package typed has built, and returns a refusal as an error.
 func (c *Client) sendTyped(ctx context.Context, w typed.Write) (juno.Outcome, error) {
 	return w.Send(ctx, c, c.queryTyped, &c.rules)
 }
 
+// queryTyped runs the queries that helper packages such as typed make, with consistency Quorum.
 func (c *Client) queryTyped(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return c.Query(ctx, q, Quorum)
 }

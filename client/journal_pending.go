@@ -18,8 +18,9 @@ func (c *Client) PostPending(
 	return c.sendTyped(ctx, typed.PostPending(entry, hold))
 }
 
-// Capture posts all of the pending entry with a reference. It also takes a part, but nil Postings
-// then mean everything: use CapturePart for a part.
+// Capture posts the pending entry with a reference. It posts all of it, unless the amendment has an
+// amount or postings. For a part, prefer CapturePart, which does not take an accidentally nil list
+// of postings to mean everything.
 func (c *Client) Capture(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {

@@ -16,7 +16,8 @@ import (
 	"juno/internal/command/submit"
 )
 
-// KeyStep is a moment of a change of keys at which a crash would leave two keys.
+// KeyStep is a point during a change of keys at which the directory holds both the old and the new
+// key. Keys.OnStep is called at each.
 type KeyStep string
 
 // The steps of a change that brings a new key.
@@ -95,6 +96,7 @@ func (k *Keys) disconnect() {
 	}
 }
 
+// await waits until c reaches a quorum, at most for k.Within if that is set.
 func (k *Keys) await(ctx context.Context, c *Client) error {
 	if k.Within != 0 {
 		var cancel context.CancelFunc

@@ -18,7 +18,8 @@ import (
 const (
 	// The time that a cluster is given to commit and execute a large batch, besides the usual one.
 	largeTimePerMiB, largeTimePerCommand = 500 * time.Millisecond, 100 * time.Microsecond
-	// largeCopies is how many times the client's own transfer the leader may need for its peers.
+	// largeCopies estimates how long the leader needs to pass a batch on to its peers, as a
+	// multiple of the time that the client took to send it.
 	largeCopies = 3
 	// largeShiftMax is how often the pause between two copies for a node doubles.
 	largeShiftMax = 3
@@ -34,7 +35,8 @@ type large struct {
 	furthest int                  // the most bytes that any node has acknowledged
 	toAll    time.Time            // when to stop waiting for the leader alone
 	rest     int                  // all commands before this offset have an outcome
-	askAt    int                  // the last Ask is answered when unit.left is down to this
+	// askAt is the value that unit.left will have once the last rpc.Ask is answered; see askRest.
+	askAt int
 }
 
 // largeCopy is the state of the transfers of a large unit to one node.
@@ -84,6 +86,8 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		if b.copies[l] == nil {
 			b.copies[l] = &largeCopy{}
 		}
+		// A node gets a copy if none is on its way to it, its pause is over, and it is the leader
+		// or the unit is for all voters.
 		switch k := b.copies[l]; {
 		case l.problem != nil:
 			k.next = now // the node may have lost it
@@ -181,7 +185,8 @@ func (c *Client) awaitRest(w *waiting) {
 	}
 }
 
-// unify gives all commands of an atomic batch the error that one of them has.
+// unify gives the first error among the outcomes of an atomic batch to all commands that have no
+// error.
 func unify(outcomes []juno.Outcome) {
 	i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 	if i < 0 {

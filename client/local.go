@@ -44,10 +44,10 @@ func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows
 	defer cancel() // stop waiting for the other nodes
 	look := time.NewTicker(helloEvery)
 	defer look.Stop()
-	// asked counts the nodes that were asked, ended those that have responded or failed, and since
-	// is when the last one was asked. spare says that a probe has found a faster node, which is
-	// next.
+	// asked counts the nodes that were asked, and ended those that have responded or failed. since
+	// is when the last one was asked.
 	asked, ended, since := 0, 0, time.Now()
+	// spare says that a probe has found a faster node, which is now nodes[asked].
 	spares, spare := c.spares(beginning, nodes, 1, &q), false
 	last := fmt.Errorf("%w: no node at all", ErrNoQuorum)
 	for ended < len(nodes) {

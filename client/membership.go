@@ -121,12 +121,12 @@ func (c *Client) CaughtUp(ctx context.Context, id juno.NodeID) error {
 // nothing of this change is in force.
 var ErrOvertaken = errors.New("another change came first")
 
-// heardWithin is how long the client keeps waiting after voters have refused a change of the
-// administrators. They also refuse a change that is in force already, which they can prove
-// meanwhile.
+// heardWithin is how long the client keeps waiting after voters have refused a change that
+// administrators have signed. Voters also refuse a change that is in force already, and in this
+// time the client can learn that it is.
 const heardWithin = 10 * time.Second
 
-// ChangeMembers hands in a change of the membership that enough administrators have approved, and
+// ChangeMembers submits a change of the membership that enough administrators have approved, and
 // waits until the nodes prove that it is in force. ErrOvertaken says that the epoch began with
 // another change. If ctx ends before that is known, the change may still come into force; the error
 // is juno.ErrUnknown. A change that is in force already is a success.
@@ -134,6 +134,8 @@ func (c *Client) ChangeMembers(ctx context.Context, change *juno.ConfigChange) e
 	if done, err := c.decided(change); done {
 		return err
 	}
+	// handed is the error of the submission. It is returned only if the change is not in force
+	// after all.
 	handed := c.Admin(ctx, juno.KindConfig, change.Payload())
 	within := ctx
 	if handed != nil { // perhaps because the next epoch has begun
@@ -202,10 +204,10 @@ func (c *Client) decided(change *juno.ConfigChange) (bool, error) {
 // modeLook is how often nodes are asked whether a change is in force.
 const modeLook = 100 * time.Millisecond
 
-// ChangeMode hands in a change of the mode that enough administrators have approved, and waits
-// until a quorum of voters says that it is in force; voters is how many do. ErrOvertaken says that
-// a later change has ended it. If ctx ends before that is known, the change may still come into
-// force; the error is juno.ErrUnknown.
+// ChangeMode submits a change of the mode, such as a halt or a resume, that enough administrators
+// have approved. It waits until a quorum of voters says that the change is in force; voters is how
+// many do. ErrOvertaken says that a later change has ended it. If ctx ends before that is known,
+// the change may still come into force; the error is juno.ErrUnknown.
 func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voters int, err error) {
 	handed := c.Admin(ctx, juno.KindMode, change.Payload())
 	asked := time.Now()
@@ -217,9 +219,9 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 		c.mu.Lock()
 		m := c.members
 		c.mu.Unlock()
-		// Voters also refuse a change that was committed before their copy arrived. So an error of
-		// Admin is returned at once only if a quorum has responded, and fewer than f+1 of them have
-		// the change.
+		// handed is the error of Admin. Voters also refuse a change that was committed before their
+		// copy arrived. So that error is returned at once only if a quorum has responded, and fewer
+		// than f+1 of them have the change.
 		uncommitted := m.Quorum(said.voters) && !m.Correct(said.inForce+said.unexecuted)
 		switch {
 		case m.Quorum(voters):
@@ -247,9 +249,11 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 
 // modes counts the voters by what their status reports about a change of the mode.
 type modes struct {
-	// voters have responded. Of these, inForce are in the requested mode, by this change or by a
-	// later one. unexecuted have committed the change but not executed it. overtaken are in the
-	// opposite mode by a later change.
+	// voters counts those that have responded. Each of them is in at most one of the other counts:
+	//
+	//   - inForce: it is in the requested mode, by this change or by a later one.
+	//   - unexecuted: it has committed the change, but not executed it.
+	//   - overtaken: it is in another mode, by a later change.
 	voters, inForce, unexecuted, overtaken int
 	newest                                 uint64 // the highest nonce of such a later change
 }

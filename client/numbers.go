@@ -33,8 +33,9 @@ func (c *Client) hasFreshNumbers() bool {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	// The number is known if the caller counts, if it was allocated or checked within numbersIdle,
-	// or if this is the first use and a quorum has reported its numbers that recently.
+	// The number is known in three cases: the caller counts (SetNext), a number was allocated or
+	// checked within numbersIdle, or this is the first use and a quorum has reported its numbers
+	// that recently.
 	return c.callerCounts || c.next != 0 && now.Sub(c.numbered) <= numbersIdle ||
 		c.next == 0 && c.findNext(now.Add(-numbersIdle))
 }
@@ -74,8 +75,9 @@ func (c *Client) askNumbers(ctx context.Context) {
 	_ = c.await(within, func() bool { return c.findNext(asked) })
 }
 
-// skip moves the next number away from the range of another program, which has used the number
-// failed or has pushed it out of the window. Calls that failed together skip only once.
+// skip is called when the request number failed has turned out to be unusable, because another
+// program has used it or has pushed it out of the window. It moves the next number a random
+// distance away from that program's range. Calls that failed together skip only once.
 func (c *Client) skip(ctx context.Context, failed juno.RequestID) {
 	c.askNumbers(ctx)
 	c.mu.Lock()
@@ -167,7 +169,7 @@ func (c *Client) findNext(since time.Time) bool {
 	}
 	slices.Sort(reported)
 	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Index, b.Index) })
-	// f+1 voters report at least the value at this position
+	// f+1 voters, and so a correct one, report at least the value at this position.
 	at := len(reported) - c.members.CorrectMin()
 	if heads[at].Index > c.head.Index {
 		c.head = heads[at]

@@ -13,13 +13,15 @@ import (
 // command tracks one request number that awaits its outcome, or got it recently.
 type command struct {
 	request juno.RequestID
-	asked   juno.Hash  // the hash that the answer must name; zero for Ask, which accepts any
-	unit    *unit      // the submission with the command; nil for Ask
-	wanted  []target   // the calls that wait for the outcome
-	floor   juno.Index // the known head when it was sent; an outcome up to here is a replay
-	groups  []group    // the distinct answers; an accepted one is first
-	settled bool       // the command has its outcome
-	missing voterSet   // the voters that report having no such command
+	asked   juno.Hash // the hash that the answer must name; zero for Ask, which accepts any
+	unit    *unit     // the submission with the command; nil for Ask
+	wanted  []target  // the calls that wait for the outcome
+	// floor is the known head at the time of sending. An outcome at or below that index is older
+	// than this submission, and is marked Replayed.
+	floor   juno.Index
+	groups  []group  // the distinct answers; an accepted one is first
+	settled bool     // the command has its outcome
+	missing voterSet // the voters that report having no such command
 }
 
 // target is the place where a waiting call wants an outcome: of.outcomes[at].
@@ -174,6 +176,7 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	}
 	known := k.groups[mine].nodes.has(voter)
 	k.groups[mine].nodes.add(voter)
+	// A new answer can contradict the accepted one, or be the one that completes f+1.
 	switch {
 	case known: // the voter has repeated its answer
 	case k.settled && mine > 0:
@@ -251,14 +254,16 @@ func (c *Client) accept(k *command) {
 			Err: fmt.Errorf("request %d: %w, at index %d", k.request, juno.ErrReused, a.Index),
 		}
 	}
-	// The answer proves that its entry is executed, so the known head advances. Only the sheets
-	// have a chain hash, for the position up to which their nodes have executed.
+	// The answer proves that its entry is executed, so the known head advances. An answer has no
+	// chain hash. Its sheet has one, for the position up to which the node has executed, so that
+	// position is taken if it is not earlier.
 	if a.Index > c.head.Index {
 		c.head = juno.Head{Pos: juno.Pos{Index: a.Index}, Time: a.Time}
 		if upto := k.groups[0].upto; upto.Index >= a.Index {
 			c.head.Pos = upto
 		}
 	}
+	// Update the timing of the command's unit. A command of Ask has none.
 	u := k.unit
 	switch {
 	case u == nil:

@@ -159,8 +159,8 @@ func (c *Client) problem(id juno.NodeID) error {
 	return nil
 }
 
-// signerProblem returns the failure of the external signer if that keeps the client from every
-// node. The caller holds mu.
+// signerProblem returns an error if the client cannot sign: its key has ended, or its external
+// signer has failed for the connection to every node. The caller holds mu.
 func (c *Client) signerProblem() (problem error) {
 	if err := c.keyProblem(); err != nil {
 		return err

@@ -8,9 +8,10 @@ import (
 	"juno/internal/query"
 )
 
-// A quorum read takes one round trip for its index and one for its rows. If the voters are distant,
-// it starts at the known head while it asks for the index. Those rows are used only if the index is
-// that head, so they are the ones that it would have read afterwards.
+// A quorum read takes one round trip to learn its index, and one for its rows. If the voters are
+// distant, the client saves time by guessing: it starts the read at the known head while it asks
+// for the index. Those rows are used only if the index turns out to be that head, so they are the
+// ones that it would have read afterwards.
 
 // earlyRead is a read that has begun before its index is known. A nil one has no result.
 type earlyRead struct {

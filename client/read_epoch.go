@@ -10,8 +10,8 @@ import (
 )
 
 // A membership may change at any moment of a read. The client then fetches the proof from the node
-// that is ahead. One node's result counts in any proven epoch; signatures of several voters count
-// together only in the newest, so such a read begins anew.
+// that is ahead. One node's result counts in any proven epoch. The signatures of several voters
+// count together only in the newest epoch, so a read that needs them starts again.
 
 var errEpochChanged = fmt.Errorf("%w: the membership changed during the query", ErrNoQuorum)
 

@@ -10,10 +10,10 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// A node serves 32 requests of a session at once, and all callers of a gateway share one session.
-// So only some of their reads may run for long. Otherwise no capacity would be left for the lookups
-// that payments need. Short reads are not counted: with distant nodes, hundreds of them are in
-// transit.
+// A node serves 32 requests of a session at once. A gateway, the server for HTTP and PostgreSQL
+// clients, uses one session for all its callers, each of which has a token. So only some of their
+// reads may run for long. Otherwise no capacity would be left for the lookups that payments need.
+// Short reads are not counted: with distant nodes, hundreds of them are in transit.
 
 const (
 	// longAfter is the time, beyond the round trip, after which a read counts as long. It is well
@@ -27,6 +27,7 @@ const (
 	tokenLongReadsMax = 8
 )
 
+// errQueued is the cause with which run cancels a long read that has found no free slot.
 var errQueued = errors.New("too many long reads")
 
 // longReads has the slots of a gateway's long reads. The zero value is ready to use.

@@ -10,11 +10,13 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// followHint runs the trial of a transaction's writes on the nearest node alone, if the nearby.Hint
-// of ctx allows that and the node is much nearer than a quorum. It returns the unverified result,
-// or nil if the voters have to be asked.
+// followHint runs the trial of a transaction's writes on the nearest node alone, if the caller
+// allows that and the node is much nearer than a quorum. The caller allows it by setting OneNode in
+// the nearby.Hint of ctx. followHint returns the unverified result, or nil if the voters have to be
+// asked.
 func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) *Rows {
 	hint, far := c.reportDistance(ctx)
+	// far is the round trip to a quorum, and is 0 without a hint. Only a trial has a Report.
 	if far == 0 || !hint.OneNode || r.Report == nil || !repeatable(r, &q) {
 		return nil
 	}

@@ -19,11 +19,13 @@ const (
 	decodedBytesMax = 1 << 20
 	// spooledBytesMax bounds the temporary files of all results of the process.
 	spooledBytesMax int64 = 4 << 30
-	// diskReserveBytes stay free, since a node may use the same disk.
+	// diskReserveBytes is the disk space that spools leave free, since a node may use the same
+	// disk.
 	diskReserveBytes = 1 << 30
 )
 
 var (
+	// spooledBytes is the total size of the temporary files.
 	spooledBytes atomic.Int64
 	// overdraft lets one result at a time exceed the memory budget if the disk has no free space.
 	// Results that waited for each other's memory would deadlock.
@@ -50,7 +52,8 @@ type spooledFrame struct {
 type spoolSpace struct {
 	file             *os.File
 	inMemory, onDisk int64
-	overdrawn        bool
+	// overdrawn says that this spool holds the slot of overdraft.
+	overdrawn bool
 }
 
 func newSpool() *spool {

@@ -48,6 +48,7 @@ func (all *receipts) needNoResult(report *verify.Report) bool {
 			without++
 		}
 	}
+	// AnswerFaulty is f, the number of Byzantine voters that are tolerated.
 	return without > report.AnswerFaulty
 }
 
@@ -70,7 +71,9 @@ func (all *receipts) merge(to, from *juno.Receipt) {
 // lackAnswers reports whether the entry is proven, and its result is not.
 func (all *receipts) lackAnswers() bool { return len(all.received) > 0 && all.complete == nil }
 
-// best returns the complete receipt, or else one of the entry alone. At least one was received.
+// best returns the complete receipt. Otherwise it returns the first one, without a result that is
+// not proven. It adds the witnesses' proof from any receipt that has one. At least one receipt must
+// have been received.
 func (all *receipts) best() *juno.Receipt {
 	best := *cmp.Or(all.complete, all.received[0])
 	if report, err := verify.Receipt(&best, all.ledger); err != nil || !report.Verified() {

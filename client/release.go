@@ -11,13 +11,15 @@ import (
 // releaseWithin is how long a node is waited for to name its release.
 const releaseWithin = time.Second
 
-// unknownRelease is the version of a program that was built without one. Two such may differ.
+// unknownRelease is the version of a program that was built without one. Two such programs may
+// differ.
 const unknownRelease = "unknown"
 
-// ofSameRelease returns the nodes of p.Disagree that can be blamed. It leaves out a node whose
-// release is unknownRelease or differs from the releases of all signers, because another release
-// may correct a result, or have other time zone data. A node that does not name its release is
-// blamed. A Byzantine node that lies about its release is still named in Proof.Disagree.
+// ofSameRelease returns the nodes of p.Disagree that can be blamed for their different result.
+// Another release may correct a result, or have other time zone data. So it leaves out a node whose
+// release is unknownRelease, or differs from the releases of all signers. A node that does not name
+// its release is blamed. A Byzantine node that lies about its release escapes the blame, but is
+// still named in Proof.Disagree.
 func (c *Client) ofSameRelease(ctx context.Context, p *Proof) []juno.NodeID {
 	if len(p.Disagree) == 0 {
 		return nil

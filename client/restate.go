@@ -14,8 +14,8 @@ import (
 // time. It takes the time from ctx, or else from this machine.
 func addClock(ctx context.Context, q *query.Request, how Consistency) {
 	clock := query.ClockFrom(ctx)
-	// A statement that reads a transaction's uncommitted writes needs the transaction's time even
-	// if its text names no clock.
+	// A statement that reads a transaction's uncommitted writes (Writes is set, but no Report of a
+	// trial) needs the transaction's time even if its text names no clock.
 	datesWrites := q.Writes != nil && q.Report == nil && clock.Transaction != 0
 	if !datesWrites && !query.MayReadClock(q.Query) {
 		return
@@ -33,7 +33,8 @@ func (c *Client) queryAnyRelease(
 	ctx context.Context, q query.Request, how Consistency,
 ) (*Rows, error) {
 	rows, err := c.query(ctx, q, how)
-	// A statement without a prefix of settings has nothing to rewrite.
+	// Settings, such as the time zone, travel as a prefix of the statement. Without that prefix
+	// there is nothing to rewrite.
 	if q.Statement() == q.Text {
 		return rows, err
 	}

@@ -31,8 +31,9 @@ const (
 	// because a leader may serve only the commands that its followers know of.
 	askedMax      = 256
 	askedShiftMax = 6
-	// askedRounds is after how many rounds a unit stops counting against askedMax. A command that
-	// never gets an outcome must not block the others.
+	// askedRounds is after how many rounds a unit stops counting against askedMax. A round is one
+	// sending to all voters; see unit.rounds. A command that never gets an outcome must not block
+	// the others.
 	askedRounds = 3
 	// retryTick is how often the units in flight are checked.
 	retryTick = 20 * time.Millisecond
@@ -69,9 +70,9 @@ type unit struct {
 	lastOutcome time.Time // when a large unit last got an outcome; zero before the first
 }
 
-// transitTime returns how much longer than usual the outcome of a unit may take, given the bytes
-// that must reach the leader and its followers up to the unit's end. It is 0 if the unit is not in
-// transit.
+// transitTime returns how much longer than usual the outcome of a unit may take. bytes is how much
+// must reach the leader and its followers, up to the unit's end. copies is how often the unit has
+// been sent before, and each copy doubles the time. The result is 0 if the unit is not in transit.
 func (u *unit) transitTime(bytes, copies int) time.Duration {
 	if !u.inTransit {
 		return 0
@@ -92,10 +93,10 @@ func (c *Client) endTransit(l *link) {
 // holds mu.
 func (c *Client) hedge() time.Duration { return min(max(2*c.latency, hedgeMin), hedgeMax) }
 
-// again returns the pause after a unit was sent to all voters for the attempt-th time. The voters
-// know the command then, and see to it themselves that the leader takes it. So the pause is at
-// least twice the latency, however long that is: a busy cluster has to verify every further copy.
-// The caller holds mu.
+// again returns the pause after a unit was sent to all voters for the attempt-th time. The pause
+// doubles with each attempt, up to hedgeMax. The voters know the command then, and see to it
+// themselves that the leader takes it. So the pause is at least twice the latency, however long
+// that is: a busy cluster has to verify every further copy. The caller holds mu.
 func (c *Client) again(attempt int) time.Duration {
 	return max(min(c.hedge()<<min(attempt, 6), hedgeMax), 2*c.latency)
 }
@@ -170,8 +171,8 @@ func (c *Client) sendDue(now time.Time) {
 	c.sendUnits(toAll, all)
 }
 
-// due returns the units that are to be sent to the leader, and those to all voters. The caller
-// holds mu.
+// due returns the units that are to be sent now: one has those for the leader alone, and all those
+// for all voters. It handles large units itself. The caller holds mu.
 func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 	// asked counts the commands that were recently sent to all voters; see askedMax.
 	asked := 0
@@ -212,6 +213,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 		// commands have been sent to all voters already.
 		case u.attempts == 0 && c.inQueue(u, now), u.rounds == 0 && asked >= u.askedMost(now):
 			u.next, u.inTransit = now.Add(retryTick), false
+		// Otherwise the outcome is late, so send the unit to all voters.
 		default:
 			if u.rounds == 0 {
 				asked += u.left

@@ -142,8 +142,9 @@ func (c *Client) tryKey(key juno.PrivateKey) bool {
 	return admitted
 }
 
-// replaceRefused reports whether a client that follows its key has found a valid one in the place
-// of a refused one. A start cannot leave that to followKey, which may come too late.
+// replaceRefused looks in the directory for a valid key in the place of the refused key id, and
+// reports whether the client now uses another key. It does nothing unless the client follows
+// rotations. Await calls it at a server's start, because followKey may come too late for that.
 func (c *Client) replaceRefused(id juno.KeyID) bool {
 	if !c.following.Load() {
 		return false
@@ -188,7 +189,8 @@ func (c *Client) probe(k *credential) (admitted, refused bool) {
 }
 
 // useCredential reconnects under another key. The commands under way end as unknown, and their
-// calls sign them again. So no verdict on an old signature can be taken for one on the new.
+// calls sign them again. So a verdict on an old signature cannot be taken for a verdict on the new
+// one.
 func (c *Client) useCredential(k *credential) {
 	c.mu.Lock()
 	if c.closed || c.KeyID() == k.id {
@@ -213,8 +215,8 @@ func (c *Client) useCredential(k *credential) {
 	}
 }
 
-// endKey makes calls fail, because no node will answer them. See awaitSuccessor for those that have
-// sent commands.
+// endKey records that the key has ended without a replacement, and makes the calls under way fail,
+// because no node will answer them. Calls that have sent commands then wait in awaitSuccessor.
 func (c *Client) endKey(problem error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -228,8 +230,9 @@ func (c *Client) endKey(problem error) {
 	c.announce()
 }
 
-// keyAfter returns the key that signs now, for submit.Rekeying. A refusal may be the first sign of
-// a rotation, so after one it waits for the switch if the directory shows a rotation.
+// keyAfter returns the key that signs now, for submit.Rekeying. refused says that the nodes have
+// refused a command. That may be the first sign of a rotation, so keyAfter then waits for the
+// switch if the directory shows a rotation.
 func (c *Client) keyAfter(ctx context.Context, refused bool) juno.PublicKey {
 	if before := c.credential.Load(); refused && c.following.Load() {
 		// none is nil if the directory has a next key, that is, if a rotation has begun.

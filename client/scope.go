@@ -14,9 +14,9 @@ import (
 // setting of each statement. So the nodes sign it, and nodes that do not know the setting refuse
 // the statement. If the ledger limits this client itself, the nodes apply that scope unasked.
 
-// errWithheld means that a result lacks the chain hash that a receipt needs. That happens if this
-// client is limited, and the statement either does not state that scope or is not read at one of
-// this client's entries.
+// errWithheld means that a result lacks the chain hash that a receipt needs. The nodes withhold
+// that hash from a limited client, unless the statement names the client's scope and is read at one
+// of the client's own entries.
 var errWithheld = scope.Forbid("a query receipt at an entry of another client (use AS OF)")
 
 // limitedReceipt calls queryReceipt within the scope of ctx. If the nodes withhold the chain hash,

@@ -125,7 +125,7 @@ func (c *Client) leaderLink() *link {
 	return c.links[c.leader()]
 }
 
-// sendUnits sends units in their order, as few frames as it takes.
+// sendUnits sends units to each of the nodes, in their order, and in as few frames as it takes.
 func (c *Client) sendUnits(to []*link, units []*unit) {
 	for len(units) > 0 {
 		n, size := 0, 0

@@ -79,6 +79,8 @@ func (c *Client) OpenHolds(ctx context.Context, account string) iter.Seq2[api.Op
 	return c.service(ctx).OpenHolds(ctx, account)
 }
 
+// service returns the implementation of the methods in this file and of deals, which package
+// embedded shares.
 func (c *Client) service(ctx context.Context) service.Client {
 	return service.Client{
 		Sender: c, Query: c.queryTyped, Rules: &c.rules, Key: c.credential.Load().key,

@@ -62,6 +62,7 @@ func (c *Client) submit(
 	if err := c.keyProblem(); err != nil {
 		return nil, err
 	}
+	// A contract that comes with Juno is replaced by its version for this ledger's rules.
 	texts, err := c.rules.Deployable(ctx, c.queryTyped, texts)
 	if err != nil {
 		return nil, err
@@ -135,6 +136,8 @@ func (c *Client) submitAll(
 ) []juno.Outcome {
 	w := newWaiting(len(s.Commands), progress)
 	w.atomic = s.Mode == juno.Atomic
+	// Each cuts the commands into units and signs them. Its three callbacks allocate the request
+	// numbers and supply the key, prepare a signed unit, and send the prepared ones.
 	at, err := submit.Each(ctx, s,
 		func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
 			first, err := c.allocateNumbers(ctx, first, n, s.Long())
@@ -224,6 +227,7 @@ func (c *Client) withIdleTimeout(ctx context.Context, progress juno.Progress) (
 	timer = time.AfterFunc(c.cfg.Timeout, func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
+		// A large batch may be delaying all outcomes; see expect.
 		if left := time.Until(c.expected.Add(c.cfg.Timeout)); left > 0 && ctx.Err() == nil {
 			timer.Reset(left)
 			return
@@ -354,8 +358,8 @@ func (c *Client) allocateNumbers(
 	return first, c.await(ctx, func() bool { return c.fits(first, n) })
 }
 
-// fits reports whether n commands from one on can be under way besides those that are. The caller
-// holds mu.
+// fits reports whether n commands, numbered from the request number from on, can be under way
+// besides those that are. The caller holds mu.
 func (c *Client) fits(from juno.RequestID, n int) bool {
 	if c.underWay.allows(from, n) {
 		return true
@@ -390,7 +394,9 @@ func (e *extent) add(u *unit) {
 	}
 }
 
-// allows reports whether n commands from one on can be under way besides the units.
+// allows reports whether n commands, numbered from the request number from on, can be under way
+// besides the units. All numbers must fit the window, and the units must not exceed
+// bytesUnderWayMax.
 func (e *extent) allows(from juno.RequestID, n int) bool {
 	if e.lowest == 0 {
 		return true // an atomic batch may be longer than the window
@@ -456,6 +462,8 @@ func (c *Client) Ask(ctx context.Context, requests ...juno.RequestID) ([]juno.Ou
 // has not finished would have to begin anew.
 func (c *Client) askVoters(ctx context.Context, w *waiting, requests []juno.RequestID) {
 	var voters []*link
+	// number is the frame number of the request that the voters are working on. before is the
+	// progress at the previous check; see unanswered.
 	number, before := uint64(0), -1
 	cancel := func() {
 		for _, l := range voters {
@@ -515,6 +523,7 @@ func (c *Client) unanswered(w *waiting, requests []juno.RequestID) (
 	return open, said
 }
 
+// pause returns the result of hedge, for a caller that does not hold mu.
 func (c *Client) pause() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()

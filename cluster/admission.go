@@ -19,8 +19,9 @@ type admission struct {
 	// batch verifies signatures, and caches the public keys that it has used. Only the goroutine of
 	// run uses it.
 	batch *juno.BatchVerifier
-	// ring is a recent copy of the client keyring, and is immutable. It may be out of date, because
-	// the core's validator checks every entry again, against the keyring at the entry's index.
+	// ring is a recent copy of the client keyring, and is immutable. It may be out of date. That is
+	// safe, because the core's validator checks every entry again, against the keyring at the
+	// entry's index.
 	ring atomic.Pointer[juno.Keyring]
 	// tip is a recent index of the end of the log.
 	tip atomic.Uint64
@@ -81,6 +82,8 @@ func (a *admission) gather(waiting []*Proposal) []*Proposal {
 
 // verify returns the proposals with good signatures, and refuses the others.
 func (a *admission) verify(waiting []*Proposal) []*Proposal {
+	// signed has the proposals whose signatures must be verified. envelopes and hashes have their
+	// statements and their keys in the cache seen, at the same positions.
 	good := make([]*Proposal, 0, len(waiting))
 	signed := make([]*Proposal, 0, len(waiting))
 	envelopes := make([]juno.Envelope, 0, len(waiting))
@@ -147,6 +150,7 @@ func (a *admission) approve(p *Proposal) error {
 	if p.membership != nil {
 		return p.membership.Verify(config, cluster)
 	}
+	// The previous nonce is given as 0, which leaves the check of the nonce to the Validator.
 	return p.mode.Verify(config, cluster, 0)
 }
 

@@ -48,6 +48,7 @@ type applier struct {
 	reading sync.Mutex
 }
 
+// errMachineStopped is the error of the jobs that follow a failure of the machine.
 var errMachineStopped = errors.New("the state machine has stopped")
 
 // job is one request to the applier. Each group of fields below is one kind of job, and a job uses
@@ -58,7 +59,7 @@ type job struct {
 	proposals []*Proposal // sorted by log index
 
 	// replay is a proposal whose request numbers the log has already used. It is answered with the
-	// first results.
+	// first results. client is the owner of its key.
 	replay *Proposal
 	client string
 	at     []juno.Index // the log index of each command; see Node.partInLog
@@ -257,7 +258,8 @@ func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	return nil
 }
 
-// complete ends the proposals whose entries are all executed now, and returns the others.
+// complete takes the proposals of a job, sorted by log index, and the newest executed entries with
+// their results. It ends the proposals whose entries are all executed now, and returns the others.
 func (a *applier) complete(
 	all []*Proposal, entries []juno.Entry, results []juno.Result,
 ) []*Proposal {
@@ -281,6 +283,7 @@ func (a *applier) complete(
 func (a *applier) collect(p *Proposal, entries []juno.Entry, results []juno.Result) (err error) {
 	n := len(p.commands())
 	p.outcomes = slices.Grow(p.outcomes, n-len(p.outcomes))
+	// next is the index of the first command whose outcome has not been collected.
 	next := p.last() + 1 - juno.Index(n-len(p.outcomes))
 	for index := next; index <= min(p.last(), a.index); index++ {
 		var o juno.Outcome

@@ -5,8 +5,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// incompleteBytes returns how many bytes have arrived of a peer's next frame on the lanes of
-// entries and commands. It returns 0 if the transport does not report that.
+// incompleteBytes returns how many bytes have arrived so far of a frame with entries or commands
+// that a peer is still sending. It returns 0 if the transport does not report that.
 func incompleteBytes(t Transport, peer juno.NodeID) uint64 {
 	if t, ok := t.(optional.ProgressTransport); ok {
 		return t.Incomplete(peer)

@@ -22,8 +22,9 @@ type lagTracker struct {
 	current bool
 }
 
-// behind updates the target, and reports whether the node is behind. It returns false while no
-// quorum is reachable, because the node then cannot know.
+// behind updates the target, and reports whether the node is behind. applied is the newest executed
+// entry, and now is the current tick. It returns false while no quorum is reachable, because the
+// node then cannot know.
 func (p *lagTracker) behind(s *Status, applied juno.Index, now uint64) bool {
 	if !s.Reachable {
 		*p = lagTracker{}

@@ -14,7 +14,8 @@ import (
 type incoming struct {
 	from    juno.NodeID
 	message consensus.Checked
-	// behind says that the message is of an epoch that this node does not know yet.
+	// behind says that the message is of an epoch that this node does not know yet, so this node
+	// may be behind the sender.
 	behind bool
 	// refused, if not nil, is the reason why the frame could not be decoded or verified.
 	refused error
@@ -67,6 +68,8 @@ type pendingCheck struct {
 func (c *checker) checkAll(v *verifier, all []arrival) {
 	var pending []pendingCheck
 	var checks []check
+	// add appends a message to pending, and its signatures to checks. Each check records the
+	// position of its message in pending, as check.statement.
 	add := func(from juno.NodeID, m consensus.Message) {
 		var g collector
 		// g only collects the statements. v.run verifies them below, before the message is passed

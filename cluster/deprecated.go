@@ -2,7 +2,7 @@ package cluster
 
 import "juno"
 
-// This file keeps the names of release 5d3b088 working. See docs/UPGRADING.md.
+// This file keeps the names of the first release, commit 5d3b088, working. See docs/UPGRADING.md.
 
 // Deprecated: use [TransportConfig].
 type Link = TransportConfig

@@ -10,11 +10,12 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A pending entry can have a deadline, at which it expires or is captured. No client sends a
-// command for that, so the leader appends noop entries, whose execution handles the deadlines that
-// have passed. Rule N16 calls such an entry a step, and the steps that are proposed together a
-// round. Only execution shows whether more deadlines are due, so only one round is in progress at a
-// time.
+// A pending entry is a payment that has reserved money and not moved it yet. It can have a
+// deadline, at which it expires or is captured (paid). No client sends a command for that, so the
+// leader appends noop entries, whose execution handles the deadlines that have passed. Rule N16
+// calls such an entry a step, and the steps that are proposed together a round. One step handles
+// only a limited number of deadlines, and only execution shows whether more are due. So only one
+// round is in progress at a time.
 
 // deadlines is the node's state for proposing steps, and for noticing that the leader fails to. The
 // loop owns all fields but the atomic ones.
@@ -79,6 +80,7 @@ func (n *Node) serveDeadlines() bool {
 	// Read the index first. The deadline must come from a state that is at least as new as the
 	// index, or it could be one that the entries up to the index have already handled.
 	applied := n.applied.Load().Index
+	// No deadline is earlier than at. pending is false if there is no deadline at all.
 	at, pending := d.machine.Due()
 	s := n.status.Load()
 	serves := pending && !s.Halted && !s.Superseded
@@ -136,9 +138,10 @@ func (n *Node) earliestTime() juno.Millis {
 	return max(d.time, min(d.time+passed, n.cfg.Clock()))
 }
 
-// watchLeader gives a missing step an age, like a waiting request (P3). passed says that a deadline
-// has passed. The age starts only when the node has executed all entries that were committed at
-// that moment, because one of them may have removed the deadline.
+// watchLeader measures how long the leader has failed to propose a step, so that this counts like
+// the age of a waiting proposal (P3). passed says that a deadline has passed. The age starts only
+// when the node has executed all entries that were committed at that moment, because one of them
+// may have removed the deadline.
 func (n *Node) watchLeader(passed bool, applied juno.Index) {
 	d := &n.due
 	switch {

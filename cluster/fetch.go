@@ -53,6 +53,7 @@ type attempt struct {
 	fetched, confirmAt int
 }
 
+// errNoSource means that no peer has sent a usable piece in fetchRounds rounds.
 var errNoSource = errors.New("no member could send it")
 
 func newFetcher(n *Node, r *consensus.SnapshotRequest, peers []juno.NodeID) *fetcher {
@@ -126,8 +127,9 @@ func (f *fetcher) seekTime() time.Duration {
 	return time.Duration(f.fetched/(seekBytesPerSecond/1000)) * time.Millisecond
 }
 
-// timeouts returns the timeouts for a request to a peer. They double with each round in which no
-// peer sent a piece, at most fetchRounds times.
+// timeouts returns the timeouts for a request to a peer. rounds is how often all peers have failed
+// since the last usable piece. The timeouts double with each such round, at most fetchRounds times.
+// A peer that did not send the last piece also gets the time to seek.
 func (f *fetcher) timeouts(peer juno.NodeID, rounds int) pieceTimeouts {
 	p := pieceTimeouts{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
 	if peer != f.sender() {
@@ -249,6 +251,7 @@ func (f *fetcher) reject(peers []juno.NodeID, err error) {
 	}
 	if len(peers) > 1 {
 		f.alone = true
+		// Keep the measured rates longer, because a change of peer now restarts the fetch.
 		f.sources.keep()
 		return
 	}
@@ -263,6 +266,7 @@ func (f *fetcher) close() {
 	f.attempt = attempt{}
 }
 
+// pause waits for d, or until ctx ends.
 func pause(ctx context.Context, d time.Duration) {
 	select {
 	case <-time.After(d):

@@ -15,8 +15,8 @@ import (
 var errLogContinued = errors.New("the archive has continued the log")
 
 // fetchEntriesOrState first tries to continue the log after the position committed with entries
-// from the archive (Y6), and returns errLogContinued if that succeeds. Otherwise it fetches the
-// state.
+// from the archive, the copy of the log in a folder or a bucket (Y6). It returns errLogContinued if
+// that succeeds. Otherwise it fetches the state.
 func (n *Node) fetchEntriesOrState(
 	ctx context.Context, f *fetcher, committed juno.Pos,
 ) (Validator, error) {

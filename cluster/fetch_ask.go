@@ -35,7 +35,8 @@ type asker struct {
 	took      time.Duration // how long the last piece took to arrive
 	announced time.Time     // when the fetch was last announced to all peers
 
-	mu   sync.Mutex // guards owed
+	mu sync.Mutex // guards owed
+	// owed has the requests that each peer has not answered yet.
 	owed map[juno.NodeID]openRequests
 }
 
@@ -124,6 +125,7 @@ func (a *asker) request(peer juno.NodeID, after []byte) bool {
 	if arriving {
 		return true
 	}
+	// The size frame says how large the piece should be, and the ask frame where it starts.
 	return a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) &&
 		a.transport.Send(peer, LaneCommands, askFrame(a.index, after))
 }

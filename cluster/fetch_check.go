@@ -41,8 +41,9 @@ func (f *fetcher) check(ctx context.Context, p *piece) error {
 	return nil
 }
 
-// usable reports whether a piece is the last one, or has at least the minimum size. The minimum
-// keeps a peer from prolonging the fetch with tiny pieces. A nil piece is not usable.
+// usable reports whether a piece is the last one, or has at least the minimum size or the maximum
+// number of elements. The minimum keeps a peer from prolonging the fetch with tiny pieces. A nil
+// piece is not usable.
 func (p *piece) usable() bool {
 	if p == nil {
 		return false
@@ -136,6 +137,8 @@ func newContribution(peer juno.NodeID, after []byte) contribution {
 	return contribution{peer, after, sha256.New()}
 }
 
+// add hashes an element. The lengths come first, so that different elements cannot give the same
+// bytes.
 func (c *contribution) add(e Element) {
 	var lengths [16]byte
 	c.sum.Write(juno.AppendU64(juno.AppendU64(lengths[:0], uint64(len(e.Key))),

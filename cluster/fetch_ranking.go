@@ -9,7 +9,8 @@ import (
 
 // A Byzantine peer that sends slowly cannot be told from a slow link, except by comparison. So each
 // peer serves the fetch for one turn while its rate is measured. After that the fastest peer
-// serves, until another one has a much higher rate.
+// serves, until another one has a much higher rate. A peer that takes over must first seek, that
+// is, skip the part of the state that has already been received.
 
 const (
 	// turnTime is how long a peer serves before its rate is compared, besides the time to seek.
@@ -103,7 +104,8 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 	}
 }
 
-// failed ends the turn of a peer that sent no piece, and reports whether all have failed now.
+// failed ends the turn of a peer that sent no usable piece, and reports whether all have failed
+// now. If so, it forgets the rates, so that each peer is tried again.
 func (r *ranking) failed() (all bool) {
 	r.rates[r.current] = 0
 	if best, known := r.best(); known && r.rates[best] == 0 {

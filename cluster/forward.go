@@ -94,6 +94,7 @@ func (n *Node) forwardSoon(p *Proposal, now *consensus.Status) {
 func (n *Node) forwardOverdue() {
 	var overdue []*Proposal
 	queued := 0
+	// queued sums the bytes up to the end of p, which must all travel before p has arrived.
 	for _, p := range n.pool.oldestWaiting(forwardRoundBytes) {
 		queued += p.size
 		timeout := n.cfg.Limits.ForwardTicks << min(p.resent, forwardShiftMax)
@@ -112,8 +113,8 @@ func (n *Node) forwardOverdue() {
 	}
 }
 
-// forward sends waiting proposals to a voter. A proposal that came from another node is sent only
-// to the leader, so that it cannot travel in a circle (L7).
+// forward sends waiting proposals to a voter. A proposal that came from another node (p.from is not
+// 0) is sent only to the leader, so that it cannot travel in a circle (L7).
 func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 	var send []*Proposal
 	for _, p := range all {

@@ -35,7 +35,8 @@ func messageFrame(m consensus.Message) []byte {
 	return consensus.AppendMessage([]byte{byte(frameMessage)}, m)
 }
 
-// laneOf returns the lane of a message of the consensus.
+// laneOf returns the lane, that is, the sending priority, of a message of the consensus. All kinds
+// that are not named here, such as sync requests, share the lane of evidence.
 func laneOf(k consensus.MessageKind) Lane {
 	switch k {
 	case consensus.KindVote, consensus.KindTermChange, consensus.KindNewTerm:

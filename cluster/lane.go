@@ -19,8 +19,8 @@ import (
 // These lanes are unrelated to the type Lane, which is the priority of a frame.
 
 const (
-	// overQuotaBytesPerTick is the rate, 4 KiB/s, at which a client whose quota is exhausted still
-	// gets commands into the log, where they are refused.
+	// overQuotaBytesPerTick is the rate, 4 KiB/s, at which a client that has used up its storage
+	// quota still gets commands into the log, where they are refused.
 	overQuotaBytesPerTick = 41
 	// rotationKeysPerTick limits the rate of key changes by a client that is not an operator. Each
 	// change copies the keyring and makes it longer. So after a change, the client must wait one

@@ -10,8 +10,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// This file has the means to run a function in the loop, the operators' actions that use them, and
-// the loop's reactions to a change of the node's standing: a new key, a permanent halt, quarantine.
+// This file has the means to run a function in the loop, and the operators' actions that use them.
+// It also has the loop's reactions when the node gains or loses its key, is halted permanently, or
+// is quarantined.
 
 // requestLater is like request, but never blocks, so the loop itself may call it. The function runs
 // after the loop has finished its current work.

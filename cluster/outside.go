@@ -48,6 +48,7 @@ func (n *Node) Flush(ctx context.Context) error {
 // every later entry has a time at or after the time of the call, by this node's clock.
 func (n *Node) Stamp() (last juno.Index, err error) {
 	err = n.call(func() error {
+		// Propose gives the core the present time, which later entries cannot fall below.
 		n.core.Propose(n.cfg.Clock())
 		last = n.core.Status().Last.Index
 		return nil

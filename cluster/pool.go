@@ -65,7 +65,7 @@ type pool struct {
 	stepsAdded, stepsMissed uint64
 }
 
-// age holds when a proposal was admitted, for OldestTicks.
+// age records the tick at which a proposal began to wait, for OldestTicks.
 type age struct {
 	proposal *Proposal
 	tick     uint64
@@ -112,10 +112,11 @@ func (p *pool) move(q *Proposal, to stage) spot {
 // the spot was created.
 func (s spot) in(at stage) bool { return s.proposal.stage == at && s.proposal.move == s.move }
 
-// Len implements consensus.Pool.
+// Len implements consensus.Pool. It returns the number of entries that wait to be proposed.
 func (p *pool) Len() int { return p.entries + p.steps }
 
-// Next implements consensus.Pool.
+// Next implements consensus.Pool. It hands the core the entries of the oldest waiting proposals,
+// and then noops for deadlines. n counts the elements of p.waiting that are used up.
 func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 	var out []juno.Entry
 	size, n := 0, 0
@@ -183,7 +184,8 @@ func samePayload(a, b *juno.Entry) bool {
 	return len(a.Payload) == len(b.Payload) && len(a.Payload) > 0 && &a.Payload[0] == &b.Payload[0]
 }
 
-// Reject implements consensus.Pool.
+// Reject implements consensus.Pool. The core calls it with the entries of a proposal that it has
+// taken, and that the Validator has refused.
 func (p *pool) Reject(entries []juno.Entry, reason error) {
 	if len(entries) == 0 {
 		return
@@ -201,9 +203,13 @@ func (p *pool) drop(q *Proposal) {
 	p.refund(q, 0)
 }
 
-// OldestTicks implements consensus.Pool. The age decides when a follower asks for another leader
-// (P3). So it leaves out the time that a client's proposal, and the proposals before it, may need
-// to reach the leader (N17), and the time before the client's lane last restarted its ages.
+// OldestTicks implements consensus.Pool. It returns the age of the oldest proposal or missing noop,
+// and whether there is one. The age decides when a follower asks for another leader (P3), so it
+// leaves out two periods for which the leader is not to blame:
+//
+//   - The time that a client's proposal, and the proposals before it, may need to reach the
+//     leader (N17).
+//   - The time before the client's lane last restarted its ages; see lane.ageFrom.
 func (p *pool) OldestTicks() (uint64, bool) {
 	// oldest is the earliest tick from which any age counts. queued sums the bytes of the client
 	// proposals so far, which travel to the leader before the later ones.
@@ -242,6 +248,7 @@ func (p *pool) dropAges() {
 	p.admitted = slices.DeleteFunc(p.admitted, func(a age) bool { return !p.knows(a.proposal) })
 }
 
+// knows reports whether this very proposal is in the pool.
 func (p *pool) knows(proposal *Proposal) bool {
 	return p.known[requestKey{proposal.key, proposal.request}] == proposal
 }

@@ -9,11 +9,12 @@ import (
 	"juno"
 )
 
-// A probe measures the round trip to a peer, and asks for the peer's bound: an index at or after
-// every committed entry that the peer has voted to be prepared. ReadIndex needs the bounds of a
-// quorum (docs/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is signed,
-// because the transport authenticates them and no third node sees them. Nodes up to release 0.5.0
-// drop them.
+// A probe measures the round trip to a peer, and asks for the peer's bound. That is an index at or
+// after every committed entry for which the peer has voted that it holds a prepare certificate. A
+// quorum has cast such a vote for every committed entry, so ReadIndex needs the bounds of a quorum
+// (docs/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is signed, because
+// the transport authenticates them and no third node sees them. Nodes up to release 0.5.0 drop
+// them.
 //
 //	kind  body
 //	5     a probe: run (8), stamp (8)
@@ -118,6 +119,7 @@ func (p *prober) take(from juno.NodeID, frame []byte) bool {
 	q.echoed, q.heard = of.stamp, time.Since(p.began)
 	copy(q.roundTrips[1:], q.roundTrips[:])
 	q.roundTrips[0] = max(q.heard-of.stamp, time.Microsecond)
+	// The bound counts for the reads that began before the probe was sent.
 	for r := range p.reads {
 		if of.stamp > r.after {
 			r.note(from, bound)
@@ -161,6 +163,7 @@ func (n *Node) runProbes() {
 	}
 }
 
+// takeAsked removes and returns the probes that await this node's echo.
 func (p *prober) takeAsked() (asked map[juno.NodeID]probe) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -3,8 +3,8 @@ package cluster
 import "sync"
 
 // queue hands work from one goroutine to the next, in order. The receiver gets all waiting items at
-// a time, so a slow receiver gets bigger batches. The queue has no bound of its own: the core's
-// window and waitingBytesMax bound what can be in flight.
+// a time, so a slow receiver gets bigger batches. The queue has no bound of its own. The core's
+// limit on uncommitted entries (N1) and waitingBytesMax bound what can be in flight.
 type queue[T any] struct {
 	mu     sync.Mutex
 	items  []T
@@ -22,6 +22,7 @@ func (q *queue[T]) put(item T) {
 	q.signal()
 }
 
+// signal wakes the receiver, without blocking.
 func (q *queue[T]) signal() {
 	select {
 	case q.wake <- struct{}{}:

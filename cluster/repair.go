@@ -11,13 +11,17 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// repairsMax bounds the repair jobs that wait for the log. Each peer has only one request
-// outstanding.
+// repairsMax bounds the repair jobs that wait for the log. It can be small, because the core has
+// only one request outstanding with each peer.
 const repairsMax = 64
 
 // repairer wraps a repairable log for the core. It passes reads through, and queues the core's
 // repair requests for a goroutine of its own. They must not run in the loop, because they hash
 // entries and rewrite files.
+//
+// A repair has three steps. The log reports its gaps, the entries and records that it has lost. The
+// core fetches copies from peers, and offers each to the log as a patch. Finally the log rewrites
+// the damaged files.
 type repairer struct {
 	consensus.Log
 	log   optional.RepairableLog
@@ -48,8 +52,8 @@ func (r *repairer) RequestOffer(p optional.Patch) {
 }
 
 // RequestRepair implements optional.RepairPort. A repair gives up the lost records that the log has
-// not been offered, so it must run after all earlier offers or not at all. It is therefore skipped
-// while the queue is so full that an offer may have been dropped.
+// not been offered and that are not in keep, so it must run after all earlier offers or not at all.
+// It is therefore skipped while the queue is so full that an offer may have been dropped.
 func (r *repairer) RequestRepair(keep []juno.Record) {
 	if len(r.jobs) < repairsMax/2 {
 		r.put(func() ([]juno.NodeID, error) { return nil, r.log.Repair(keep) })
@@ -64,6 +68,7 @@ func (r *repairer) put(job repairJob) {
 	}
 }
 
+// run does the queued jobs until quit is closed.
 func (r *repairer) run(quit <-chan struct{}) {
 	for {
 		select {

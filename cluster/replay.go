@@ -8,8 +8,9 @@ import (
 	"juno"
 )
 
-// effectsBytesMax bounds Result.Program in the outcomes of one proposal; later ones go without it.
-// Only a ledger whose rules have no batch budget can reach it.
+// effectsBytesMax bounds the total size of Result.Program, which lists a program's effects, in the
+// outcomes of one proposal. The outcomes beyond the limit go without it. Only a ledger whose rules
+// version does not limit the cost of a batch can reach it.
 const effectsBytesMax = 16 << 20
 
 // boundEffects adds the size of the outcome's Result.Program to the counter effects, and returns
@@ -45,7 +46,7 @@ func (a *applier) replay(j job) {
 	}
 }
 
-// giveUpReplays ends the replays that wait for entries which the log has lost.
+// giveUpReplays ends the replays that wait for entries after last, which the log has lost.
 func (a *applier) giveUpReplays(last juno.Index) {
 	a.later = slices.DeleteFunc(a.later, func(j job) bool {
 		if j.needs > last {
@@ -56,7 +57,8 @@ func (a *applier) giveUpReplays(last juno.Index) {
 	})
 }
 
-// answerReplays works until the queue is closed and empty.
+// answerReplays is the goroutine that answers replays beside the execution. It works until its
+// queue is closed and empty.
 func (a *applier) answerReplays() {
 	for jobs, ok := a.replays.take(); ok; jobs, ok = a.replays.take() {
 		for i := range jobs {

@@ -7,14 +7,15 @@ import (
 	"juno/internal/sys/sha"
 )
 
-// seenMax bounds each of the two generations of seen. It is the number of entries in a whole window
-// (N1), so that a verified signature is still cached when its entry is validated.
+// seenMax bounds each of the two generations of seen. It is the most entries that can be
+// uncommitted at once (N1), so that a verified signature is usually still cached when its entry is
+// validated.
 const seenMax = 1 << 16
 
 // seen is a cache of verified signatures, keyed by signatureHash. It avoids verifying a signature
 // twice, for example when a client has sent its command to all nodes, or when a vote arrives again
-// in a certificate. When the map recent is full, it becomes the map older, whose contents are
-// discarded. It is safe for concurrent use.
+// in a certificate. When the map recent is full, the map older is discarded and recent takes its
+// place. It is safe for concurrent use.
 type seen struct {
 	mu            sync.Mutex
 	recent, older map[juno.Hash]struct{}

@@ -60,6 +60,8 @@ func invalid(message string) typed.Write {
 	return typed.Failed(&juno.RefusalError{Code: juno.CodeSyntax, Message: message})
 }
 
+// hasPart reports whether an amendment names a part of the entry. An empty list of postings counts,
+// if it is not nil.
 func hasPart(a *juno.Amendment) bool {
 	return a.Postings != nil || a.Currency != "" || a.Amount.Sign() != 0
 }
@@ -96,5 +98,6 @@ func SetAccount(name string, settings juno.AccountSettings, currencies ...string
 // Call is a command with parameters, written as after CALL in SQL.
 func Call(text string, args ...juno.Value) Command { return Command{typed.Call(text, args)} }
 
-// Text is a command of any language as it is written. Values belong in Call.
+// Text is a command of any language, exactly as it is written. To put values into a command, use
+// Call, which never reads them as syntax.
 func Text(text string) Command { return Command{typed.Text(text)} }

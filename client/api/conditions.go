@@ -15,9 +15,9 @@ type Condition struct{ condition typed.Condition }
 //	pay := api.Post(entry).Expect(api.BalanceMin("wallet", "USD", juno.NewAmount(10)))
 //	outcome, err := c.Apply(ctx, pay)
 //
-// The refusal has juno.CodeConflict for a version, and the code E-REQUIRE for a bound. A retry with
-// the same reference and the same bounds is replayed, whether or not the conditions still hold. A
-// retry that has only a payment id is refused with juno.CodeID.
+// The refusal has juno.CodeConflict for a Version, and the code E-REQUIRE for the other conditions,
+// which are bounds. A retry with the same reference and the same bounds is replayed, whether or not
+// the conditions still hold. A retry that has only a payment id is refused with juno.CodeID.
 func (c Command) Expect(conditions ...Condition) Command {
 	all := make([]typed.Condition, len(conditions))
 	for i := range conditions {

@@ -12,12 +12,14 @@ type Deal struct {
 	Sender    Party
 	Cosigners []Party
 	Text      string
-	// Reference is the first one in Text. It belongs to the sender, and the deal uses it once.
+	// Reference is the first reference in Text. It belongs to the sender, and the ledger accepts it
+	// only once from that client.
 	Reference string
 	// Until is the deadline. A deal without one has the end of the year 9999.
 	Until time.Time
 	Gas   uint64 // 0 is the ledger's default limit
-	// ID is the first payment id in Text, or empty. All clients together use it once.
+	// ID is the first payment id in Text, or empty. The ledger accepts it only once, from any
+	// client.
 	ID string
 	// Warnings name what Text and State leave unsaid, such as the holder of a pending entry.
 	Warnings []string

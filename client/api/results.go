@@ -7,13 +7,15 @@ import (
 	"juno"
 )
 
-// Trial is what a command would do if it were applied now.
+// Trial is what a command would do if it were applied now: the juno.Result.Value that it would
+// give, and its changes to the state.
 type Trial struct {
 	Value   string
 	Changes []Change
 }
 
-// Change is an item of the state, such as bal/alice/USD. An empty text stands for its absence.
+// Change is an item of the state, such as bal/alice/USD, with its value before and after the
+// command. An empty value means that the item does not exist.
 type Change struct{ Item, Before, After string }
 
 // AccountPosting is a debit or a credit in the history of an account.

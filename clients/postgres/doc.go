@@ -21,9 +21,10 @@
 //
 // make test-psql runs all describing commands of the newest psql against Juno alone.
 //
-// The programs in the directory programs write, in transactions. Each runs the scenarios of
-// transactions_test.go against PostgreSQL with testdata/shop.sql, and against Juno in two modes.
-// Balances and exceptions have to be equal, except for the deviations in differences_test.go.
+// The directory "programs" has programs that write, in transactions. Each runs the scenarios of
+// transactions_test.go against PostgreSQL with testdata/shop.sql, and against Juno in the
+// transaction modes "atomic" and "strict". Balances and exceptions have to be equal, except for the
+// deviations in differences_test.go.
 //
 // # What it does not do
 //
