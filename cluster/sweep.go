@@ -19,7 +19,7 @@ const (
 // sweep ends the waiting proposals that can no longer get into the log. They would otherwise wait
 // for ever, and make the node ask for one term change after another (C4). That happens if:
 //
-//   - the log has used the request number, perhaps for another variant that the client signed;
+//   - the log has used the request number, perhaps for another command that the client signed;
 //   - the client's key is no longer valid;
 //   - the ledger is halted; or
 //   - the validator refuses the proposal, so that no correct leader would propose it.
@@ -39,10 +39,13 @@ func (n *Node) sweep() {
 			return
 		}
 		p := s.proposal
+		// The queue still has the old elements of proposals that have left it.
 		if p == nil || !s.in(stageWaiting) {
 			continue
 		}
-		if p.byAdmins() { // another change may have made it stale
+		// A change of the membership or the mode has no client key and no request number. But
+		// another change may have made it invalid.
+		if p.byAdmins() {
 			if n.ticks-p.admitted >= n.cfg.Limits.ForwardTicks {
 				n.noteValidation(p, &now, n.validateNext(p, tip))
 			}
@@ -54,6 +57,8 @@ func (n *Node) sweep() {
 			n.noteValidation(p, &now, fmt.Errorf("key %s: %w", p.key, juno.ErrKeyNotValid))
 			continue
 		}
+		// If the log has used the request number, answer the proposal as a retry. The full
+		// validation comes last, and runs only at intervals, because it is expensive.
 		if at, used := n.partInLog(p, signer.Subject); used {
 			n.pool.drop(p)
 			n.replay(p, signer.Subject, at)
@@ -99,7 +104,8 @@ func (n *Node) noteValidation(p *Proposal, now *consensus.Status, wrong error) {
 	}
 }
 
-// validateNext validates a proposal as the entries after tip, and then restores the validator.
+// validateNext validates a proposal as the entries after tip, which is the last index of the log.
+// It then restores the validator.
 func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 	defer n.validator.TruncateTo(tip)
 	for i := range p.entries {
@@ -112,8 +118,8 @@ func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 	return nil
 }
 
-// reject ends a proposal that the Validator refused as the next entry. If its request is in the log
-// it is answered with the first result.
+// reject ends a proposal that the Validator refused as the next entry. If the log has used its
+// request number, it is answered as a retry instead.
 func (n *Node) reject(p *Proposal, reason error) {
 	if signer, known := n.validator.Keyring().Lookup(p.key); known && !p.byAdmins() {
 		if at, used := n.partInLog(p, signer.Subject); used {
@@ -122,7 +128,8 @@ func (n *Node) reject(p *Proposal, reason error) {
 		}
 	}
 	// The refusal may be temporary, since a halt can end and an election can remove the uncommitted
-	// entry that conflicts. If another node has a copy, that copy could then still commit.
+	// entry that conflicts. If another node may have a copy, which p.shared says, that copy could
+	// then still commit. giveUp therefore reports the outcome as unknown.
 	now := n.core.Status()
 	if p.shared && (errors.Is(reason, juno.ErrHalted) || now.Last != now.Committed) {
 		p.giveUp(reason)

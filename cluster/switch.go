@@ -71,6 +71,7 @@ func (p *port) Send(to juno.NodeID, _ Lane, frame []byte) bool {
 	s := p.of
 	s.mu.RLock()
 	peer := s.ports[to]
+	// A port that was closed, or replaced by a later Connect, sends nothing.
 	lost := peer == nil || s.ports[p.config.ID] != p || s.cut[[2]juno.NodeID{p.config.ID, to}]
 	s.mu.RUnlock()
 	if lost {

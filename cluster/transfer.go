@@ -22,13 +22,15 @@ import (
 // found.
 //
 // This file has the frames, the loop's part of a transfer, and the serving side. fetch.go has the
-// fetching side. The frames are:
+// fetching side. An ask frame requests a piece, and a piece frame answers it. A size frame before
+// the ask says how large that piece shall be, and has no answer. Releases up to 0.3.0 ignore it,
+// and send pieces of 1 MiB. The encodings follow, with the sizes of fields in bytes:
 //
-//	ask    index (8), key after which to go on (length-prefixed, empty: from the beginning)
-//	size   an ask with an empty key, then the bytes of the next piece (uvarint). It has no answer,
-//	       and releases up to eb8a9c4 ignore it: they send pieces of 1 MiB
-//	piece  index (8), key it goes on after (length-prefixed), what comes (1: pieceMore, pieceLast
-//	       or pieceNone), elements (count, then key and value, each length-prefixed)
+//	ask    checkpoint index (8), the key after which to continue (length-prefixed; empty at the
+//	       beginning)
+//	size   an ask with an empty key, then the bytes of the next piece (uvarint)
+//	piece  checkpoint index (8), the key of the ask (length-prefixed), piece.what (1), elements
+//	       (count, then key and value, each length-prefixed)
 
 // These are the values of piece.what.
 const (
@@ -111,7 +113,9 @@ func parsePiece(frame []byte) (*piece, error) {
 // transfer is the loop's view of a state transfer to this node. The zero value means that there is
 // none.
 type transfer struct {
-	fetcher *fetcher                   // kept after errNoSource, to be resumed
+	// fetcher is kept after a fetch has failed with errNoSource, because no member could send the
+	// state. The next fetch of that state then continues with the received part.
+	fetcher *fetcher
 	wanted  *consensus.SnapshotRequest // the core's request; nil unless the fetcher runs
 	core    int                        // the Node.coreNumber of the core that asked
 	cancel  context.CancelFunc
@@ -161,6 +165,7 @@ func (n *Node) fetch(r *consensus.SnapshotRequest) {
 	t.cancel, t.ended = cancel, ended
 	committed := n.core.Status().Committed
 	n.done.Go(func() {
+		// The archive may have the missing entries, which makes the state unnecessary (Y6).
 		validator, err := n.fetchEntriesOrState(ctx, f, committed)
 		cancel()
 		close(ended)
@@ -197,7 +202,8 @@ func (n *Node) endNeedlessFetch() {
 	}
 }
 
-// accuseSenders reports the peers whose state was refused.
+// accuseSenders raises an alarm about the peers whose state was refused. If there are several, it
+// is not known which of them is at fault, so only a single sender is recorded in the peer's status.
 func (n *Node) accuseSenders(index juno.Index, peers []juno.NodeID, err error) {
 	var names []string
 	for _, peer := range peers {
@@ -222,8 +228,8 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 	return all
 }
 
-// fetched handles the end of a fetch in the loop. It has the core install the state, unless the
-// fetch has failed or the state is no longer needed.
+// fetched handles the end of a fetch in the loop. validator reflects the fetched state. fetched has
+// the core install the state, unless the fetch has failed or the state is no longer needed.
 func (n *Node) fetched(validator Validator, err error) {
 	// stale says that restartCore has replaced the core that asked for the state.
 	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
@@ -233,6 +239,7 @@ func (n *Node) fetched(validator Validator, err error) {
 	}
 	k := r.Checkpoint
 	if s := n.core.Status(); err != nil || stale || s.Committed.Index >= k.Index || s.Superseded {
+		// errLogContinued is no failure: the archive has supplied entries instead.
 		if err != nil && !errors.Is(err, errLogContinued) {
 			n.alarms.add(n.cfg.Clock(), fmt.Sprintf("Y5: the state at %d: %v", k.Index, err))
 		}
@@ -244,6 +251,7 @@ func (n *Node) fetched(validator Validator, err error) {
 		n.fail(fmt.Errorf("install the state at %s: %w", k.Pos(), err))
 		return
 	}
+	// The core's next Ready restarts the log, and reset then needs this membership.
 	n.installing = r.Config
 }
 
@@ -312,7 +320,7 @@ func (s *stateServer) run(quit <-chan struct{}) {
 }
 
 // answer handles an ask frame or a size frame. Either one makes the node retain the log entries
-// after the state for the peer.
+// after the state for a while, because the peer needs them next.
 func (s *stateServer) answer(a arrival) {
 	index, after, size, err := parseAsk(a.frame)
 	if err != nil {
@@ -350,6 +358,7 @@ func (s *stateServer) at(peer juno.NodeID, index juno.Index, after []byte) *serv
 	}
 	v := &serving{index: index, after: bytes.Clone(after)}
 	v.next, v.stop = iter.Pull2(all)
+	// The iterator cannot seek, so read on to the first element after the key.
 	for len(after) > 0 {
 		e, err, ok := v.next()
 		if err != nil {
@@ -415,8 +424,11 @@ func (a *applier) install(i *installation) error {
 	if err != nil {
 		return fmt.Errorf("install the state at %s: %w", i.at, err)
 	}
+	// The machine is now at the state's position, with no client batch in progress and no
+	// checkpoint due.
 	a.index, a.hash, a.config, a.batchEnd, a.due = i.at.Index, i.at.Hash, i.config, 0, false
 	a.applied(i.at)
+	// Some replays have waited for the execution of their entries, which the state may include.
 	waiting := a.later
 	a.later = nil
 	for _, r := range waiting {

@@ -9,10 +9,11 @@ import (
 
 // signatureValidator wraps the Validator for the core, and additionally refuses an entry whose
 // client signature is invalid. Signatures that admission or a checker has verified are found in the
-// cache. The others are verified here, one by one.
+// cache Node.seen. The others are verified here, one by one.
 type signatureValidator struct {
 	Validator
-	node    *Node
+	node *Node
+	// message is a buffer for the signed bytes.
 	message []byte
 }
 
@@ -51,8 +52,8 @@ func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
 
 var _ optional.StateRebuilder = (*signatureValidator)(nil)
 
-// RebuildState asks States to rebuild the state, because other voters agree on a different hash at
-// a position. It returns false if States cannot rebuild.
+// RebuildState asks Config.States to rebuild the state, because other voters agree on a different
+// hash at a position. It returns false if Config.States cannot rebuild.
 func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 	states, ok := j.node.cfg.States.(optional.StateRebuilder)
 	return ok && states.RebuildState(at, own, agreed)

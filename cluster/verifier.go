@@ -20,6 +20,7 @@ type members struct {
 	rings    atomic.Pointer[[]*juno.Keyring] // indexed by epoch; a stored slice is immutable
 }
 
+// newMembers returns the members of a ledger. It knows only epoch 0 at first.
 func newMembers(cluster juno.ClusterID, st *consensus.Stored) (*members, error) {
 	m := &members{cluster: cluster, ledger: st.Ledger, founders: st.Genesis}
 	if g := st.Ledger; g != nil && len(g.Recoveries) > 0 {
@@ -68,7 +69,8 @@ func (m *members) add(config *juno.EpochConfig) error {
 }
 
 // verifier is a consensus.Verifier that skips the signatures in the cache seen, and adds those that
-// it verifies. It is not safe for concurrent use.
+// it verifies. A statement is one signature in a message, with the signer that it must come from. A
+// verifier is not safe for concurrent use.
 type verifier struct {
 	members *members
 	seen    *seen
@@ -116,6 +118,8 @@ func (v *verifier) prepare(checks []check, all []consensus.Statement, of int) ([
 		if err != nil {
 			return checks, err
 		}
+		// A statement with Anywhere set may use a key of any of the ledger's own epochs, which all
+		// have the current identity.
 		cluster := v.members.cluster
 		if !s.Anywhere {
 			cluster = v.members.idOf(s.Epoch)
@@ -168,6 +172,8 @@ func (v *verifier) signer(s *consensus.Statement) (juno.KeyRecord, error) {
 	var ring *juno.Keyring
 	switch {
 	case s.Members != nil:
+		// The message itself proves the membership, as the offer of a snapshot does for epochs that
+		// this node has not reached.
 		var err error
 		if ring, err = s.Members.Keyring(v.members.idOf(s.Epoch)); err != nil {
 			return juno.KeyRecord{}, err
@@ -199,8 +205,9 @@ func isBy(s *consensus.Statement, signer *juno.KeyRecord) error {
 	return nil
 }
 
-// collector is a consensus.Verifier that verifies nothing, and only collects the statements. The
-// caller must verify them before the message is used.
+// collector is a consensus.Verifier that verifies nothing, and only collects the statements. That
+// lets the caller verify the signatures of several messages as one batch, which it must do before
+// the messages are used.
 type collector struct{ all []consensus.Statement }
 
 // Verify implements consensus.Verifier.

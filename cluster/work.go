@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// work counts what a node has done since it started.
+// work counts what a node has done since it started, for its status. juno.WorkReport describes the
+// counters.
 type work struct {
 	syncs, messages, syncReplies, signed, verified atomic.Uint64
 }

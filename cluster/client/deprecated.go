@@ -1,6 +1,6 @@
-// Package client is the network client under the import path of release 5d3b088. Most names are
-// aliases. Config, Dial, NodeStatus and Client keep their released form, and are converted.
-// docs/UPGRADING.md says what behaves differently.
+// Package client is the network client under the import path that it had in release 0.1.0 (commit
+// 5d3b088). Most names are aliases. Config, Dial, NodeStatus and Client keep their released form,
+// and are converted. docs/UPGRADING.md says what behaves differently.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -108,7 +108,7 @@ type Config struct {
 	Session    uint64
 }
 
-// Client adds the methods of release 5d3b088 to the current client.
+// Client adds the methods of release 0.1.0 to the current client.
 //
 // Deprecated: use [client.Client].
 type Client struct{ *client.Client }
@@ -144,7 +144,7 @@ type NodeStatus struct {
 	Facts []juno.Fact
 }
 
-// Status is [client.Client.Status], with each report as facts.
+// Status is [client.Client.Status], with each node's report flattened into a list of [juno.Fact].
 func (c *Client) Status(ctx context.Context) []NodeStatus {
 	var all []NodeStatus
 	for _, s := range c.Client.Status(ctx) {

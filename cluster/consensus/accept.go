@@ -62,7 +62,8 @@ func stoppedByHalt(t juno.EntryType) bool {
 // beyondWindow reports whether an append reaches further beyond the commit index than a correct
 // leader would propose (N1). Without this limit, a Byzantine leader could fill the memory with
 // entries that are never committed. The limit is two windows, because this node's commit index may
-// lag behind the leader's.
+// lag behind the leader's. One append is allowed in addition, because a leader checks its window
+// only before it proposes a batch.
 func (c *Core) beyondWindow(ae *Append) bool {
 	if ae.Count == 1 && ae.Prev == c.term.base {
 		// The term-start is exempt. If the base already fills the window, only the commit of a
@@ -111,6 +112,7 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 	if err := c.checkContent(ae, prefix); err != nil {
 		return c.accuseInvalid(ae, err)
 	}
+	// The fetched entries up to the base go into the log together with the entries of the append.
 	entries := ae.Entries
 	if prefix != nil {
 		entries, hashes = prefix.followedBy(c.term.base.Index, ae.Entries, hashes)
@@ -146,6 +148,7 @@ func (c *Core) baseCertificate() HighQC {
 
 // confirmsEpochEnd reports whether an empty append after the position base is a seal (N6): base is
 // the base of the term, and its entry ends the epoch. A seal is accepted, unlike a heartbeat.
+// prefix, if not nil, holds that entry in place of the log.
 func (c *Core) confirmsEpochEnd(base juno.Pos, prefix *fragment) bool {
 	if base != c.term.base {
 		return false
@@ -258,6 +261,7 @@ func (c *Core) checkContent(ae *Append, prefix *fragment) error {
 	if ae.Count == 0 {
 		return nil
 	}
+	// before is the entry that precedes the append. If ok is false it is zero, and limits nothing.
 	before, ok := c.log.entry(ae.Prev.Index)
 	if prefix != nil && ae.Prev.Index > prefix.start.Index {
 		before, ok = prefix.entries[ae.Prev.Index-prefix.start.Index-1], true
@@ -325,6 +329,7 @@ func (c *Core) validate(e *juno.Entry) error {
 // signature covers the whole batch, so it must be validated at once (docs/SPECIFICATION.md §3.2).
 func checkGroups(entries []juno.Entry) error {
 	for i := 0; i < len(entries); {
+		// The group that begins at i must have want entries, whose payloads take size bytes.
 		size, want, bytesMax := 0, 1, cost.BatchBytesMax
 		if entries[i].Type == juno.EntryBatchHead {
 			head, err := juno.ParseBatchHead(entries[i].Payload)
@@ -368,6 +373,7 @@ func (c *Core) wholeTo(index juno.Index) juno.Index {
 	if index <= c.commit.Index {
 		return index
 	}
+	// c.log.long lists the uncommon batches that have more than juno.BatchCommandsMax commands.
 	for _, b := range c.log.long {
 		if b.head <= index && index < b.last {
 			return max(b.head-1, c.commit.Index)
@@ -416,6 +422,7 @@ func groupLen(entries []juno.Entry) int {
 func uncut(entries []juno.Entry) int {
 	lowest := max(0, len(entries)-juno.AtomicCommandsMax)
 	for n := len(entries) - 1; n >= lowest; n-- {
+		// Skip the commands. The first other entry is the only one that can head a cut batch.
 		if entries[n].Type == juno.EntryCommand {
 			continue
 		}

@@ -18,6 +18,7 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	if m.Nonce == 0 {
 		return c.stepHint(m)
 	}
+	// proofNonce marks the reply to a request for a missing certificate; see late_proof.go.
 	if m.Nonce == proofNonce {
 		return c.stepLateProof(m.Proof)
 	}
@@ -31,13 +32,14 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	} else {
 		err = c.stepEntries(m, a)
 	}
+	// A peer that has sent useful entries, and has more, may become the source.
 	c.noteSource(m.Node, err == nil && c.hasMore(m, before), before)
 	return err
 }
 
-// stepEntries processes a reply without a snapshot offer, to the request a. It adds the entries to
-// the sender's fragment, commits those that the reply's certificate proves, and accepts those that
-// the leader's headers cover.
+// stepEntries processes a reply that has no snapshot offer. a is the request that it answers. It
+// adds the entries to the sender's fragment, commits those that the reply's certificate proves, and
+// accepts those that the leader's signed headers cover.
 func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
 	before := c.reach()
 	f, err := c.receive(m)
@@ -74,8 +76,9 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 	}
 	a := &c.sync.peers[i]
 	if a.short && len(m.Entries) == 1 {
-		// The reply answers the repetition, so the first request was lost. Measure the latency from
-		// the repetition.
+		// The request was repeated, and the repetition asked for only one entry. So this reply
+		// answers the repetition, and the first request was lost. Measure the latency from the
+		// repetition.
 		a.first = a.tick
 	}
 	a.answered(c.ticks)
@@ -100,9 +103,11 @@ func (c *Core) stepHint(m *SyncReply) error {
 		return fmt.Errorf("hint of %s without a certificate of epoch %d", m.Node,
 			c.epoch.config.Epoch)
 	}
+	// A hint in the node's own name holds entries that the host has read from an archive.
 	if m.Node == c.id {
 		return c.stepArchived(m)
 	}
+	// A peer's hint has no entries, so the node must fetch any that it lacks.
 	if m.Proof.Pos.Index > c.commit.Index && !c.log.has(m.Proof.Pos) {
 		c.requestFrom(m.Node)
 		return nil
@@ -130,6 +135,7 @@ func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.adoptProof(proof, f); err != nil || proof.Pos.Index <= c.commit.Index {
 		return err
 	}
+	// The fragment has not reached proof. It can keep only one such certificate.
 	kept := f.ahead
 	if kept != nil && kept.Pos.Index > f.last().Index {
 		return nil // keep the earlier certificate, which the fragment has yet to reach
@@ -138,6 +144,7 @@ func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	if kept == nil {
 		return nil
 	}
+	// The fragment has reached the certificate that it had kept.
 	return c.adoptProof(kept, f)
 }
 
@@ -158,6 +165,7 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	case c.log.has(proof.Pos) && !c.isWhole(proof.Pos, nil):
 		return refuseCut("commit certificate of", proof.Pos)
 	case c.log.has(proof.Pos):
+		// The entries are in the log already.
 		c.enterTermOf(proof)
 		c.advanceAccepted(proof)
 		c.commitTo(proof.Pos, proof)
@@ -165,11 +173,13 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	case f == nil || f.last().Index < proof.Pos.Index:
 		return nil // the fragment is not complete yet
 	case !f.has(proof.Pos):
+		// The peer's entries reach the index of the certificate, but are of another chain.
 		c.dropFragment(f.peer)
 		return f.misleads(proof.Pos)
 	case !c.isWhole(proof.Pos, f):
 		return refuseCut("commit certificate of", proof.Pos)
 	case c.awaitsTail(proof, f):
+		// Adopting the chain would truncate a damaged tail that may continue it (X4).
 		return nil
 	}
 	return c.adoptChain(proof, f)
@@ -249,6 +259,7 @@ func (c *Core) relay(m *SyncReply, f *fragment) error {
 			first = err
 		}
 	}
+	// Without headers, no append has made the node enter the term of the election.
 	if m.Election != nil && len(m.Headers) == 0 {
 		return c.admitElection(m.Election)
 	}

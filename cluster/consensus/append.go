@@ -82,6 +82,7 @@ func decodeAppendHeader(d *juno.Decoder) (h AppendHeader) {
 	h.Term, h.Leader = juno.Term(d.U64()), juno.NodeID(d.U32())
 	h.Prev, h.Last = d.Pos(), d.Pos()
 	count := d.U32()
+	// Node 0 does not exist, and the two positions must be exactly count entries apart.
 	if d.Err() == nil && (h.Leader == 0 || count > atomicEntriesMax ||
 		h.Last.Index-h.Prev.Index != juno.Index(count) || (count == 0 && h.Last != h.Prev)) {
 		d.Fail("append header of %s with %d entries from %s to %s", h.Leader, count, h.Prev, h.Last)
@@ -283,6 +284,7 @@ func (c *Core) drainBuffered() {
 		again = false
 		all := c.term.buffered
 		if !slices.ContainsFunc(all, func(w buffered) bool { return !c.waits(w) }) {
+			// Every buffered append still lacks its predecessors.
 			return
 		}
 		c.term.buffered = nil
@@ -292,9 +294,12 @@ func (c *Core) drainBuffered() {
 			case c.waits(w):
 				c.term.buffered = append(c.term.buffered, w)
 			case w.append.Term == c.hard.Term:
+				// The votes of others may by now exempt the append from the time checks (N15).
 				c.overrule(w.append, all)
 				_ = c.accept(w.append, w.hashes) // on error it is buffered again, or useless
 			}
+			// An accepted append may be the predecessor of one that was tried before, so start
+			// again.
 			if again = c.accepted != before; again {
 				c.term.buffered = append(c.term.buffered, all[i+1:]...)
 				break

@@ -45,8 +45,11 @@ type checkpointState struct {
 	newest *juno.CheckpointCertificate // the newest certified checkpoint, or nil
 	mine   []*Checkpoint               // this node's newest checkpoints, at most checkpointsKept
 	votes  []*Checkpoint               // uncertified, at most checkpointsKept per voter
-	late   []juno.NodeID               // voters whose next repetition is answered
-	// disputed is the newest checkpoint for which an undecided difference has raised an alarm.
+	// late lists the voters that have sent an already certified checkpoint once without getting an
+	// answer. See answerLate.
+	late []juno.NodeID
+	// disputed is the newest checkpoint at which another voter's state differed, with too few
+	// voters to decide. It keeps the alarm from being repeated.
 	disputed juno.Index
 }
 
@@ -139,7 +142,8 @@ func (c *Core) answerLate(p *Checkpoint) {
 	c.sendAfter([]juno.NodeID{p.Node}, &own, false)
 }
 
-// keepCheckpoint keeps the newest checkpoints of each voter.
+// keepCheckpoint stores a voter's checkpoint. It replaces that voter's earlier one at the same
+// index, and keeps only the checkpointsKept that arrived last from the voter.
 func (c *Core) keepCheckpoint(p *Checkpoint) {
 	all := slices.DeleteFunc(c.checkpoints.votes, func(o *Checkpoint) bool {
 		return o.Node == p.Node && o.Index == p.Index
@@ -184,6 +188,7 @@ func (c *Core) certify(p *Checkpoint) {
 	c.compareCertified(k)
 }
 
+// agrees reports whether two checkpoints name the same position and the same state.
 func (p *Checkpoint) agrees(o *Checkpoint) bool {
 	return p.Index == o.Index && p.Hash == o.Hash && p.StateRoot == o.StateRoot
 }
@@ -205,8 +210,9 @@ func (c *Core) compareCertified(k *juno.CheckpointCertificate) {
 }
 
 // compareStates quarantines this node if enough voters have signed one state that differs from this
-// node's (H2). If two states have that many voters each, correct nodes disagree, so execution is
-// not deterministic. No state can then be trusted, and the node halts.
+// node's (H2). Enough is f+1, but at least two if there are two voters or more. If two states have
+// that many voters each, correct nodes disagree, so execution is not deterministic. No state can
+// then be trusted, and the node halts.
 func (c *Core) compareStates() {
 	needed := statecheck.Needed(c.epoch.config)
 	for _, mine := range c.checkpoints.mine {
@@ -219,6 +225,8 @@ func (c *Core) compareStates() {
 				c.alarm("Y4: two states at %d, %s and %s, with more than %d nodes each: execution "+
 					"is not deterministic", o.Index, o.StateRoot.Short(), mine.StateRoot.Short(),
 					c.epoch.faulty)
+				// Halt, and keep the number of the last mode change, so that the next resume ends
+				// the halt.
 				c.setMode(true, c.hard.ModeNonce)
 				return
 			case overruled:
@@ -226,7 +234,7 @@ func (c *Core) compareStates() {
 				return
 			case c.epoch.faulty == 0 && o.Node != c.id && o.Index > c.checkpoints.disputed:
 				// The voters are too few to overrule either state, and may stay so: with f = 0
-				// there may be no third voter to decide. So the operator is told at once.
+				// there may be no third voter to decide. So the alarm is raised at once.
 				c.checkpoints.disputed = o.Index
 				c.alarm("Y4: the state at %d is %s here and %s on %s: run juno verify on both "+
 					"directories", o.Index, mine.StateRoot.Short(), o.StateRoot.Short(), o.Node)
@@ -246,9 +254,9 @@ func (c *Core) countStates(p *Checkpoint) int {
 	return n
 }
 
-// quarantineForState handles a state that other voters contradict. If the host can rebuild its
-// state (H4), the node keeps voting, because votes depend only on the log. Otherwise it is
-// quarantined.
+// quarantineForState handles a state that other voters contradict. theirs is their state root. If
+// the host can rebuild its state (H4), the node keeps voting, because votes depend only on the log.
+// Otherwise it is quarantined.
 func (c *Core) quarantineForState(mine *Checkpoint, theirs juno.Hash) {
 	pos := juno.Pos{Index: mine.Index, Hash: mine.Hash}
 	host, ok := c.validator.(optional.StateRebuilder)

@@ -17,28 +17,33 @@ const (
 	// clockBehindMax is how far the time of an entry may be behind the node's clock. It covers the
 	// error of two clocks and the delay of the append.
 	clockBehindMax juno.Millis = 10_000
-	// offsetTicks is for how long a measured offset is reported. After that the clock may have been
-	// corrected.
+	// offsetTicks is for how long a measured offset is reported, which is one minute. After that
+	// the clock may have been corrected.
 	offsetTicks = 6000
 )
 
 // termClock is the state of the checks of entry times in the current term.
 type termClock struct {
 	// waiting is the last index of the newest append that waits because of its time. No append
-	// waits if it is at or below the commit index. off is how far that time is ahead of the node's
-	// clock, and is negative if it is behind.
+	// waits if it is at or below the commit index.
 	waiting juno.Index
-	off     juno.Millis
+	// off is how far the time of that append is ahead of the node's clock. It is negative if the
+	// time is behind.
+	off juno.Millis
 	// overruled is the last position of an append that is exempt from the checks, because enough
 	// other voters have accepted it (N15).
 	overruled juno.Pos
 
-	// shown is the highest index that the leader's appends have named, where 0 stands for the base.
-	// shownAt is the tick of the newest append. following says that shown was the end of the
-	// leader's log at that tick.
+	// The remaining fields track where the leader's log ends, so that measureOffset can tell a new
+	// append from a delayed one.
+	//
+	// following says that shown was the end of the leader's log at the tick shownAt.
 	following bool
-	shown     juno.Index
-	shownAt   uint64
+	// shown is the highest index that the leader's appends have named, or 0 before the first
+	// append.
+	shown juno.Index
+	// shownAt is the tick at which the newest append arrived.
+	shownAt uint64
 }
 
 // offset is one measurement of how far the time of a new entry was ahead of the node's clock.
@@ -113,7 +118,9 @@ func (c *Core) timeAt(p juno.Pos) (t juno.Millis, known bool) {
 	return 0, false
 }
 
-// overrule exempts a waiting append from the time checks if enough voters have accepted it (N15).
+// overrule exempts the append ae from the time checks if enough voters have accepted it (N15).
+// waiting holds all buffered appends, since a vote for a later one may cover ae too.
+//
 // Half of the voters are enough for a time that is behind: unless half are Byzantine or have wrong
 // clocks, one of them has checked it against a right clock. A time that is ahead needs more than
 // half, because the ledger's time can never go back.
@@ -121,6 +128,7 @@ func (c *Core) overrule(ae *Append, waiting []buffered) {
 	if c.term.clock.waiting <= c.commit.Index || ae.Count == 0 {
 		return
 	}
+	// c.votes has one element for each voter.
 	needed := (len(c.votes) + 1) / 2
 	if c.tooEarly(ae) {
 		needed = len(c.votes)/2 + 1
@@ -168,6 +176,7 @@ func (c *Core) timeDisputed() bool {
 	if waiting <= c.commit.Index {
 		return false
 	}
+	// committed is the commit index that f+1 other voters have reached.
 	_, committed := c.othersReach()
 	return waiting > committed
 }

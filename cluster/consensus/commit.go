@@ -46,9 +46,10 @@ func (c *Core) evaluateCommit(term juno.Term) {
 }
 
 // evaluateCommitIndexes commits the highest position that f+1 voters report as committed, because
-// at least one of them is correct (N9c). It does not commit the end of an epoch in this way,
-// because the next epoch needs that entry's certificate.
+// at least one of them is correct (N9c). It commits nothing if that would include the end of the
+// epoch, because the next epoch needs that entry's certificate.
 func (c *Core) evaluateCommitIndexes() {
+	// Collect, for each voter, the highest index of this log that it reports as committed.
 	reached := c.scratchIndices[:0]
 	for i := range c.votes {
 		best := juno.Index(0)
@@ -76,6 +77,8 @@ func (c *Core) evaluateCommitIndexes() {
 // committedOnLog returns the highest index at which a vote in the ring reports a position of this
 // log as committed. It returns 0 if there is none at or above atLeast.
 func (c *Core) committedOnLog(r *ring, atLeast juno.Index) (best juno.Index) {
+	// r.tops holds the top of each vote, and r.top is at least their maximum. They let the search
+	// skip votes without looking up a hash.
 	if r.top < atLeast {
 		return 0
 	}
@@ -103,8 +106,14 @@ func (c *Core) votedTerms() []juno.Term {
 	return slices.Compact(terms)
 }
 
-// quorumIndex returns the highest index that the votes of a quorum in one term reach on the log,
-// counting only positions that match the term (F1) and are above the commit index.
+// quorumIndex returns the highest index of the log that a quorum has voted for in one term. With
+// the kind juno.Prepare it counts accepted and prepared positions, and with juno.Commit only
+// prepared ones. A position counts only if it is above the commit index and matches the term (F1;
+// see juno.TermMatch). The index is rounded down to the end of a client batch. The second result is
+// false if there is no such index.
+//
+// For example, if four voters have reached 7, 9, 12 and 15, and the quorum is three, the index is
+// 9.
 func (c *Core) quorumIndex(term juno.Term, kind juno.CertificateKind) (juno.Index, bool) {
 	reached := c.scratchIndices[:0]
 	for i := range c.votes {
@@ -178,6 +187,7 @@ const certificateHeadersMax = 65_536
 func (c *Core) certificate(
 	term juno.Term, index juno.Index, kind juno.CertificateKind,
 ) *juno.QuorumCertificate {
+	// A candidate is one voter's vote, with the lowest index at or above index that it names.
 	type candidate struct {
 		at   juno.Index
 		vote *juno.SignedVote
@@ -213,6 +223,7 @@ func (c *Core) certificate(
 		link, _ := c.log.HeaderAt(i)
 		cert.Headers = append(cert.Headers, link)
 	}
+	// The votes of a certificate are sorted by node.
 	slices.SortFunc(found, func(a, b candidate) int {
 		return cmp.Compare(a.vote.Node, b.vote.Node)
 	})
@@ -279,6 +290,7 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 // Otherwise a crash could leave a state that is ahead of the log. It then drops old delivered
 // entries from memory.
 func (c *Core) deliver() {
+	// c.out.durable is the last index that is on disk.
 	limit := min(c.commit.Index, c.out.durable)
 	// Deliver up to each commit certificate separately, so that the host gets the certificate with
 	// its entries.
@@ -297,6 +309,7 @@ func (c *Core) deliver() {
 	}
 }
 
+// deliverTo adds the undelivered entries up to pos to the next Ready. proof may be nil.
 func (c *Core) deliverTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	if pos.Index <= c.delivered {
 		return

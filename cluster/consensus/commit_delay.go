@@ -16,8 +16,8 @@ type commitDelay struct {
 	failures int    // the number of useless waits in a row, at most delayFailuresMax
 }
 
-// delayFailuresMax limits the commits between two attempts to 2^6 - 1. Where clients are always
-// late, only one batch in 64 is delayed.
+// delayFailuresMax limits the commits without a delay between two attempts to 2^6 - 1. Where
+// clients are always late, only one batch in 64 is delayed.
 const delayFailuresMax = 6
 
 // begin starts the delay after a commit that leaves nothing in flight. known is the number of
@@ -29,6 +29,7 @@ func (d *commitDelay) begin(known int, tick uint64, l *Limits) {
 	// The delay is disabled.
 	case l.DelayTicks == 0:
 	case d.atOnce > 0:
+		// Recent waits were in vain, so this commit gets no delay.
 		d.atOnce--
 	default:
 		// Do not delay everybody for the slowest eighth of the clients. BatchTarget entries are
@@ -37,8 +38,8 @@ func (d *commitDelay) begin(known int, tick uint64, l *Limits) {
 	}
 }
 
-// holds reports whether the waiting entries must be held back at this tick. Otherwise it ends the
-// delay, and records whether the wait was useful.
+// holds reports whether the pool's entries must be held back at this tick. waiting is their number.
+// If it returns false, it ends the delay, and records whether the wait was useful.
 func (d *commitDelay) holds(waiting int, tick uint64, l *Limits) bool {
 	switch {
 	case waiting >= d.expected:

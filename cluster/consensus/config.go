@@ -20,8 +20,9 @@ type Config struct {
 	// must set it unless it knows that the log is the newest copy. A newly started process cannot
 	// know that.
 	Recall bool
-	// Known, if not nil, is a membership that is proven to have come into force. A node that is not
-	// a member of an earlier epoch also fetches from the members of this one.
+	// Known, if not nil, is a membership that is proven to have come into force, although the log
+	// may not reach it yet. While the node's log ends in an earlier epoch of which the node is no
+	// member, it also fetches from the members of this one.
 	Known *juno.EpochConfig
 	// RepairOnly is for a node that cannot start because its log is damaged (X3). The core writes
 	// and promises nothing: it repairs the log, and answers sync requests. It needs no Validator
@@ -52,11 +53,11 @@ type Limits struct {
 	// behind. Older entries are read through Log.
 	CacheEntriesMax int
 
-	HeartbeatTicks uint64 // Thb: interval of the leader's empty appends and of repeated votes
+	HeartbeatTicks uint64 // interval of the leader's empty appends and of repeated votes
 	ElectionTicks  uint64 // Te: timeout of a silent leader, doubled by every failed term
 	BackoffMax     int    // how often Te doubles
-	ForwardTicks   uint64 // Tfwd: age at which a waiting request is forwarded to the leader
-	ComplainTicks  uint64 // Tcomplain: age at which a waiting request causes a term change
+	ForwardTicks   uint64 // age at which a waiting request is forwarded to the leader
+	ComplainTicks  uint64 // age at which a waiting request causes a term change (P3)
 	SyncTicks      uint64 // F15: minimum time between two sync requests to the same peer
 
 	RingVotes int // F11: votes kept per voter and term

@@ -112,10 +112,12 @@ func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 		heritage: newHeritage(st.Ledger), known: cfg.Known,
 		repair: repairing{only: cfg.RepairOnly, genesis: st.Genesis, answered: make(throttle)},
 	}
+	// The log can be repaired only if the host implements this optional interface.
 	c.repair.port, _ = ports.Log.(optional.RepairPort)
 	if err := c.restore(st, ports.Log); err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.ID, err)
 	}
+	// A core that only repairs does not begin the protocol. It needs only its peers and the gaps.
 	if cfg.RepairOnly {
 		c.resetPeers()
 		c.role = Observer
@@ -132,6 +134,7 @@ func (c *Core) Step(in Checked) error {
 	if c.role == Quarantined {
 		return errQuarantined
 	}
+	// Repair messages come first, because they are handled in all of the states below.
 	if done, err := c.stepRepair(in.message); done {
 		return err
 	}
@@ -152,6 +155,7 @@ func (c *Core) Step(in Checked) error {
 
 var errQuarantined = errors.New("this node is quarantined and processes no messages")
 
+// step passes a message to the handler of its kind.
 func (c *Core) step(in Message) error {
 	switch m := in.(type) {
 	case *Vote:
@@ -208,6 +212,7 @@ func (c *Core) Tick(now juno.Millis) {
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
 		c.heartbeat()
 	}
+	// A halted voter reports its halt once in every Te; see halt_report.go.
 	if c.ticks%c.limits.ElectionTicks == 0 {
 		c.reportHalt(c.epoch.peers...)
 	}

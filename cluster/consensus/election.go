@@ -39,7 +39,8 @@ func (r *NewTerm) body() []byte {
 	return juno.AppendPos(juno.AppendU64(b, uint64(r.Rank.Term)), r.Pos)
 }
 
-// own appends the signed statement of the message itself, without the votes in its certificate.
+// own appends the signed statement of the message itself, without the votes in its certificate. In
+// this file, "own" always means a new-term message without its certificate.
 func (r *NewTerm) own(all []Statement) []Statement {
 	return append(all, Statement{
 		Epoch: r.Term.Epoch(), Node: r.Node,
@@ -177,7 +178,8 @@ func decodeOptionalElection(d *juno.Decoder) *ElectionCertificate {
 	return e
 }
 
-// wantNewTerm adds a new-term message to the next Ready.
+// wantNewTerm asks for a new-term message in the next Ready. sendNewTerm decides whether one is
+// still needed.
 func (c *Core) wantNewTerm() {
 	c.out.dirtyNewTerm = true
 }
@@ -198,9 +200,11 @@ func (c *Core) sendNewTerm() {
 		Term: c.hard.Term, Node: c.id, Candidate: leader, Rank: c.highQC.Rank,
 		Pos: c.highQC.Pos, Certificate: c.highQC.Certificate,
 	}
+	// The base of the epoch needs no certificate; see checkProven.
 	if c.highQC.Pos == c.epoch.base {
 		r.Certificate = nil
 	}
+	// The designated leader counts its own message like any other, after the sync.
 	if leader == c.id {
 		c.sendAfter(nil, r, true)
 		return
@@ -253,6 +257,7 @@ func (c *Core) checkNewTerm(r *NewTerm, t juno.Term) error {
 		return fmt.Errorf("new-term of %s to %s in term %s: term %s is led by %s",
 			r.Node, r.Candidate, r.Term, t, leader)
 	case r.Rank.Term >= t:
+		// A correct node sends the message before it knows any certificate of that term.
 		return fmt.Errorf("new-term of %s in term %s with a certificate of term %s",
 			r.Node, t, r.Rank.Term)
 	}
@@ -321,6 +326,7 @@ func (c *Core) tryLead() {
 	var held []*NewTerm
 	for _, r := range c.term.newTerms {
 		switch {
+		// The log or a fragment has the chain, or the chain is not needed; see archived.
 		case c.holds(r.Pos) || c.archived(r.Pos):
 			if c.isWhole(r.Pos, c.fragmentTo(r.Pos)) {
 				held = append(held, r)
@@ -328,6 +334,7 @@ func (c *Core) tryLead() {
 		case c.isFarBehind(r.Pos.Index):
 			c.requestTerm(c.hard.Term+1, CauseEnd)
 			return
+		// Fetch the missing chain from the sender.
 		case r.Node != c.id:
 			c.ask(r.Node, &r.Pos)
 		}
@@ -346,6 +353,8 @@ func (c *Core) tryLead() {
 		}
 		return 0
 	})
+	// held[0] ranks highest, so its position becomes the base. The election carries only its
+	// certificate (F7).
 	e := &ElectionCertificate{Term: c.hard.Term, Base: held[0].Certificate}
 	for _, r := range held[:c.epoch.quorum] {
 		own := *r
@@ -361,7 +370,7 @@ func (c *Core) tryLead() {
 // isFarBehind reports whether the log lacks more entries up to index than a leader may have in
 // flight. Such a candidate gives up its term, because all others would wait while it fetched them
 // (E8). At least f+1 correct voters hold any position that has a certificate, so one of them soon
-// has its turn.
+// becomes the leader.
 func (c *Core) isFarBehind(index juno.Index) bool {
 	inFlight := c.limits.InFlightMax * c.limits.BatchEntriesMax
 	return index > c.log.tip().Index+juno.Index(inFlight)
@@ -393,7 +402,7 @@ func (c *Core) openTerm(e *ElectionCertificate) {
 	c.lead()
 }
 
-// adoptBase makes the log end at the base of the term.
+// adoptBase makes the log end at the base of the term. The log or a fragment must hold the base.
 func (c *Core) adoptBase(base juno.Pos) error {
 	if c.log.has(base) {
 		return c.replace(base.Index, nil, nil)

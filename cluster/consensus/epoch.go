@@ -11,10 +11,12 @@ import (
 type epoch struct {
 	config *juno.EpochConfig
 	voters []juno.NodeID // sorted by id
-	peers  []juno.NodeID // the voters and observers other than this node, sorted by id
-	quorum int           // q
-	faulty int           // f
-	me     int           // this node's index in voters, or -1 if it may not vote
+	// peers are the nodes that this node sends to and fetches from, sorted by id. They are usually
+	// the other voters and observers; newEpoch has the exceptions.
+	peers  []juno.NodeID
+	quorum int // q
+	faulty int // f
+	me     int // this node's index in voters, or -1 if it may not vote
 	// base is the position after which the epoch begins: the config entry that ended the previous
 	// epoch, or the genesis. baseRank has the term of that entry, so it ranks below every
 	// certificate of this epoch. It does not use the term of the certificate that ended the
@@ -28,7 +30,8 @@ type epoch struct {
 	end *juno.EpochChange
 }
 
-// newEpoch returns an epoch as seen by this node.
+// newEpoch returns an epoch as seen by this node. base is the position after which it begins, and r
+// is the record that ended the previous epoch, or nil.
 func (c *Core) newEpoch(config *juno.EpochConfig, base juno.Pos, r *juno.EpochRecord) *epoch {
 	e := &epoch{
 		config: config, quorum: config.Quorum(), faulty: config.Faulty(), base: base, record: r,
@@ -45,13 +48,14 @@ func (c *Core) newEpoch(config *juno.EpochConfig, base juno.Pos, r *juno.EpochRe
 	} else {
 		e.peers = c.othersOf(c.heritage.members) // in an inherited epoch, fetch from the successor
 	}
-	// A node that is joining also fetches from the newest membership that it was told of; see
-	// Config.Known.
+	// A node that is joining is no member of the old epochs, whose members may all be gone. So it
+	// also fetches from the later membership that Config.Known names.
 	_, _, member := config.Member(c.id)
 	if k := c.known; k != nil && k.Epoch > config.Epoch && (!member || e.end != nil) {
 		e.peers = union(e.peers, c.othersOf(k))
 	}
-	// A node never votes in an inherited epoch, or after the permanent halt (D1).
+	// A node never votes in an inherited epoch, or after the permanent halt (D1). Nor does it vote
+	// with a key whose earlier votes it has forgotten (H3).
 	stops := e.end != nil || c.hard.FinalHalt != ""
 	if e.me = e.voter(c.id); c.observe || c.lostVote(config) || stops {
 		e.me = -1
@@ -90,8 +94,9 @@ func (e *epoch) alone() bool { return e.quorum == 1 && e.votes() }
 // firstTerm returns round 0 of the epoch.
 func (e *epoch) firstTerm() juno.Term { return juno.TermOf(e.config.Epoch, 0) }
 
-// enterEpoch ends the present epoch at its Config entry and begins the next one (M2). All correct
-// nodes end it at the same entry, because nothing may follow it.
+// enterEpoch ends the present epoch and begins the next one (M2). head is the config entry at the
+// committed position pos, and proof is its certificate. All correct nodes end the epoch at the same
+// entry, because nothing may follow it.
 func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCertificate) {
 	if proof == nil {
 		panic(fmt.Sprintf("epoch %d ended at %s without a certificate", c.epoch.config.Epoch, pos))
@@ -192,6 +197,7 @@ func (c *Core) takeRole() {
 	}
 }
 
+// become sets the node's role, and reports it in the next Ready.
 func (c *Core) become(r Role) {
 	c.role = r
 	c.out.role = &RoleChange{

@@ -150,8 +150,9 @@ func ParseEvidence(b []byte) (*Evidence, error) {
 	return m.(*Evidence), nil
 }
 
-// Check returns an error if the evidence proves nothing. It does not verify the signatures, and it
-// cannot validate entries, which needs the log before them.
+// Check returns an error if evidence of two chains or two votes shows no contradiction. It does not
+// verify the signatures. It returns nil for EvidenceInvalid, because validating entries needs the
+// log before them.
 func (e *Evidence) Check() error {
 	switch e.What {
 	case EvidenceTwoChains:
@@ -175,6 +176,7 @@ func (e *Evidence) checkChains() error {
 		return fmt.Errorf("%s: headers of %s in term %s and of %s in term %s",
 			e.What, a.Leader, a.Term, b.Leader, b.Term)
 	}
+	// points collects the known positions of the second append's chain.
 	points := []juno.Pos{b.Prev, b.Last}
 	if len(e.EntryHeaders) > 0 {
 		at := b.Prev
@@ -194,6 +196,8 @@ func (e *Evidence) checkChains() error {
 	return fmt.Errorf("%s: the headers of %s agree", e.What, a.Leader)
 }
 
+// differs reports whether two positions have the same index and different hashes, and so belong to
+// different chains.
 func differs(a, b juno.Pos) bool { return a.Index == b.Index && a.Hash != b.Hash }
 
 // votesConflict reports whether two votes of one voter in one term name two different chains. It
@@ -287,6 +291,7 @@ func (c *Core) checkDoubleVote(voter int, vote *juno.SignedVote) {
 func (c *Core) accuse(e *Evidence) {
 	node, _ := e.Accused()
 	a := accusation{node, e.What}
+	// c.term.exposed says that this node has already sent evidence that ends this term.
 	first, ends := !c.accused[a], c.endsTerm(e) && !c.term.exposed
 	if !first && !ends {
 		return

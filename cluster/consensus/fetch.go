@@ -13,7 +13,7 @@ type syncing struct {
 	peers     []peerRequest // one element for each of epoch.peers
 	fragments []*fragment   // at most one for each peer, oldest first
 	// lagging is the peer to which this node, while it lags, sends its sync requests. It is 0 if
-	// there is none.
+	// there is none. A source, if there is one, takes precedence.
 	lagging juno.NodeID
 	source  source
 	search  search
@@ -32,11 +32,13 @@ type syncing struct {
 	// replyBytes is how many bytes of entries the next request asks for. It is 0 before the first
 	// reply.
 	replyBytes int
-	// appendDue is the tick until which a message of the leader is assumed to be arriving.
+	// appendDue is the tick until which a long message of the leader is assumed to be still
+	// arriving; see Core.Arriving.
 	appendDue    uint64
 	othersCommit juno.Index // the other voters' commit index at the previous reply
 	handover     handover
-	// served holds the nonce of the newest large reply to a node. It is never iterated.
+	// served holds, for each peer, the nonce of the newest large reply that was sent to it; see
+	// answerRepetition. It is never iterated, because the order of a map would break determinism.
 	served map[juno.NodeID]uint64
 	// incomplete says that the log was restarted after a snapshot, and does not yet reach the
 	// position of HighQC.
@@ -51,8 +53,7 @@ type syncing struct {
 	reminded    throttle   // limits sending a node its own newest vote
 }
 
-// throttle limits how often an action is taken for each node. It holds the tick of the last action,
-// and is never iterated.
+// throttle limits how often an action is taken for each node. It holds the tick of the last action.
 type throttle map[juno.NodeID]uint64
 
 // due reports whether at least ticks have passed since the last action for a node. If so, it
@@ -68,7 +69,7 @@ func (o throttle) due(id juno.NodeID, now, ticks uint64) bool {
 	return true
 }
 
-// throttleMax bounds the number of nodes in a throttle.
+// throttleMax bounds the number of nodes in a throttle. A full throttle is emptied.
 const throttleMax = 4096
 
 // peerRequest is the state of this node's newest sync request to one peer. Only one request to a
@@ -88,13 +89,14 @@ type peerRequest struct {
 	began, heard uint64
 	// quiet is the tick before which the peer is not asked, because it can only offer a snapshot.
 	quiet uint64
-	// lacks is the index of the entry instead of which the peer last offered a snapshot (Y6).
+	// lacks is the index of the entry that the peer was asked for when it last offered a snapshot
+	// instead. The peer no longer has that entry (Y6).
 	lacks juno.Index
 	// took is the moving average of the peer's reply time, in ticks. It is 0 before the first
 	// reply.
 	took uint64
-	// claim is the peer's certificate that waits to be linked to the end of an inherited epoch, or
-	// nil. See inherit.go.
+	// claim is used only in an inherited epoch. It is a certificate from the peer that is not yet
+	// known to belong to the inherited history, or nil. See inherit.go.
 	claim *claim
 }
 
@@ -114,6 +116,7 @@ func (a *peerRequest) answered(now uint64) {
 	if took := now - a.first; a.took == 0 {
 		a.took = took
 	} else {
+		// The new time has a weight of one quarter, and the result is rounded up.
 		a.took = (3*a.took + took + 3) / 4
 	}
 	a.nonce = 0
@@ -190,7 +193,8 @@ func (f *fragment) continuedBy(entries []juno.Entry) bool {
 		(entries[0].Index > f.start.Index && entries[0].Index <= f.last().Index+1)
 }
 
-// followedBy returns the entries of the fragment up to index, followed by the given ones.
+// followedBy returns the entries of the fragment up to index, followed by the given ones, and
+// likewise their chain hashes. It does not change the fragment.
 func (f *fragment) followedBy(index juno.Index, entries []juno.Entry, hashes []juno.Hash,
 ) ([]juno.Entry, []juno.Hash) {
 	n := index - f.start.Index
@@ -210,8 +214,8 @@ func (c *Core) fragmentTo(p juno.Pos) *fragment {
 // holds reports whether the log or a fragment has the chain that leads to p.
 func (c *Core) holds(p juno.Pos) bool { return c.log.has(p) || c.fragmentTo(p) != nil }
 
-// requestFrom notes that a peer seems to be ahead. Unless another peer is already being asked, this
-// one gets a sync request at the next tick.
+// requestFrom notes that a peer seems to be ahead. Unless another peer is already being asked,
+// tickSync sends its next request to this one.
 func (c *Core) requestFrom(peer juno.NodeID) {
 	if c.sync.lagging == 0 {
 		c.sync.lagging = peer
@@ -256,11 +260,13 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 		c.dropFragment(peer)
 	}
 	a.tick, a.ever, a.at = c.ticks, true, c.reach()
+	// A repetition to the source asks for one entry only; see requestBytes.
 	a.short = repeated && peer == c.sync.source.peer
 	m := &SyncRequest{
 		Node: c.id, Nonce: a.nonce, Term: c.hard.Term, Commit: c.commit, From: from, Want: want,
 		BytesMax: c.requestBytes(a, repeated),
 	}
+	// In an inherited epoch, the request may have to ask for entry headers instead.
 	c.askLinks(a, m)
 	c.send([]juno.NodeID{peer}, m)
 }
@@ -269,6 +275,7 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 // be nil. If the fragment turns out to be another chain, it is dropped later.
 func (f *fragment) mayLeadTo(p *juno.Pos) bool { return p == nil || p.Index > f.last().Index }
 
+// fragmentOf returns the fragment that was fetched from a peer, or nil.
 func (c *Core) fragmentOf(peer juno.NodeID) *fragment {
 	for _, f := range c.sync.fragments {
 		if f.peer == peer {
@@ -378,7 +385,7 @@ func (c *Core) holderOf(base juno.Pos) juno.NodeID {
 }
 
 // lagHeartbeats is the number of heartbeats for which others may be ahead before a request is sent
-// (N10); it grows up to lagHeartbeatsMax while requests are needless.
+// (N10). It grows up to lagHeartbeatsMax while replies turn out to be needless; see lagLimit.
 const (
 	lagHeartbeats    = 2
 	lagHeartbeatsMax = 32
@@ -391,6 +398,7 @@ const (
 // arriving.
 func (c *Core) lagLimit() int {
 	if c.ticks < c.sync.appendDue {
+		// Wait for as long as a source may take for its reply, converted to heartbeats.
 		return int(sourceTimeoutsMax * c.limits.ElectionTicks / c.limits.HeartbeatTicks)
 	}
 	return min(lagHeartbeats<<c.sync.needless, lagHeartbeatsMax)
@@ -422,6 +430,7 @@ func (c *Core) checkLag() {
 	s := &c.sync
 	moved := c.log.tip().Index != s.tip || c.commit.Index != s.commit
 	s.tip, s.commit = c.log.tip().Index, c.commit.Index
+	// entries and commits are the log end and the commit index that f+1 other voters have reached.
 	entries, commits := c.othersReach()
 	// The leader's heartbeat arrives after all its appends that were not lost, so it also shows
 	// missing entries.

@@ -2,10 +2,10 @@ package consensus
 
 import "juno"
 
-// A leader measures its links by the time from a proposal to its commit (N1). It keeps no more
-// bytes in flight than the links deliver in Te/2, so that a payment does not wait for seconds
-// behind a bulk import. If commits are slow because the peers are far away, it spreads its batches
-// evenly over the commit time.
+// A leader measures its links by the time from a proposal to its commit (N1). It stops proposing
+// once the bytes in flight would delay a commit by Te/2, so that a payment does not wait for
+// seconds behind a bulk import. If commits are slow because the peers are far away, it spreads its
+// batches evenly over the commit time.
 
 const (
 	// flightBytesMin is the lowest limit on the bytes in flight, and the limit at the start of a
@@ -38,6 +38,7 @@ func (m *capacity) measure(f flight, now uint64, l *Limits) {
 	if m.fastest == 0 || took < m.fastest {
 		m.fastest = took
 	}
+	// At the rate of this batch, fits bytes would commit within wanted ticks.
 	wanted := m.fastest + l.ElectionTicks/2
 	fits := int(min(uint64(f.bytes)*wanted/took, uint64(l.WindowBytesMax)))
 	if took > wanted || fits > m.bytes {
@@ -48,7 +49,8 @@ func (m *capacity) measure(f flight, now uint64, l *Limits) {
 // flightBytes returns the number of uncommitted bytes at which the leader stops proposing.
 func (m *capacity) flightBytes() int { return max(m.bytes, flightBytesMin) }
 
-// mayOverlap reports whether a batch may be proposed while others are in flight.
+// mayOverlap reports whether a batch may be proposed while others are in flight. At least one must
+// be in flight.
 func (c *Core) mayOverlap() bool {
 	l, most := &c.leading, c.limits.InFlightMax
 	if len(l.batches) >= most || c.log.uncommittedBytes >= l.capacity.flightBytes() {

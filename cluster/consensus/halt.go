@@ -13,7 +13,7 @@ import (
 
 // Halt is the administrators' signed order that the ledger shall accept no commands (H1). It takes
 // effect at once on every node that receives it. It needs no consensus, because not voting never
-// hurts safety. Only a mode entry in the log ends a halt.
+// hurts safety. A resume, in contrast, must be committed as a mode entry.
 //
 // Canonical bytes: version (1), the mode change (length-prefixed, juno.ModeChange.Payload).
 type Halt struct {
@@ -92,8 +92,8 @@ func (c *Core) stepHalt(h *Halt) error {
 	return nil
 }
 
-// obeyHalt halts the node. A leader with uncommitted commands also asks for the next term, because
-// halted followers will not accept those commands.
+// obeyHalt halts the node. nonce is the number of the halt. A leader with uncommitted commands also
+// asks for the next term, because halted followers will not accept those commands.
 func (c *Core) obeyHalt(nonce uint64) {
 	c.setMode(true, nonce)
 	if c.role == Leader && c.hasCommandsInFlight() {
@@ -113,9 +113,9 @@ func (c *Core) refuseWhileHalted(ae *Append) {
 	c.requestTerm(c.hard.Term+1, CauseHalt)
 }
 
-// checkAdmins checks that enough distinct administrators of the current epoch have approved. Check
-// has already verified the signatures. The approvals must be sorted by key, so that duplicates are
-// adjacent.
+// checkAdmins checks that enough distinct administrators of the current epoch have approved. The
+// function Check has already verified the signatures. The approvals must be sorted by key, so that
+// duplicates are adjacent.
 func (c *Core) checkAdmins(all []juno.Approval) error {
 	config := c.epoch.config
 	count := 0
@@ -127,6 +127,7 @@ func (c *Core) checkAdmins(all []juno.Approval) error {
 			}
 		}
 	}
+	// A threshold of 0 does not mean that no approval is needed, but that none is possible.
 	if config.AdminThreshold == 0 || count < config.AdminThreshold {
 		return fmt.Errorf("%w: %d administrators of epoch %d, want %d", juno.ErrNotApproved,
 			count, config.Epoch, config.AdminThreshold)
@@ -153,8 +154,9 @@ func (c *Core) hasCommandsInFlight() bool {
 }
 
 // obeyModes applies the mode changes among the entries (after, last], which have just been
-// committed. It ignores a change of client protection, which has its own sequence of numbers and
-// leaves a halt as it is (H1).
+// committed. A mode entry may also set client protection, which limits what an operator can do to
+// clients. obeyModes ignores such an entry, which has its own sequence of numbers and leaves a halt
+// as it is (H1).
 func (c *Core) obeyModes(after, last juno.Index) {
 	for _, e := range c.log.slice(max(after+1, c.log.first), last+1) {
 		if e.Type != juno.EntryMode {
@@ -165,6 +167,7 @@ func (c *Core) obeyModes(after, last juno.Index) {
 			c.alarm("H1: the final entry %d is no mode change: %v", e.Index, err)
 			continue
 		}
+		// A permanent halt in an inherited epoch has stopped only the predecessor (D1).
 		if m.Halted && m.Nonce == juno.FinalNonce && c.epoch.end == nil {
 			c.supersede(m)
 		} else if m.Nonce > c.hard.ModeNonce && m.ProtectClients == nil {
@@ -280,7 +283,9 @@ func (r LeaveReason) String() string {
 	return fmt.Sprintf("reason(%d)", uint8(r))
 }
 
-// Leave announces that a node stops voting, because its history or state is contradicted (H2).
+// Leave announces that a node stops voting, because its history or state is contradicted (H2), or
+// because it has forgotten what it signed (H3). Mine is the node's own position, and Theirs is the
+// position that conflicts with it.
 //
 // Signed bytes: version (1), node (4), epoch (4), reason (1), own position (40), their position
 // (40). Attached: the votes that contradict it (count, then each), and the certificate that does
@@ -357,6 +362,7 @@ func (c *Core) checkContradiction(v *Vote) {
 	if p.Index > c.commit.Index || p.Index < c.log.lowest() || !c.log.differs(p) {
 		return
 	}
+	// Take at most one contradicting vote of each voter.
 	var against []juno.SignedVote
 	for i := range c.votes {
 		votes := c.votes[i].inTerm(v.Term).votes
@@ -399,8 +405,8 @@ func (c *Core) quarantine(l *Leave) {
 	c.become(Quarantined)
 }
 
-// leaveTicks is the minimum time between two alarms that the same node has left. A Byzantine node
-// may repeat its leave message without end.
+// leaveTicks is the minimum time between two alarms that the same node has left, which is one
+// minute. A Byzantine node may repeat its leave message without end.
 const leaveTicks = 6000
 
 // stepLeave reports to the operator that another node has left.

@@ -91,6 +91,8 @@ func (c *Core) stepHaltReport(r *haltReport) error {
 		return fmt.Errorf("halt report of %s in epoch %d: not a current voter", r.node, r.epoch)
 	}
 	c.reportedHalts[voter] = max(c.reportedHalts[voter], r.nonce)
+	// The list ascends, so the element f places before its end is reached or exceeded by f+1
+	// voters.
 	sorted := slices.Sorted(slices.Values(c.reportedHalts))
 	if nonce := sorted[len(sorted)-1-c.epoch.faulty]; nonce > c.hard.ModeNonce {
 		c.obeyHalt(nonce)

@@ -121,6 +121,8 @@ func (c *Core) links(from juno.Index, to juno.Pos, budget int) *Links {
 		return nil
 	}
 	l, lo := &Links{}, to.Index+1
+	// Each step reads linksPerRead entries. Stopping at half of syncEntriesMax keeps the result
+	// well within the limit that decodeLinks enforces.
 	for size := 0; lo > from && size < budget && len(l.Headers) < syncEntriesMax/2; {
 		hi := lo
 		lo -= min(linksPerRead, hi-from)
@@ -139,8 +141,12 @@ func (c *Core) links(from juno.Index, to juno.Pos, budget int) *Links {
 }
 
 // claim is a position in an inherited epoch for which a peer has sent a certificate, and that is
-// not yet known to be on the inherited chain. Links move at down from the end of the epoch, until
-// it reaches the index of pos and the two can be compared.
+// not yet known to be on the inherited chain. The field at begins at the end of the epoch. Each
+// reply with links moves it down, until it has the index of pos and the two hashes can be compared.
+//
+// For example, an epoch ends at entry 900, and a peer sends a certificate for entry 500. The node
+// asks for the headers of the entries 501 to 900. If they lead from the certified hash to the known
+// hash at 900, the claim holds.
 type claim struct {
 	pos   juno.Pos
 	reply *SyncReply // holds the certificate or the offer to act on, and no entries
@@ -165,6 +171,7 @@ func (c *Core) stepInherited(in Message) error {
 		return err
 	}
 	before, epoch := c.commit.Index, c.epoch
+	// The reply either advances the peer's claim, or makes a new one.
 	switch {
 	case m.Links != nil:
 		err = c.followLinks(a.claim, m.Links)
@@ -182,6 +189,7 @@ func (c *Core) stepInherited(in Message) error {
 	}
 	c.pruneFragments()
 	linked := m.Links != nil && c.epoch == epoch // the links may have ended the epoch
+	// A peer whose reply was of use, and that has more, may become the source.
 	c.noteSource(m.Node, err == nil && (linked || c.hasMore(m, before)), before)
 	return err
 }
@@ -238,6 +246,7 @@ func (c *Core) claimOffer(m *SyncReply) (*claim, error) {
 // agree, it adopts the certificate or the offer. Otherwise it returns an error.
 func (c *Core) settle(a *peerRequest) error {
 	k, h := a.claim, &c.heritage
+	// An anchor that is closer to the claim saves fetching the links above it.
 	if at := h.above(k.pos.Index); at < len(h.anchors) && h.anchors[at].Index < k.at.Index {
 		k.at = h.anchors[at]
 	}
@@ -282,6 +291,7 @@ func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
 	if end == nil || cert.Head.Type != juno.EntryConfig || h.names(cert) {
 		return nil
 	}
+	// An end whose certificate has no votes is a recovery.
 	if cert.Pos != end.Certificate.Pos || len(end.Certificate.Votes) == 0 {
 		return fmt.Errorf("certificate of term %s at %s: the genesis has another end of the "+
 			"epoch, at %s", cert.Term, cert.Pos, end.Certificate.Pos)

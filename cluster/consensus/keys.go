@@ -6,8 +6,9 @@ import (
 	"juno"
 )
 
-// Keys is a Verifier for the memberships that were added to it. Add must not run at the same time
-// as Verify; calls of Verify may.
+// Keys is a Verifier for the memberships that were added to it. In this file a ring is a
+// juno.Keyring, the public keys of one membership. Add must not run at the same time as Verify;
+// calls of Verify may.
 type Keys struct {
 	cluster juno.ClusterID
 	rings   []*juno.Keyring // indexed by epoch, starting at the epoch first
@@ -85,6 +86,8 @@ func (k *Keys) verifyRun(all []Statement) error {
 	for i := range all {
 		envelopes[i] = all[i].Envelope
 	}
+	// The second argument is the log index at which the keys must be valid. The keys of a
+	// membership are valid at every index.
 	for i, o := range ring.OpenAll(envelopes, 0) {
 		if o.Err != nil {
 			return o.Err
@@ -112,6 +115,7 @@ func (k *Keys) ring(s *Statement) (*juno.Keyring, error) {
 // newest first, and stops at the first one that is inherited from a predecessor.
 func (k *Keys) verifyAnywhere(s *Statement) error {
 	err := fmt.Errorf("key %s: %w", s.Envelope.Key, juno.ErrUnknownKey)
+	// An inherited epoch has the identity of the predecessor instead of k.cluster.
 	for i := len(k.rings) - 1; i >= 0 && k.rings[i].Cluster() == k.cluster; i-- {
 		if _, known := k.rings[i].Lookup(s.Envelope.Key); !known {
 			continue

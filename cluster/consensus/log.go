@@ -10,9 +10,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// chain is the node's log. Its end is in memory, from an index at or below the commit index up to
-// the tip. Older entries are read from the host's Log. Every entry that is not on disk yet is in
-// memory.
+// chain is the node's log. Its end is in memory: some of the newest committed entries, and all
+// later entries up to the tip. Older entries are read from the host's Log. Every entry that is not
+// on disk yet is in memory.
 type chain struct {
 	first   juno.Index // the index of entries[0]
 	prev    juno.Hash  // the chain hash at first-1
@@ -322,6 +322,7 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 		}
 		n++
 	}
+	// If the entries end inside the damage, no known hash shows that they are the log's own.
 	if n > 0 && n == len(entries) && c.log.unreadable(entries[n-1].Index) {
 		return fmt.Errorf("chain to entry %d: %w there", entries[n-1].Index, optional.ErrDamaged)
 	}
@@ -389,7 +390,8 @@ func (c *Core) cut(index juno.Index) {
 	tip := c.log.tip().Index
 	c.requeue(c.log.slice(index+1, tip+1))
 	c.log.truncate(index)
-	// Entries that were not passed to the host yet need no truncation on disk.
+	// c.out.handed is the last index that was passed to the host. Later entries need no truncation
+	// on disk.
 	if index < c.out.handed {
 		c.truncateDisk(index)
 	}
@@ -410,8 +412,9 @@ func (c *Core) truncateDisk(index juno.Index) {
 	}
 }
 
-// requeue returns truncated entries to the pool. It leaves out term-start entries and noops,
-// because the next leader sees in its state which deadlines are still due (N16).
+// requeue returns truncated entries to the pool. It leaves out term-start entries, which belong to
+// their term. It also leaves out noops, because the next leader sees in its state which deadlines
+// are still due (N16).
 func (c *Core) requeue(entries []juno.Entry) {
 	var lost []juno.Entry
 	for _, e := range entries {

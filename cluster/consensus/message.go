@@ -11,7 +11,9 @@ import (
 // MessageKind tells messages apart on the wire. The numbers are part of the format.
 type MessageKind uint8
 
-// The kinds of messages, with their names in the prototype (docs/SPECIFICATION.md §3.3).
+// The kinds of messages (docs/SPECIFICATION.md §3.3). The comments give the names that the
+// prototype of the protocol used. For example, RV is Raft's RequestVote, and AER is its
+// AppendEntries response.
 const (
 	KindTermChange  MessageKind = 1  // RV
 	KindNewTerm     MessageKind = 2  // RVR
@@ -41,9 +43,9 @@ func (k MessageKind) String() string {
 	return fmt.Sprintf("message(%d)", uint8(k))
 }
 
-// Message is a message between nodes about consensus. The types are TermChange, NewTerm, Append,
-// Vote, SyncRequest, SyncReply, Checkpoint, Evidence, Leave, Halt and Revolution, all by pointer,
-// and the notice of a large batch and the report of a halt, which only the core reads.
+// Message is a message between nodes about consensus. It is a pointer to a TermChange, NewTerm,
+// Append, Vote, SyncRequest, SyncReply, Checkpoint, Evidence, Leave, Halt or Revolution. Two
+// further types are private to the core: the notice of a slow batch, and the report of a halt.
 type Message interface {
 	// Kind returns the kind of the message.
 	Kind() MessageKind
@@ -162,7 +164,7 @@ const MessageBytesMax = syncBytesMax + 8<<20
 // type documents.
 func Encode(m Message) []byte { return AppendMessage(nil, m) }
 
-// AppendMessage appends what Encode returns.
+// AppendMessage appends the canonical bytes of a message to b; see Encode.
 func AppendMessage(b []byte, m Message) []byte {
 	return m.appendTo(append(b, messageVersion, byte(m.Kind())))
 }

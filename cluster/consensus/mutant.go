@@ -17,13 +17,13 @@ import (
 // the core call the functions below.
 type Mutant uint8
 
-// The mutants.
+// The mutants. Each comment says what a node with that mutant does wrong.
 const (
 	NoMutant              Mutant = iota
 	MutantOneRound               // commit after one round of votes, like Tangaroa
 	MutantAnyTerm                // votes of all terms count together, like the prototype of 2016
 	MutantAmnesia                // forget term, vote and certificate at a restart
-	MutantNaiveQuorum            // 2f+1 also where n is not 3f+1
+	MutantNaiveQuorum            // use a quorum of 2f+1 also where n is not 3f+1
 	MutantNoTermMatch            // votes count at entries of older terms
 	MutantAfterConfig            // go on after the entry that ends the epoch
 	MutantNoSeal                 // never certify the end of an epoch in a later term
@@ -48,22 +48,22 @@ const (
 	MutantStay                   // go on although a quorum has another history
 	MutantAskHolders             // ask for a base only the nodes that claim to have it
 	MutantKeepStale              // keep a fragment that its peer does not continue
-	MutantBaseOnly               // begin a term at its base only, whatever it has decided
+	MutantBaseOnly               // never join a term after entries that it has committed
 	MutantNewTermEarly           // build a new-term message at once, not in Ready
-	MutantAccuseAgain            // keep evidence of every term
-	MutantClockAlone             // let entries wait for the clock although they are no newer
+	MutantAccuseAgain            // keep new evidence in every term, not once in an epoch
+	MutantClockAlone             // let entries wait although they do not advance the time
 	MutantTrustLog               // assume that the log is the newest copy
 	MutantLeadBehind             // lead although the others must wait for it to catch up
-	MutantClockRunaway           // let entries be newer than the one before, whatever the clock
+	MutantClockRunaway           // let each append advance the time, whatever the clock says
 	MutantClockLag               // accept entries whose time is far behind the clock
 	MutantClockStubborn          // trust the own clock against the votes of the others
 	MutantDropPrepared           // install a state below the highest certificate
 	MutantTrustOldKeys           // trust a certificate of an inherited epoch without its links
 	MutantAnyEnd                 // let an inherited epoch end wherever a certificate says
-	MutantVoteInherited          // vote in an inherited epoch, by the node's number
+	MutantVoteInherited          // vote in an inherited epoch if an old voter had this id
 	MutantForgetMode             // ignore the mode of a log or a state that the node was given
 	MutantGoOn                   // obey the permanent halt like any other
-	MutantDamageDiffers          // take a hash that cannot be read for another one
+	MutantDamageDiffers          // treat an unreadable hash as a contradiction
 	MutantOnePeer                // ask only one peer for a repair
 	MutantServeNothing           // serve nothing while the own start waits for a repair
 	MutantTrustProof             // store a fetched certificate without checking it
@@ -139,7 +139,8 @@ func NewMutant(m Mutant, cfg Config, st *Stored, ports Ports, now juno.Millis) (
 	return New(cfg, st, ports, now)
 }
 
-// differs reports whether the log contradicts a committed position (X1).
+// differs reports whether the log contradicts a committed position. Only MutantDamageDiffers treats
+// an unreadable hash as a contradiction, which rule X1 forbids.
 func (c *Core) differs(p juno.Pos) bool {
 	return c.log.differs(p) || c.broken(MutantDamageDiffers) && !c.log.has(p)
 }
@@ -199,6 +200,7 @@ func (c *Core) matches(index juno.Index, t juno.Term) bool {
 // check, which accepts those. All other cores use juno.QuorumCertificate.Check.
 func (c *Core) checkLoosely(cert *juno.QuorumCertificate) error {
 	switch c.mutant() {
+	// These mutants get the weaker check below.
 	case MutantNoTermMatch, MutantAnyTerm, MutantCountMessages, MutantOneRound, MutantNaiveQuorum:
 	default:
 		return cert.Check(c.epoch.config, nil)
@@ -262,6 +264,7 @@ func (c *Core) admitBlindly(ae *Append) error {
 func (c *Core) misdeed(e *Evidence) EvidenceKind {
 	_, term := e.Accused()
 	if c.broken(MutantAccuseAgain) {
+		// The real kinds are 1 to 3, so steps of 4 keep them apart.
 		return e.What + EvidenceKind(4*term.Round())
 	}
 	return e.What
@@ -272,6 +275,7 @@ func (c *Core) misdeed(e *Evidence) EvidenceKind {
 func (c *Core) leeway() juno.Millis {
 	switch c.mutant() {
 	case MutantClockAlone:
+		// No entry is exempt, not even one that is older than its predecessor.
 		return -1 << 60
 	case MutantClockRunaway:
 		return c.limits.ClockAheadMax

@@ -9,8 +9,9 @@ import (
 
 // While a leader validates a large batch, or sends any batch over a slow link, its heartbeats are
 // delayed and nothing commits. To the followers it looks like a failed leader. So the leader sends
-// a notice that a batch is coming, on the connection of the votes, and the followers grant it a
-// grace period during which the timers P1 to P3 are paused (N13).
+// a notice that a batch is coming. The notice travels on the connection of the votes, where it does
+// not wait behind entries. The followers then grant the leader a grace period, during which the
+// timers P1 to P3 are paused (N13).
 //
 // Nobody can check a notice before the batch arrives. Each term therefore has a budget for grace
 // periods, which refills very slowly unless entries are actually committed.
@@ -111,7 +112,8 @@ func (c *Core) grantGrace(after juno.Index, ticks uint64) {
 	}
 }
 
-// graceBudget returns the term's budget for grace periods, in ticks.
+// graceBudget returns the term's budget for grace periods, in ticks. It doubles for each recent
+// term that timed out during a slow batch, which timers.overruns counts.
 func (c *Core) graceBudget() uint64 {
 	return graceTimeoutsMax * c.limits.ElectionTicks << c.timers.overruns
 }
@@ -129,7 +131,8 @@ func (c *Core) inGrace() bool {
 // it from counting for the timers P1 to P3. Otherwise it slowly refills the budget.
 func (c *Core) tickGrace() {
 	e, budget := &c.term.grace, c.graceBudget()
-	// Once no old request is left, new requests must not profit from past grace periods.
+	// waited is subtracted from the age of the oldest request. Once no old request is left, new
+	// requests must not profit from past grace periods.
 	if e.waited > 0 {
 		if age, _ := c.pool.OldestTicks(); age <= c.limits.ForwardTicks {
 			e.waited = 0
@@ -142,6 +145,7 @@ func (c *Core) tickGrace() {
 		return
 	}
 	e.spent, e.waited = e.spent+1, min(e.waited+1, budget)
+	// A timer is the tick at which it started, so moving that tick forward pauses it.
 	t := &c.timers
 	t.leaderHeard, t.commit = min(t.leaderHeard+1, c.ticks), min(t.commit+1, c.ticks)
 }
@@ -171,6 +175,7 @@ func (c *Core) sendNotices() {
 		if c.commit.Index > b.after {
 			*b = slowBatch{after: c.commit.Index}
 		}
+		// all[0] is the oldest batch in flight. Its size explains a delay up to its transit time.
 		b.until = max(b.until, all[0].since+c.transitTicks(all[0].bytes))
 	}
 	if c.ticks >= b.until {

@@ -29,6 +29,8 @@ func (c *Core) Arriving(peer juno.NodeID) {
 		c.sync.appendDue = c.ticks + c.stallTicks()
 		c.grantGrace(c.commit.Index, syncTimeoutTicks)
 	}
+	// If a request to the peer is outstanding, which its nonce shows, the bytes may be the reply.
+	// Record the first and the last tick at which they arrived.
 	a := &c.sync.peers[i]
 	if a.nonce == 0 {
 		return
@@ -38,7 +40,7 @@ func (c *Core) Arriving(peer juno.NodeID) {
 	}
 }
 
-// stallTicks is how long TCP may pause after a loss.
+// stallTicks is how long a message may pause and still count as arriving. TCP pauses after a loss.
 func (c *Core) stallTicks() uint64 { return max(c.limits.ElectionTicks, syncTimeoutTicks) }
 
 // arriving reports whether the answer to a request is being received.
@@ -63,8 +65,9 @@ func (c *Core) receivesAnswer() bool {
 }
 
 // requestBytes returns how many bytes of entries to ask for. A repeated request asks for little,
-// because the reply to the first one is probably on its way. If it is not, one entry is enough to
-// keep the source going.
+// because the reply to the first one is probably on its way. A repetition to the source, which
+// a.short marks, asks for 1 byte and so gets one entry. If the first reply was lost, that is enough
+// for the peer to remain the source.
 func (c *Core) requestBytes(a *peerRequest, repeated bool) int {
 	size := c.sync.replyBytes
 	switch {
@@ -84,12 +87,14 @@ func (c *Core) requestBytes(a *peerRequest, repeated bool) int {
 func (c *Core) resize(a *peerRequest, m *SyncReply) {
 	s, timeout := &c.sync, c.limits.ElectionTicks
 	if len(m.Entries) == 0 {
+		// The peer may have left out an uncommitted append that exceeded the requested size, since
+		// it relays an append whole or not at all. So ask for the maximum next time.
 		if m.Proof == nil && m.Snapshot == nil {
-			// The next append may not have fitted, since an append is relayed whole or not at all.
 			s.replyBytes = c.limits.SyncBytesMax
 		}
 		return
 	}
+	// a.first is the tick of the request. At the rate of this reply, fits bytes arrive in Te.
 	took := max(c.ticks-a.first, 1)
 	fits := int(min(uint64(entriesBytes(m.Entries))*timeout/took, syncBytesMax))
 	if took <= timeout {
@@ -99,12 +104,14 @@ func (c *Core) resize(a *peerRequest, m *SyncReply) {
 	s.replyBytes = max(fits, replyBytesMin)
 }
 
-// restAfter pauses the fetching for as long as the reply to a took, at most Te. A machine that is
-// shared with live traffic thus spends only half of its time on catching up. The time in which the
-// reply was arriving does not count. The node does not pause if it is getting no closer to the
-// others, or if they are committing nothing new.
+// restAfter pauses the fetching after the reply to the request a. The pause is as long as that
+// reply took, without the time in which its bytes were arriving, and at most about Te. A machine
+// that is shared with live traffic thus spends only half of its time on catching up. The node does
+// not pause if it is getting no closer to the others, or if they are committing nothing new.
 func (c *Core) restAfter(a *peerRequest) {
 	s := &c.sync
+	// commits is the commit index that f+1 other voters have reached. s.gap and s.othersCommit are
+	// the distance and that index at the previous reply.
 	_, commits := c.othersReach()
 	if commits <= c.commit.Index {
 		return
@@ -141,6 +148,7 @@ func (c *Core) noteServed(peer juno.NodeID, r *SyncReply) {
 	c.sync.served[peer] = r.Nonce
 }
 
+// entriesBytes returns the encoded size of entries.
 func entriesBytes(entries []juno.Entry) (size int) {
 	for i := range entries {
 		size += juno.EntryBytes(&entries[i])
@@ -161,6 +169,7 @@ func (c *Core) lacksMuch(p *progress) bool {
 		return false
 	}
 	lacks := c.commit.Index - p.reached()
+	// So many entries exceed the budget even if all are of the minimum size, so none need be read.
 	if lacks > juno.Index(budget/juno.EntryBytesMin) {
 		return true
 	}
@@ -171,12 +180,13 @@ func (c *Core) lacksMuch(p *progress) bool {
 // reached returns the last entry that a follower is known to have.
 func (p *progress) reached() juno.Index { return max(p.accepted, p.commit) }
 
-// noteFetched updates p.fetches from a vote that shows progress. It clears the flag, so that the
-// leader sends entries again, once the follower accepts appends or would fetch the rest within
-// Te/4. Few entries then arrive twice.
+// noteFetched updates p.fetches from a vote that shows progress. While that flag is set, the leader
+// sends the follower no committed entries, because the follower is fetching them.
 //
-// It sets the flag if the follower lacks many committed entries. That covers a follower which was
-// away so briefly that retransmit has not counted its appends as lost.
+// noteFetched clears the flag once the follower accepts appends, or would fetch the rest within
+// Te/4. Few entries then arrive twice. It sets the flag if the follower lacks many committed
+// entries. That covers a follower which was away so briefly that retransmit has not counted its
+// appends as lost.
 func (c *Core) noteFetched(p *progress, v *Vote) {
 	reached, accepts := v.Committed.Index, false
 	if v.Accepted != nil && v.Accepted.Index > reached {

@@ -113,6 +113,8 @@ func (c *Core) proposed(before juno.Pos) {
 	tip := c.log.tip()
 	c.leading.batches = append(c.leading.batches,
 		flight{tip.Index, c.ticks, c.log.uncommittedBytes})
+	// A leader has no append to measure, so it takes the clock offset for the status from its own
+	// entry.
 	c.offset = offset{c.leading.lastTime - c.now, c.ticks}
 	c.setAccepted(tip)
 	c.broadcast(before)
@@ -137,6 +139,7 @@ func (c *Core) lead() {
 		c.confirmEpochEnd(base)
 		return
 	}
+	// The term-start holds the hash of the election. Round 0 has no election, so its hash is zero.
 	payload := juno.Hash{}
 	if c.term.election != nil {
 		payload = c.term.election.Hash()
@@ -315,6 +318,7 @@ func (c *Core) acknowledged(v *Vote) {
 	p := &c.leading.peers[i]
 	p.knowsTerm = true
 	c.noteFetched(p, v)
+	// A position counts only if it is on the leader's own chain.
 	if v.Committed.Index > p.commit && c.log.has(v.Committed) {
 		p.commit, p.resent = v.Committed.Index, 0
 	}
@@ -325,6 +329,7 @@ func (c *Core) acknowledged(v *Vote) {
 	p.unacked = 0
 	p.answered(c.ticks)
 	p.next = max(p.next, p.accepted+1)
+	// Send the entries that broadcast has left out, for as long as feed makes progress.
 	for p.unacked < c.limits.InFlightMax && p.next <= c.log.tip().Index {
 		before := p.next
 		if c.feed(i); p.next == before {
@@ -343,6 +348,7 @@ func (c *Core) peer(id juno.NodeID) int { return slices.Index(c.epoch.peers, id)
 func (c *Core) retransmit() {
 	c.sendNotices()
 	tip := c.log.tip()
+	// The peers in knowing need no election certificate. The peers in others get it attached.
 	var knowing, others []juno.NodeID
 	for i, id := range c.epoch.peers {
 		p, observes := &c.leading.peers[i], c.epoch.voter(id) < 0
@@ -354,6 +360,7 @@ func (c *Core) retransmit() {
 		if observes || p.accepted >= tip.Index || !c.lost(p) {
 			continue
 		}
+		// The unanswered entries count as lost, so go back to the first of them.
 		p.next, p.unacked = p.accepted+1, 0
 		p.resent++
 		p.transit.forget(tip.Index)
@@ -379,6 +386,7 @@ const restBeats = 4
 // been committed for longer than Te. Followers still hear from it at least four times in Te.
 func (c *Core) restsNow() bool {
 	l := &c.limits
+	// With every = 4, the leader sends one heartbeat and skips the next three.
 	every := min(restBeats, l.ElectionTicks/(4*l.HeartbeatTicks))
 	return every > 1 && c.ticks/l.HeartbeatTicks%every != 0 && !c.stalled() &&
 		c.log.tip() == c.commit && c.ticks-c.timers.commit > l.ElectionTicks

@@ -219,7 +219,7 @@ func (c *Core) send(to []juno.NodeID, m Message) {
 const gatedMax = 64
 
 // sendAfter puts a message into After: it leaves only when everything that changed so far is on
-// disk.
+// disk. If self is set, the host also passes the signed message back to Step.
 func (c *Core) sendAfter(to []juno.NodeID, m Message, self bool) {
 	c.out.ready.After = append(c.out.ready.After, Out{To: to, Self: self, Message: m})
 }
@@ -308,7 +308,8 @@ func (c *Core) stateRecords() {
 	o.dirtyHard, o.lazyHard, o.dirtyAccepted, o.dirtyHighQC = false, false, false, false
 }
 
-// posAt returns the position of an index of the log, or false if its hash is unknown.
+// posAt returns the position at an index of the log. The second result is false if the hash there
+// is unknown.
 func (c *Core) posAt(index juno.Index) (juno.Pos, bool) {
 	h, ok := c.log.HashAt(index)
 	return juno.Pos{Index: index, Hash: h}, ok

@@ -140,6 +140,8 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 		return true, nil
 	}
 	if !c.recall.asking {
+		// Outside a recall, a reply with a vote is a late answer or a reminder, and holds nothing
+		// else.
 		return m.Signed != nil, nil
 	}
 	if m.Nonce == 0 && m.Proof != nil && m.Proof.Head.Type == juno.EntryConfig {
@@ -149,6 +151,8 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 		c.recall.over = c.recall.over || c.checkCommit(m.Proof) == nil
 	}
 	voter := c.epoch.voter(m.Node)
+	// A reply that answers no recall request is processed only if the node is fetching the rest of
+	// an epoch that has ended.
 	if voter < 0 || m.Nonce == 0 || c.recall.nonces[voter] != m.Nonce {
 		if !c.recall.over {
 			return true, errRecalling
@@ -175,6 +179,7 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 func (c *Core) forgot(v *juno.SignedVote) bool {
 	switch {
 	case v.Term != c.hard.Term:
+		// A vote of an earlier term is no news, but the disk would record a later term.
 		return v.Term > c.hard.Term
 	case v.Accepted == nil:
 		return false
@@ -215,6 +220,7 @@ func (c *Core) stopVoting(t juno.Term, theirs juno.Pos, votes []juno.SignedVote)
 		Node: c.id, Epoch: c.epoch.config.Epoch, Reason: LeaveForgotten, Mine: c.log.tip(),
 		Theirs: theirs, Votes: votes,
 	}, false)
+	// With me set to -1, the node is no voter of the epoch any more.
 	c.epoch.me, c.recall, c.leading = -1, recall{}, leading{}
 	c.become(Observer)
 }

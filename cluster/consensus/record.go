@@ -20,7 +20,8 @@ type Stored struct {
 	// Proof and Checkpoint, and all Epoch and Evidence records in the order in which they were
 	// written. The order between different kinds does not matter.
 	Records []juno.Record
-	// Unread, if not 0, is the damaged entry before which the Validator has stopped (X4).
+	// Unread, if not 0, is the index of a damaged entry. The Validator was given only the entries
+	// before it (X4).
 	Unread juno.Index
 	// TailLost says that entries and records that were synced may be missing at the end (X5).
 	TailLost bool
@@ -57,6 +58,7 @@ type HardState struct {
 	FinalHalt string
 }
 
+// These are the bits of the flags in the encoding of a HardState.
 const (
 	hardStateLed       = 1
 	hardStateMuted     = 2
@@ -218,6 +220,7 @@ var promises = []promise{
 	}},
 	{KindNewTerm, "HighQC = the new-term message's", func(d *Durable, m Message) bool {
 		r := m.(*NewTerm)
+		// The base of the epoch needs no HighQC record, because the epoch record proves it.
 		return (d.highQC.Rank == r.Rank && d.highQC.Pos == r.Pos) || r.Rank == d.baseRank
 	}},
 	{KindVote, "HardState.Term = the vote's", func(d *Durable, m Message) bool {
@@ -245,6 +248,7 @@ var promises = []promise{
 	}},
 }
 
+// anyKind marks a row of promises that applies to every kind of message.
 const anyKind MessageKind = 0
 
 // Durable tracks the state that a node has on disk, and checks that no message is sent before the
@@ -293,6 +297,7 @@ func (d *Durable) Synced(r *Ready) error {
 	return nil
 }
 
+// note updates the tracked state with a record that is on disk.
 func (d *Durable) note(r *juno.Record) (err error) {
 	switch r.Kind {
 	case juno.RecordHardState:

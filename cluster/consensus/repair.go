@@ -12,8 +12,11 @@ import (
 
 // A node fetches the entries and records that its log has lost from the other members (X2). The log
 // lists them as gaps. It verifies fetched entries against its own chain hashes, so the core only
-// collects them and offers them to the log. Each peer is asked for all gaps in turn, which is
-// called a pass. The passes of the peers are independent, so that no peer can delay another.
+// collects them and offers them to the log. Once a damaged file lacks no entry, the log can rewrite
+// it, and then gives up the records that are still lost.
+//
+// Each peer is asked for all gaps in turn, which is called a pass. The passes of the peers are
+// independent, so that no peer can delay another.
 
 // repairing is the state of a repair. All of it is volatile.
 type repairing struct {
@@ -68,6 +71,8 @@ func (c *Core) stepRepair(in Message) (done bool, err error) {
 		if isRepairRequest(m) {
 			return true, c.serveRepair(m)
 		}
+		// A core that only repairs still serves ordinary sync requests, because its peers may be
+		// waiting for a repair too (X3).
 		if c.repair.only && c.epoch.end == nil {
 			return true, c.stepSyncRequest(m)
 		}
@@ -127,9 +132,11 @@ func (c *Core) noteGaps() {
 	if slices.Equal(gaps, r.gaps) {
 		return
 	}
+	// A gap that has vanished or changed counts as progress.
 	r.gained = r.gained || slices.ContainsFunc(r.gaps, func(g optional.Gap) bool {
 		return !slices.Contains(gaps, g)
 	})
+	// If there were no gaps before, tickRepair must begin new passes.
 	if len(r.gaps) == 0 {
 		r.passes = nil
 	}
@@ -163,6 +170,7 @@ func (c *Core) splitGaps(gaps []optional.Gap) []optional.Gap {
 	for i := 0; i < len(gaps); i++ {
 		for _, p := range c.knownPositions() {
 			if g := gaps[i]; g.HasEntries() && g.First <= p.Index && p.Index < g.Proof.Index {
+				// The known position is inside the gap, or between the gap and its Proof.
 				gaps[i].Last, gaps[i].Proof = min(g.Last, p.Index), p
 				if p.Index < g.Last {
 					g.First = p.Index + 1
@@ -240,6 +248,7 @@ func (c *Core) fetches(g optional.Gap) bool {
 
 // askRepair asks a peer for the next part of the gaps, or ends its pass.
 func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
+	// Find the first gap that lies at or after the pass's position, p.kind and p.next.
 	at := slices.IndexFunc(c.repair.gaps, func(g optional.Gap) bool {
 		remains := g.Kind > p.kind || (g.Kind == p.kind && g.Last >= p.next)
 		return c.fetches(g) && remains
@@ -257,6 +266,7 @@ func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 		p.late = min(p.late+1, repairBackoffMax)
 	}
 	if p.nonce == 0 || p.asked != g {
+		// The nonce is odd, so that it is neither 0 nor proofNonce.
 		p.nonce, p.asked = c.rand.Uint64()|1, g
 	}
 	p.due = c.ticks + c.limits.ElectionTicks<<p.late
@@ -299,6 +309,8 @@ func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
 	}
 	p.nonce, p.due = 0, c.ticks+c.limits.SyncTicks
 	p.next = g.Last + 1 // skip the rest of the gap, unless the reply shows that the peer has more
+	// The reply has entries, the end of an epoch or a commit certificate, as the gap requires. A
+	// certificate that is missing, or lies outside the rest of the gap, is ignored.
 	switch {
 	case g.HasEntries():
 		if last := c.offerEntries(m, from, g.Last); last != 0 {

@@ -8,8 +8,8 @@ import (
 )
 
 // A repair request is a sync request whose commit position is zero (X2). Nodes of earlier releases
-// answer it like any other sync request (Y1), which is sufficient for everything but the record of
-// an epoch.
+// answer it like any other sync request (Y1). That answer supplies lost entries and certificates,
+// but no lost epoch record.
 
 // endOfEpoch, as the first index of a repair request, asks for the entry that ended the epoch of
 // the request, with its certificate.
@@ -50,11 +50,13 @@ func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry 
 	from = max(from, c.log.lowest())
 	end := min(to.Index, max(c.log.tip().Index, c.tail.end.Index)) + 1
 	for from < end {
+		// Stay well below the number of entries that a reply may have.
 		hi := min(end, from+syncEntriesMax/2)
 		var entries []juno.Entry
 		if from <= c.log.tip().Index {
 			entries = c.log.read(from, hi, budget)
 		} else {
+			// The entries of a damaged tail are only on disk.
 			entries = c.log.store.Entries(from, hi, budget)
 		}
 		if len(entries) > 0 {
@@ -76,6 +78,7 @@ func (c *Core) afterGap(index juno.Index) juno.Index {
 			}
 		}
 	}
+	// The entries from c.log.first on are in memory, and so always readable.
 	if index < c.log.first {
 		next = min(next, c.log.first)
 	}

@@ -8,7 +8,8 @@ import (
 )
 
 // appendsInTransit lists the appends that a voter has not answered, and that may still be on the
-// connection to it. They are not sent again while they are in transit (N11, N17).
+// connection to it. The leader keeps one for each voter, and does not send the appends again while
+// they are in transit (N11, N17). An answer is a vote that accepts the entries.
 type appendsInTransit struct {
 	appends []sentAppend // oldest first
 	nonce   uint64       // the nonce of the voter's newest sync request
@@ -52,6 +53,9 @@ func (c *Core) noteRequest(m *SyncRequest) {
 	t.nonce = m.Nonce
 	for j := range t.appends {
 		a := &t.appends[j]
+		// An append with followed set was sent before the previous reply, which the follower now
+		// has. With a size of 0 it adds no transit time to the timeout; see Core.lost. The other
+		// appends precede the reply to this request.
 		if a.followed {
 			a.bytes = 0
 		}
@@ -63,6 +67,7 @@ func (c *Core) noteRequest(m *SyncRequest) {
 // still owes one for earlier entries.
 func (p *progress) sending(now uint64) {
 	p.sent = now
+	// The peer owes no answer if it has accepted all entries that were sent so far.
 	if p.next == p.accepted+1 || p.since == 0 {
 		p.since = now
 	}
@@ -85,6 +90,8 @@ func (c *Core) lost(p *progress) bool {
 	timeout := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
 	due := p.sent + timeout<<min(p.resent, resentShiftMax)
 	if all := p.transit.appends; len(all) > 0 {
+		// The transit time doubles with each retransmission too, and with each recent term that
+		// timed out during a slow batch.
 		takes := transit.Ticks(all[0].bytes, p.resent+c.timers.overruns)
 		if takes > 0 {
 			due = max(due, p.since) + takes

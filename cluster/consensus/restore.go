@@ -15,6 +15,8 @@ func (c *Core) restore(st *Stored, store Log) error {
 	if err := st.Genesis.Check(); err != nil {
 		return err
 	}
+	// The chain begins at index 0, whose hash is the identity of the ledger. After a disaster
+	// recovery, that is the identity of the first predecessor.
 	genesis := juno.Pos{Hash: c.cluster}
 	if st.Ledger != nil {
 		genesis.Hash = st.Ledger.IDOf(0)
@@ -52,10 +54,13 @@ func (c *Core) restore(st *Stored, store Log) error {
 		c.delivered, c.out.handed, c.out.durable = last.Index, last.Index, last.Index
 		return nil
 	}
+	// If the node had entered a later epoch than its epoch records show, one of them is lost and
+	// must be repaired first.
 	if c.lacksEpoch() {
 		return fmt.Errorf("%w: term %s in epoch %d, whose end is missing", optional.ErrDamaged,
 			c.hard.Term, c.epoch.config.Epoch)
 	}
+	// reenterEpoch, forgetKey and muteIfCut act only if the tail of the log was lost; see tail.go.
 	c.reenterEpoch()
 	if err := c.restoreLog(store, start, last, st.Unread); err != nil {
 		return err
@@ -68,6 +73,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 	return c.checkRestored()
 }
 
+// restoreEpochs replays the epoch records, which leaves c.epoch at the newest epoch.
 func (c *Core) restoreEpochs(records []juno.Record) error {
 	for i := range records {
 		if records[i].Kind != juno.RecordEpoch {
@@ -89,6 +95,9 @@ func (c *Core) restoreEpochs(records []juno.Record) error {
 	return nil
 }
 
+// restoreRecord applies a stored record to the core. It ignores epoch records, which restoreEpochs
+// has read. A HighQC or a commit certificate that the restored state has already passed is ignored
+// too, such as one of an earlier epoch.
 func (c *Core) restoreRecord(r *juno.Record) (err error) {
 	switch r.Kind {
 	case juno.RecordHardState:
@@ -142,7 +151,8 @@ func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (e
 	return err
 }
 
-// readWindow reads the entries up to end, of which at most keep are committed.
+// readWindow reads the entries after the position from, up to the index end. Of the committed ones
+// it reads only the newest keep.
 func (c *Core) readWindow(store Log, from juno.Pos, end, keep juno.Index) (*chain, error) {
 	if c.commit.Index > from.Index+keep {
 		h, ok := store.HashAt(c.commit.Index - keep)
@@ -185,6 +195,7 @@ func (c *Core) checkRestored() error {
 	if p := c.newestProof; p != nil && c.highQC.Certificate == nil && p.Pos == c.highQC.Pos {
 		c.highQC.Certificate = p
 	}
+	// A HighQC of the current term is the position that the node has prepared in it.
 	if c.hasAccepted() && c.highQC.Rank.Term == c.hard.Term {
 		p := c.highQC.Pos
 		c.prepared = &p

@@ -13,9 +13,9 @@ type search struct {
 	target juno.Index // the checkpoint that was offered first; the search ends there
 	began  uint64     // the tick of that offer
 	next   juno.Index // the index of the entry that is being looked for
-	// rounds counts the periods of Te that began with an offer and did not bring that entry, and
-	// roundEnds is the tick at which the current one ends. Time without offers does not count,
-	// because this node may have been cut off from all peers.
+	// A round is here a period of Te that began with an offer and did not bring that entry. rounds
+	// counts them, and roundEnds is the tick at which the current one ends. Time without offers
+	// does not count, because this node may have been cut off from all peers.
 	rounds    uint64
 	roundEnds uint64
 }
@@ -24,8 +24,9 @@ type search struct {
 // of the entries, and send them slowly.
 const searchTimeoutsMax = 3600
 
-// searchEntries notes that a peer has offered a snapshot, and asks the peers that may still have
-// the next entry. It reports whether the offer must wait for their replies.
+// searchEntries notes that a peer has offered the snapshot at the index checkpoint, and asks the
+// peers that may still have the next entry. It reports whether the offer must wait for their
+// replies.
 func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits bool) {
 	s, timeout := &c.sync.search, c.limits.ElectionTicks
 	// A new search begins once the commit index has reached the target of the previous one.
@@ -42,8 +43,9 @@ func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits 
 	if s.rounds > c.limits.SearchTimeouts || c.ticks-s.began >= searchTimeoutsMax*timeout {
 		return false
 	}
-	// The offer shows only that the peer lacks the entry that was requested. The commit index may
-	// have advanced since that request.
+	// The offer shows only that the peer lacks the entry that was requested. That is the entry
+	// after request.at.commit, the commit index at the time of the request, which may have advanced
+	// since.
 	request := &c.sync.peers[c.peer(offerer)]
 	request.lacks = request.at.commit + 1
 	for i, peer := range c.epoch.peers {

@@ -39,6 +39,7 @@ func (c *Core) hasMore(m *SyncReply, before juno.Index) bool {
 // reply was of use and that the peer has more; before is the commit index before the reply.
 func (c *Core) noteSource(peer juno.NodeID, more bool, before juno.Index) {
 	s := &c.sync.source
+	// Remember whose fragment the next peer may continue; see handover.
 	if more && (s.peer == 0 || s.peer == peer) {
 		c.sync.handover.from = peer
 	}
@@ -82,10 +83,12 @@ func (c *Core) sourceSilent() bool {
 	return a.nonce != 0 && c.ticks-max(a.first, a.heard, s.since) >= timeout
 }
 
+// chooseSource makes a peer the source, and directs the node's other requests to it too.
 func (c *Core) chooseSource(peer juno.NodeID) {
 	c.sync.source, c.sync.lagging = source{peer, c.ticks}, peer
 }
 
+// sourceOlderThan reports whether the source was chosen at least timeouts times Te ago.
 func (c *Core) sourceOlderThan(timeouts uint64) bool {
 	return c.ticks-c.sync.source.since >= timeouts*c.limits.ElectionTicks
 }

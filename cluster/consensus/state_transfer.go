@@ -110,6 +110,7 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 		return nil
 	}
 	o := &SnapshotOffer{Checkpoint: k}
+	// epoch becomes the epoch in which the peer will be after the checkpoint.
 	epoch := m.Term.Epoch()
 	for _, r := range c.past {
 		if r.Next.Epoch > m.Term.Epoch() && r.Certificate.Pos.Index <= k.Index {
@@ -128,9 +129,9 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 	return o
 }
 
-// offerTimeouts is the time, in units of Te, during which the offer of a newer state replaces the
-// one that the host is fetching. Later offers are ignored. Otherwise a transfer that takes longer
-// than the interval between checkpoints would never end.
+// offerTimeouts is how long, in units of Te, the fetch of a state can be replaced by the offer of a
+// newer one. The time counts from the first offer, and later offers are ignored. Otherwise a
+// transfer that takes longer than the interval between checkpoints would never end.
 const offerTimeouts = 2
 
 // stepOffer checks an offer and asks the host for the state (Y5).
@@ -140,6 +141,7 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	if err != nil {
 		return fmt.Errorf("snapshot offer of %s: %w", m.Node, err)
 	}
+	// old is the offer whose state the host is already fetching, if there is one.
 	switch old, timeout := c.sync.offered, c.limits.ElectionTicks; {
 	case old == nil:
 		c.sync.offeredAt = c.ticks
@@ -153,6 +155,7 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	if o.Checkpoint.Index < c.tail.end.Index {
 		return nil // the damaged tail may hold the position of HighQC beyond the checkpoint (X4)
 	}
+	// Other peers may still have the entries, which are better than a snapshot (Y6).
 	if c.sync.offered == nil && c.searchEntries(m.Node, o.Checkpoint.Index) {
 		return nil
 	}
@@ -180,6 +183,8 @@ func (c *Core) commitOffered() {
 // checkOffer verifies the chain of epochs from the current one to an offered checkpoint, and then
 // the certificates of the offer. It returns the membership that is in force after the checkpoint.
 func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
+	// After each record, config is the membership that it began, before is the membership that it
+	// ended, and at is the position of its config entry.
 	config, before := c.epoch.config, c.epoch.config
 	at := c.commit
 	for _, r := range o.Epochs {
@@ -203,6 +208,7 @@ func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
 	if err := k.Check(voters); err != nil {
 		return nil, err
 	}
+	// Only a checkpoint at the end of an epoch needs no Proof; see SnapshotOffer.
 	if o.Proof == nil {
 		if len(o.Epochs) == 0 || k.Pos() != at {
 			return nil, fmt.Errorf("checkpoint at %s: no commit certificate beyond it", k.Pos())
@@ -280,6 +286,7 @@ func (c *Core) Installed() error {
 	} else {
 		c.log.anchored(o.Epochs[len(o.Epochs)-1].Certificate)
 	}
+	// The node does not vote until its log reaches the position of HighQC (Y5).
 	c.sync.incomplete = c.highQC.Pos.Index > pos.Index
 	c.sync.fragments = nil
 	c.adoptMode(inherited)

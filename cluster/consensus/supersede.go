@@ -49,6 +49,7 @@ func (c *Core) stepSuperseded(in Message) error {
 	if h, ok := in.(*Halt); ok && h.Change.Nonce == juno.FinalNonce {
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, ErrObeyed)
 	}
+	// The throttle allows one answer to each peer in a heartbeat interval.
 	if from := in.Sender(); c.peer(from) >= 0 &&
 		c.sync.epochHinted.due(from, c.ticks, c.limits.HeartbeatTicks) {
 		c.spreadHalt([]juno.NodeID{from})

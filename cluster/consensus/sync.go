@@ -105,6 +105,7 @@ type SyncReply struct {
 	Links *Links
 }
 
+// These are the versions of a SyncReply. A reply has the lowest version that can hold its fields.
 const (
 	syncReplyVersion       = 1
 	syncReplySignedVersion = 2
@@ -223,9 +224,12 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	// Every reply then advances the peer's commit index, and it never holds many unproven entries.
 	r.Entries, r.Proof = c.provenRun(m.From, c.lastFor(m.Term.Epoch()), budget)
 	switch {
+	// The peer is in this epoch, so it can also use the uncommitted appends.
 	case m.Want == nil && m.Term.Epoch() == c.epoch.config.Epoch:
 		c.addTermState(r, m, budget)
 	case m.Want != nil && r.Proof == nil && c.log.has(*m.Want):
+		// No certificate is ahead of the peer, so send the unproven chain to the position that it
+		// wants.
 		r.Entries = c.log.read(m.From, m.Want.Index+1, budget)
 	}
 	c.noteServed(m.Node, r)
@@ -264,6 +268,7 @@ func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.
 		if proof == nil {
 			break
 		}
+		// Half of syncEntriesMax leaves space in the reply for the entries that addTermState adds.
 		more := c.log.read(next, min(proof.Pos.Index+1, from+syncEntriesMax/2), budget)
 		more = more[:cutAt(more, budget)] // Log.Entries has counted only the payloads
 		for i := range more {
@@ -314,6 +319,7 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	if !c.hasAccepted() || len(c.term.headers) == 0 {
 		return
 	}
+	// next is the first entry that the reply does not have yet.
 	next := m.From + juno.Index(len(r.Entries))
 	if next <= c.commit.Index {
 		return // the requester must get the committed entries first
@@ -321,12 +327,14 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	size := entriesBytes(r.Entries)
 	for i := range c.term.headers {
 		h := &c.term.headers[i]
+		// A header whose entries are all before next is added without entries.
 		if h.Last.Index >= next {
 			more := c.log.read(next, h.Last.Index+1, budget-size)
 			if juno.Index(len(more)) != h.Last.Index+1-next {
 				return
 			}
 			size += entriesBytes(more)
+			// An append may exceed the budget only in a reply that would otherwise have no entries.
 			if size > budget && len(r.Entries) > 0 {
 				return
 			}

@@ -28,9 +28,10 @@ func (c *Core) unread() juno.Index {
 func (c *Core) abstains() bool { return c.tail.exists() && c.hasAccepted() }
 
 // awaitsTail reports whether a commit certificate must not be adopted yet, because the damaged tail
-// may continue its chain. Adopting it would truncate the tail, and so could drop entries that are
-// prepared or committed. A certificate is safe if it reaches the end of the tail, is of a later
-// term, or contradicts the entries before the damage (X4).
+// may continue its chain. f is the fragment that leads to the certificate. Adopting it would
+// truncate the tail, and so could drop entries that are prepared or committed. A certificate is
+// safe if it reaches the end of the tail, is of a later term, or contradicts the entries before the
+// damage (X4).
 func (c *Core) awaitsTail(proof *juno.QuorumCertificate, f *fragment) bool {
 	tip := c.log.tip()
 	return proof.Pos.Index < c.tail.end.Index && proof.Term <= c.tail.term &&

@@ -15,10 +15,10 @@ const (
 	CauseTimeout    Cause = 1 // one of the timers P1 to P4
 	CauseEvidence   Cause = 2 // the leader contradicted itself, or proposed what is not valid
 	CauseRevolution Cause = 3 // administrators asked for it
-	CauseResign     Cause = 4 // the leader resigns, or its turn is over
+	CauseResign     Cause = 4 // the leader has restarted (F8), or its turn is over (E7)
 	CauseJoin       Cause = 5 // f+1 other voters, or a leader that stops, ask for the term
 	CauseHalt       Cause = 6 // the ledger is halted, and the leader proposes commands
-	CauseEnd        Cause = 7 // the leader hands over, or the candidate is far behind
+	CauseEnd        Cause = 7 // the leader's host called Resign, or the candidate is far behind
 )
 
 var causeNames = [...]string{
@@ -130,6 +130,7 @@ func (c *Core) stepTermChange(w *TermChange) error {
 	return nil
 }
 
+// noteTermChange records that a voter asks for the term w. Only its highest request counts (E2).
 func (c *Core) noteTermChange(voter int, w juno.Term) {
 	if w > c.requestedTerms[voter] {
 		c.requestedTerms[voter] = w
@@ -211,10 +212,12 @@ type timers struct {
 	entered uint64
 	// commit is when the commit index last advanced, or when the node began to wait for that (P2).
 	commit uint64
-	// backoff is how many times the timeouts are doubled. Each new term adds one.
+	// backoff is how many times the timeouts are doubled. Each new term adds one, up to
+	// Limits.BackoffMax.
 	backoff int
 	// kept is the part of backoff that a commit does not reset. It counts the terms that ended by a
-	// timeout.
+	// timeout. For example, after two terms that timed out and one whose leader resigned, backoff
+	// is 3 and kept is 2. The next commit lowers backoff to 2.
 	kept int
 	// needed is the last tick at which the backoff was needed to keep a timer from firing.
 	needed uint64
@@ -245,6 +248,7 @@ func (t *timers) enter(c *Core) {
 	// a timer of this node has fired.
 	if t.root == CauseTimeout || t.cause == CauseTimeout {
 		t.kept = min(t.kept+1, t.backoff)
+		// A term counts as an overrun if it has spent more grace than a single notice grants.
 		if c.term.grace.spent > noticeTimeouts*c.limits.ElectionTicks {
 			t.overruns = min(t.overruns+1, t.kept)
 		}
@@ -258,10 +262,10 @@ func (t *timers) start(c *Core) {
 	t.jitter = c.rand.Uint64() % (c.limits.ElectionTicks/4 + 1)
 }
 
-// committed restarts the timer P2 after a commit. A commit of the current term also resets the
-// backoff, except for the part that timeouts have caused. The commit does not show that the
-// timeouts are long enough: a new leader commits its term-start first, and only then proposes the
-// batch on which the previous leader timed out.
+// committed restarts the timer P2 after a commit. inTerm says that the committed entry is of the
+// current term. Such a commit also resets the backoff, except for the part that timeouts have
+// caused. The commit does not show that the timeouts are long enough: a new leader commits its
+// term-start first, and only then proposes the batch on which the previous leader timed out.
 func (t *timers) committed(c *Core, inTerm bool) {
 	t.commit = c.ticks
 	if inTerm {
@@ -269,7 +273,8 @@ func (t *timers) committed(c *Core, inTerm bool) {
 	}
 }
 
-// termTimeout returns the timeout of the leader: Te, doubled by every term that failed.
+// termTimeout returns the timeout of the timers P1 and P4: Te, doubled by the backoff, plus the
+// jitter.
 func (c *Core) termTimeout() uint64 {
 	return c.limits.ElectionTicks<<c.timers.backoff + c.timers.jitter
 }
@@ -335,7 +340,8 @@ func (c *Core) forward() {
 	}
 }
 
-// heartbeat repeats messages that may have been lost (N7, N11, E1, E2).
+// heartbeat runs on every node once in Limits.HeartbeatTicks. It repeats messages that may have
+// been lost (N7, N11, E1, E2), and checks whether the node is behind.
 func (c *Core) heartbeat() {
 	if c.mayVote() && len(c.epoch.peers) > 0 {
 		c.repeatVote()

@@ -120,7 +120,8 @@ func (s *voteSchedule) due(most int) bool {
 func (s *voteSchedule) dueWithin(beats int) { s.next = min(s.next, s.beats+beats) }
 
 // repeatSoon makes the vote due at the next heartbeat, unless it has changed very recently. It is
-// called when a peer's vote shows that the peer may have missed this node's vote.
+// called when a peer's vote has a lower commit index than this node, so that the peer may have
+// missed this node's vote.
 func (s *voteSchedule) repeatSoon() {
 	if s.beats >= repeatUncommitted {
 		s.dueWithin(1)
@@ -204,6 +205,7 @@ func (v *voterVotes) search(t juno.Term) (at int, found bool) {
 	return at, at < len(v.rings) && v.rings[at].term == t
 }
 
+// add stores a vote. Once the ring has votesMax votes, the new one overwrites the oldest.
 func (r *ring) add(vote juno.SignedVote, votesMax int) {
 	top := topOf(&vote)
 	r.top = max(r.top, top)
@@ -251,6 +253,7 @@ func (v *voterVotes) newest() *juno.SignedVote {
 	if len(v.rings) == 0 {
 		return nil
 	}
+	// The slot before r.next was written last.
 	r := &v.rings[len(v.rings)-1]
 	return &r.votes[(r.next+len(r.votes)-1)%len(r.votes)]
 }

@@ -1,5 +1,5 @@
-// Package raft is the name that release 5d3b088 had for the consensus core. It has only aliases
-// and forwarding functions, so values pass freely between it and the current packages.
+// Package raft is the name that the consensus core had in release 0.1.0 (commit 5d3b088). It has
+// only aliases and forwarding functions, so values pass freely between it and the current packages.
 // docs/UPGRADING.md lists the struct fields that have other names.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
