@@ -10,9 +10,10 @@ import (
 // argBytesMin is the size of the shortest encoded argument: an empty name and the kind NULL.
 const argBytesMin = 2
 
-// decodeArgs decodes the arguments that reading.AppendArgs wrote, and fails unless query.CheckArgs
-// accepts them. The last argument may hold the buffered writes of a transaction, and then has a
-// separate, larger size limit.
+// decodeArgs decodes the arguments of a query, as reading.AppendArgs wrote them, and fails unless
+// query.CheckArgs accepts them. A query inside a SQL transaction must see the transaction's
+// uncommitted writes. The client sends those as a further, last argument named query.WritesArg,
+// which has a separate, larger size limit.
 func decodeArgs(d *juno.Decoder) []juno.Arg {
 	n := d.Count(juno.ArgsMax + 1)
 	if n*argBytesMin > d.Rest() {
@@ -40,8 +41,9 @@ func decodeArgs(d *juno.Decoder) []juno.Arg {
 	return args
 }
 
-// decodeArg reads a value of at most most bytes.
+// decodeArg reads the value of one argument. A text or a blob may have at most most bytes.
 func decodeArg(d *juno.Decoder, most int) (v juno.Value) {
+	// An argument may have any kind up to the last one, juno.Instant. A cell of a result may not.
 	switch v.Kind = decodeKind(d, juno.Instant); v.Kind {
 	case juno.Integer, juno.LogIndex, juno.Instant:
 		v.Integer = int64(d.U64())

@@ -2,7 +2,7 @@ package rpc
 
 import "juno"
 
-// This file keeps the names of release 5d3b088 working. See docs/UPGRADING.md.
+// This file keeps the names of release 0.1.0 (commit 5d3b088) working. See docs/UPGRADING.md.
 
 // Deprecated: use [juno.Fact].
 type Fact = juno.Fact

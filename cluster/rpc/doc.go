@@ -26,20 +26,34 @@
 // # Results of commands
 //
 // As a node executes commands, it sends their results to the open sessions of the keys that signed
-// them, without being asked. Every node does that, whichever node received the command. If a
-// command's tag names a session, other sessions of the key are left out; see audienceOf. A result
-// travels in a juno.AnswerSheet, a signed list of results for one key. A session that submits a
-// command again gets the original result, which is called a replay, even if another key signed the
-// command. A command that the node does not accept gets a Verdict instead.
+// them, without being asked. Every node does that, whichever node received the command. A client
+// may sign a tag into a command, which names its session. The other sessions of the key are then
+// left out; see audienceOf. A result travels in a juno.AnswerSheet, a signed list of results for
+// one key. A session that submits a command again gets the original result, which is called a
+// replay, even if another key signed the command. A command that the node does not accept gets a
+// Verdict instead.
 //
 // # Other terms
 //
 //   - An epoch is the period during which one membership of the cluster is in force. The genesis
-//     names the first membership, and each epoch change proves the next one.
+//     names the first membership, and each epoch change proves the next one. A term is the period
+//     of one leader within an epoch.
+//   - The administrators are keys that the membership names. They sign changes of the membership
+//     and of the mode. The mode says whether the ledger is halted, and so accepts no commands.
+//   - A position is a log index with the chain hash at that index. A head (juno.Head) is a position
+//     with the time of its entry.
 //   - A certificate is the signed votes of a quorum of nodes for a position of the log. It is
 //     detached if it can be checked without the log. See package consensus.
+//   - A batch is a batch head and the commands that its one signature covers. An atomic batch
+//     succeeds or fails as a whole, and may be much longer.
+//   - A juno.Ask identifies one command by its key, its request id and a hash of its text. It is
+//     unrelated to the request Ask of this package, which asks for earlier results.
 //   - A reading (juno.Reading) is a node's signature over a read request, the position at which it
 //     read, and the hash of the result.
+//   - A receipt (juno.Receipt) proves to anyone that one entry is committed. An export is a file
+//     with a range of the log and its certificates. A snapshot is a stored copy of the state at an
+//     index.
+//   - A fact (juno.Fact) is one named value in a node's status report.
 //   - A scope is the set of accounts that a client with limited access may read.
 //   - A legacy session belongs to a client of release 0.1.0; see Server.ServeLegacy.
 //

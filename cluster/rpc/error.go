@@ -21,7 +21,7 @@ const (
 	CodeBusy        Code = 1  // too much is waiting; nothing was accepted; retry in a moment
 	CodeNoLeader    Code = 2  // there is no leader at present; nothing was accepted; retry
 	CodeUnknown     Code = 3  // the command may or may not be in the log; ask again
-	CodeRefused     Code = 4  // bad signature, key or approval; it will never be accepted
+	CodeRefused     Code = 4  // bad signature, key or approval; see also stateReplaced
 	CodeReused      Code = 5  // the request id was used for another command
 	CodeTooOld      Code = 6  // the request id has left the client's window
 	CodeMissing     Code = 7  // there is no such request, entry or snapshot
@@ -84,6 +84,7 @@ var (
 	ErrMalformed = newError(CodeMalformed)
 )
 
+// newError returns an Error with the standard text of a code.
 func newError(c Code) *Error { return &Error{Code: c, Text: c.String(), Offset: -1} }
 
 func malformed(text string) *Error { return &Error{Code: CodeMalformed, Text: text, Offset: -1} }
@@ -124,7 +125,8 @@ var reasons = []errorCode{
 func (e *Error) Error() string { return juno.Clean(e.Text) }
 
 // Is reports whether target is an Error with the same code. A refusal that is marked with
-// stateReplaced also matches outcome.ErrReplaced.
+// stateReplaced also matches outcome.ErrReplaced, which says that the node accepts no writes
+// because another one has taken over.
 func (e *Error) Is(target error) bool {
 	if target == outcome.ErrReplaced {
 		_, state := cutState(e.Hint)
@@ -134,8 +136,9 @@ func (e *Error) Is(target error) bool {
 	return ok && t.Code == e.Code
 }
 
-// Unwrap returns the error that the code stands for, such as juno.ErrBusy for CodeBusy. It returns
-// nil if there is none.
+// Unwrap returns the error that the code stands for, such as juno.ErrBusy for CodeBusy. For a
+// statement that read outside the client's scope, it returns scope.ErrForbidden. It returns nil if
+// there is no such error.
 func (e *Error) Unwrap() error {
 	if _, state := cutState(e.Hint); e.Code == CodeQuery && state == scope.StateForbidden {
 		return scope.ErrForbidden
@@ -222,6 +225,7 @@ func (*Error) responseKind() ResponseKind { return KindError }
 
 func (e *Error) appendTo(b []byte) []byte {
 	b = juno.AppendText(append(b, byte(e.Code)), clip(e.Text))
+	// The offset is sent plus one, so that "none", which is -1, needs no sign.
 	b = juno.AppendUvarint(b, uint64(min(max(e.Offset, -1), QueryBytesMax)+1))
 	return juno.AppendText(b, clip(e.Hint))
 }

@@ -29,6 +29,7 @@ func decodeExport(d *juno.Decoder) *Export {
 	return e
 }
 
+// export answers an Export, if the Ledger can write one.
 func (h *requestHandler) export(e *Export) error {
 	l, ok := h.server.cfg.Ledger.(optional.ExportedLedger)
 	if !ok {
@@ -63,6 +64,8 @@ func (w *chunkWriter) Write(b []byte) (int, error) {
 // Close sends the last Chunk.
 func (w *chunkWriter) Close() error { return w.send(len(w.unsent)) }
 
+// send sends the first n unsent bytes as one Chunk, once the client has granted credit for it. The
+// Chunk is the last if no bytes remain.
 func (w *chunkWriter) send(n int) error {
 	if err := w.handler.await(); err != nil {
 		return err

@@ -98,6 +98,8 @@ func ParseRequest(frame []byte) (Header, Request, error) {
 	return parseRequest(d)
 }
 
+// parseRequest is ParseRequest without the limit on the size of a frame, which a request that has
+// arrived in parts exceeds.
 func parseRequest(d *juno.Decoder) (Header, Request, error) {
 	h, kind := decodeHeader(d)
 	if d.Err() == nil && h.Number == 0 {

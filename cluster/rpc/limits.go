@@ -36,7 +36,7 @@ const (
 	CreditFirst = 8
 	// CreditMax bounds the frames that a stream may be granted and not have sent yet.
 	CreditMax = 1024
-	// NamesMax bounds the names of one completion.
+	// NamesMax bounds the account names in the answer to one Complete.
 	NamesMax = 1000
 	// EpochsMax bounds the epoch changes in one Info.
 	EpochsMax = 64
@@ -62,7 +62,8 @@ const (
 	// streams. It is enough for a shell, or for a program with a few threads.
 	sessionRequestsMax = 32
 	// sessionCommandsMax bounds the commands of a session that have no outcome yet. It is enough
-	// for a client's window of request ids, and for a few batches that are sent again.
+	// for the 4,096 request ids that a client may use at a time, and for a few batches that are
+	// sent again.
 	sessionCommandsMax = 16 << 10
 	// sessionBytesMax bounds the bytes of those commands.
 	sessionBytesMax = 16 << 20
@@ -72,10 +73,10 @@ const (
 	sessionsMax = 4096
 )
 
-// These constants limit the requests, other than Submit, that a server answers at a time. Each has
-// a goroutine, and most are SQL statements, which may run until their timeout. So the brief
-// requests have separate slots. So do administrators, who must be able to halt a ledger whose
-// clients have used up all other slots.
+// These constants limit the requests that a server answers at a time in goroutines of their own.
+// Most of them are SQL statements, which may run until their timeout. So the brief requests, such
+// as Hello and Position, have separate slots. So do administrators, who must be able to halt a
+// ledger whose clients have used up all other slots.
 const (
 	requestsMax      = 256 // for all clients together
 	keyRequestsMax   = 64  // for one key, in all of its sessions

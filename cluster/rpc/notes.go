@@ -8,10 +8,12 @@ import (
 // warningsMax bounds the warnings of an answer.
 const warningsMax = 16
 
-// Notes say why a query result may be misleading. They are the unverified claim of one node. They
-// are not signed, because releases that agree on the rows may differ in their notes.
+// Notes say why a query result may be misleading. For example, a node whose log begins at a
+// snapshot lacks the older entries, so a query of the history omits them. Notes are the unverified
+// claim of one node. They are not signed, because releases that agree on the rows may differ in
+// their notes.
 //
-// Body: last entry that is lacking (uvarint), warnings (count, then a text each).
+// Body: Lacks (uvarint), warnings (count, then a text each).
 type Notes struct {
 	Lacks    juno.Index // the result omits the entries up to this index; 0 if it is complete
 	Warnings []string
@@ -35,6 +37,7 @@ func (n *Notes) appendTo(b []byte) []byte {
 	return b
 }
 
+// decodeNotedEnd reads a response of KindNotedEnd, which is an End followed by its Notes.
 func decodeNotedEnd(d *juno.Decoder) *End {
 	e := decodeEnd(d)
 	e.Notes = &Notes{Lacks: juno.Index(d.Uvarint())}
@@ -44,6 +47,8 @@ func decodeNotedEnd(d *juno.Decoder) *End {
 	return e
 }
 
+// decodeNotedQuery reads a request of KindNotedQuery. Its body is the body of a KindQuery, with
+// arguments, so it is not plain.
 func decodeNotedQuery(d *juno.Decoder) *Query {
 	q := decodeQuery(d, false)
 	q.Noted = true

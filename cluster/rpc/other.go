@@ -9,8 +9,8 @@ import (
 )
 
 // Position asks for the node's committed position and its highest certificate. A client asks a
-// quorum in order to read at an index that misses no command which was acknowledged before the read
-// began (docs/SPECIFICATION.md §3.9).
+// quorum of nodes, and reads at an index that it derives from their answers. That read then misses
+// no command which was acknowledged before the read began (docs/SPECIFICATION.md §3.9).
 //
 // Body: nonce (32).
 type Position struct {
@@ -42,6 +42,7 @@ func decodePositioned(d *juno.Decoder) *Positioned {
 	return &Positioned{Reading: d.Reading(), Certificate: decodeCertificate(d)}
 }
 
+// positionTag separates the input of CertificateHash from the input of every other hash.
 const positionTag = "juno1/position"
 
 // CertificateHash returns the hash that the Reading of a Positioned signs as its answer.
@@ -49,9 +50,9 @@ func CertificateHash(c *juno.QuorumCertificate) juno.Hash {
 	return sha256.Sum256(appendCertificate([]byte(positionTag), c))
 }
 
-// Complete asks for names of accounts that begin with a prefix.
+// Complete asks for names of accounts that begin with a prefix, as for tab completion in a shell.
 //
-// Body: prefix (text), most names (uvarint).
+// Body: prefix (text), limit on the number of names (uvarint).
 type Complete struct {
 	Prefix string
 	Limit  int

@@ -66,6 +66,7 @@ type keyParts struct {
 	due   time.Time // when its newest part is acknowledged; see keyPartRate
 }
 
+// errPartOrder answers a part that does not continue its request, as after a lost connection.
 var errPartOrder = &Error{Code: CodeMissing, Text: "the part before it is missing", Offset: -1}
 
 // add adds a part to its request. It returns how long the acknowledgement of the part must be
@@ -130,12 +131,14 @@ func (a *assembler) drop(name assemblyName) {
 	}
 }
 
+// release frees the memory of a complete request, once the server no longer needs it.
 func (a *assembler) release(client juno.PublicKey, bytes int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.free(client, bytes)
 }
 
+// cancel discards an incomplete request, if there is one.
 func (a *assembler) cancel(name assemblyName) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -174,6 +177,7 @@ func (s *Server) assemble(c *session, number uint64, p *Part) {
 		c.send(h.Number, malformed("the parts make a part, or a request of another session"))
 	default:
 		s.dispatch(c, h, r, release)
+		// dispatch calls release.
 		return
 	}
 	release()

@@ -12,12 +12,12 @@ import (
 // Query asks for the rows of one SQL statement. The response is a stream of Rows, followed by an
 // End.
 //
-// Body: text (text), most rows (uvarint), index (8), only the end (1), arguments
-// (reading.AppendArgs).
+// Body: Text (text), RowsMax (uvarint), At (8), EndOnly (1), arguments (reading.AppendArgs).
 //
-// Clients that are older than arguments, and than the column kinds after juno.Blob, send a plain
-// query (KindPlainQuery), whose body has no arguments. Its columns are reported with the older
-// kinds that juno.ValueKind.Cells returns, so that nodes of all releases sign the same result.
+// Clients of early releases know neither arguments nor the column kinds after juno.Blob, such as
+// juno.Boolean. They send a plain query (KindPlainQuery), whose body has no arguments. Its columns
+// are reported with the older kinds that juno.ValueKind.Cells returns, so that nodes of all
+// releases sign the same result.
 type Query struct {
 	Text    string     // the statement, including any AS OF clause
 	Args    []juno.Arg // none if Plain
@@ -28,7 +28,8 @@ type Query struct {
 	// EndOnly asks for the End without the rows, so that the client can compare its hash with the
 	// rows of another node.
 	EndOnly bool
-	Plain   bool
+	// Plain makes the request a plain query, as described above.
+	Plain bool
 	// Noted says that the client accepts an End with Notes. It is ignored if Plain is set. It
 	// changes only the kind of the request, and neither its body nor its hash.
 	Noted bool
@@ -51,6 +52,8 @@ func (q *Query) appendTo(b []byte) []byte {
 	return reading.AppendArgs(b, q.Args)
 }
 
+// appendQuestion appends the text, the row limit and the index. They begin both the body of a query
+// and the input of a plain query's hash.
 func (q *Query) appendQuestion(b []byte) []byte {
 	return reading.AppendQuestion(b, q.Text, q.RowsMax, q.At)
 }
@@ -197,6 +200,7 @@ func decodeRows(d *juno.Decoder) *Rows {
 	return r
 }
 
+// decodeKind reads the kind of a value, and fails if it is higher than last.
 func decodeKind(d *juno.Decoder, last juno.ValueKind) juno.ValueKind {
 	k := juno.ValueKind(d.U8())
 	if k > last {
@@ -205,6 +209,7 @@ func decodeKind(d *juno.Decoder, last juno.ValueKind) juno.ValueKind {
 	return k
 }
 
+// decodeValue reads one cell; see Rows.
 func decodeValue(d *juno.Decoder) (v juno.Value) {
 	switch v.Kind = decodeKind(d, juno.Blob); v.Kind {
 	case juno.Integer:

@@ -81,6 +81,7 @@ func (s *Server) Executed(
 	a.ring()
 }
 
+// init prepares the sender of a new server.
 func (a *resultSender) init(s *Server) {
 	a.server, a.wake = s, make(chan struct{}, 1)
 	state := s.cfg.Ledger.State()
@@ -128,6 +129,7 @@ func (a *resultSender) replay(
 
 // run signs and sends everything that is queued, one round at a time, until the server stops.
 func (a *resultSender) run() {
+	// spare is the memory of an earlier round's sheet; see recycle.
 	var spare []juno.AnswerItem
 	for {
 		select {
@@ -181,7 +183,8 @@ type sheetBatch struct {
 }
 
 // openSheet identifies the results that can share a sheet. New results are grouped by key and
-// audience, and have a nil to. Replays are grouped by key, session and request number.
+// audience, which is the sessions that the command's tag selects, and have a nil to. Replays are
+// grouped by key, session and request number.
 type openSheet struct {
 	key      juno.KeyID
 	audience calltag.Audience
@@ -217,6 +220,7 @@ func (b *sheetBatch) addStep(s *step) {
 // otherwise mistake the result for its own (docs/PROTOCOL.md#request-tags).
 func audienceOf(e *juno.Entry) calltag.Audience {
 	if e.Type != juno.EntryCommand {
+		// The zero audience includes every session.
 		return 0
 	}
 	// The tag is carried in the command's field Expires; see package calltag.
@@ -249,11 +253,14 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 		b.bytes[at] += size
 		return
 	}
+	// Begin a new sheet. A replay goes to its one session, and a new result to the key's sessions
+	// in its audience.
 	t := sheetTarget{sessions: []*session{o.to}, number: o.number}
 	if o.to == nil {
 		t.sessions = slices.DeleteFunc(slices.Clone(b.server.listeners(o.key)),
 			func(s *session) bool { return !o.audience.Includes(s.name.id) })
 	}
+	// Mark the group, so that its further results in this round are dropped at once.
 	if len(t.sessions) == 0 || len(b.sheets) == juno.AnswerSheetsMax {
 		b.open[o] = -1
 		return
@@ -277,6 +284,7 @@ func (b *sheetBatch) send() {
 	if !ok {
 		return // the node is between two epochs, and the clients will ask again
 	}
+	// Send first to the ordinary sessions, and then to the legacy ones.
 	b.sendVersion(key, false)
 	b.sendVersion(key, true)
 }

@@ -19,7 +19,8 @@ func (s *Server) asReader(ctx context.Context, c *session) (context.Context, err
 	return scope.Unresolved(ctx, c.key), nil
 }
 
-// limit puts the scope of the session into the context of a request.
+// limit puts the scope of the session into the context of a request. It keeps the context without
+// the scope in h.unlimited, with which send looks the scope up again.
 func (h *requestHandler) limit(r Request) (err error) {
 	switch r.(type) {
 	// These requests reveal only positions, the membership and the client's own results.
@@ -31,6 +32,7 @@ func (h *requestHandler) limit(r Request) (err error) {
 	return err
 }
 
+// errScopeChanged wraps juno.ErrBusy, so that the client repeats the request under its new scope.
 var errScopeChanged = fmt.Errorf("%w: the scope of the client has changed", juno.ErrBusy)
 
 // send sends a response, unless the scope of the session has changed since the request began. The
@@ -52,6 +54,8 @@ func (h *requestHandler) send(r Response) error {
 // checkSigners returns an error if a session with a limited scope submits a command of another
 // client. The session would otherwise be sent that command's result as a replay.
 func (s *Server) checkSigners(c *session, asks []juno.Ask) *Error {
+	// A command of the session's own key needs no check. Another key may still be the same
+	// client's.
 	for i := range asks {
 		checkedBefore := i > 0 && asks[i].Key == asks[i-1].Key
 		if asks[i].Key == c.key || checkedBefore {

@@ -7,8 +7,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Scrub asks the node to read and check its files now. It has no body. The response is Facts with
-// the single fact "scrubs". The pass is complete when the node's status reports that many scrubs.
+// Scrub asks the node to read all its files now and check them for damage, which is called a scrub.
+// It has no body. The response comes at once, and is Facts with the single fact "scrubs". The scrub
+// is complete when the node's status reports that many scrubs.
 type Scrub struct{}
 
 func (*Scrub) requestKind() RequestKind { return KindScrub }

@@ -67,12 +67,14 @@ func (s *session) begin(number uint64, cancel context.CancelFunc) (*request, boo
 	return r, true
 }
 
+// finish undoes begin.
 func (s *session) finish(number uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.requests, number)
 }
 
+// find returns the request in progress that has a number, or nil.
 func (s *session) find(number uint64) *request {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -94,6 +96,7 @@ func (s *session) grant(c *Credit) {
 	}
 }
 
+// cancel cancels a request, unless it has ended.
 func (s *session) cancel(number uint64) {
 	if r := s.find(number); r != nil {
 		r.cancel()

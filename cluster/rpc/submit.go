@@ -42,6 +42,7 @@ func AppendSubmission(b []byte, s *Submission) []byte {
 
 // SubmissionBytes returns an upper bound of the number of bytes that AppendSubmission appends.
 func SubmissionBytes(s *Submission) int {
+	// The type takes 1 byte, and each length or count at most 4.
 	n := 1 + 4 + len(s.Payload) + 4
 	for _, c := range s.Commands {
 		n += 4 + len(c)
@@ -70,6 +71,7 @@ func decodeSubmission(d *juno.Decoder) (s Submission) {
 	switch s.Type {
 	case juno.EntryCommand, juno.EntryKeyOp:
 		return s
+	// A batch head is followed by its commands, which are read below.
 	case juno.EntryBatchHead:
 	default:
 		d.Fail("clients cannot submit entries of type %s", s.Type)
