@@ -14,7 +14,8 @@ type admin struct {
 	asked  []*juno.EpochConfig // all memberships that were proposed
 }
 
-// proposeEpoch proposes another membership: other voters, another leader, a new key for a node.
+// proposeEpoch has the administrators propose another membership. It may have other voters, another
+// first leader, or a new key for a node.
 func (w *World) proposeEpoch() {
 	o := w.oracle
 	now := o.configs[len(o.configs)-1]
@@ -23,6 +24,7 @@ func (w *World) proposeEpoch() {
 	for i := range uint32(now.AdminThreshold) {
 		change.Approve(secretKeyOf(holderAdmin+i, 0).private, w.book.cluster)
 	}
+	// A key that is new in the membership must prove that its owner has the secret key.
 	for _, m := range slices.Concat(next.Voters, next.Observers) {
 		if old, _, _ := now.Member(m.ID); old.Public != m.Public {
 			change.Possess(w.book.byID[m.Public.ID()].private, w.book.cluster)
@@ -48,6 +50,7 @@ func (w *World) drawMembership(now *juno.EpochConfig) *juno.EpochConfig {
 	next := *now
 	next.Epoch++
 	voting := voters(now)
+	// Toggle up to two nodes between voter and observer, but keep at least one voter.
 	for range w.rng.IntN(3) {
 		i := juno.NodeID(1 + w.rng.IntN(len(w.parties)))
 		if at, found := slices.BinarySearch(voting, i); !found {
@@ -99,7 +102,8 @@ func (w *World) corrupted(id juno.NodeID) bool {
 	return !p.byzantine && p.hosts[0].corrupt > 0
 }
 
-// faulty returns how many nodes a client must not rely on.
+// faulty returns how many nodes may give a client a wrong answer or none: the adversary's, and one
+// more if the plan has a lost disk or a wrong state.
 func (w *World) faulty() int {
 	if w.plan.Faults.LoseDisk || w.plan.Faults.Corrupt {
 		return w.plan.Byzantine + 1
@@ -111,6 +115,7 @@ func (w *World) faulty() int {
 // has lost its disk always gets one, and one other node may.
 func (w *World) drawKeys(now *juno.EpochConfig) []*secretKey {
 	fresh := make([]*secretKey, len(w.parties))
+	// In two of three draws, lucky is the id of no party.
 	lucky := juno.NodeID(1 + w.rng.IntN(3*len(w.parties)))
 	for _, p := range w.parties {
 		m, _, _ := now.Member(p.id)
@@ -121,6 +126,7 @@ func (w *World) drawKeys(now *juno.EpochConfig) []*secretKey {
 	return fresh
 }
 
+// voters returns the ids of a membership's voters, in ascending order.
 func voters(c *juno.EpochConfig) []juno.NodeID {
 	var all []juno.NodeID
 	for _, m := range c.Voters {

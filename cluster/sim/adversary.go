@@ -11,9 +11,9 @@ import (
 )
 
 // adversary controls all nodes that are not correct. It sees every message that a correct node
-// sends, at the moment when it is sent, and every entry that was ever made; it signs only with the
-// keys of its own nodes. It delays and loses messages of others no more than the network does, but
-// its own as it likes.
+// sends, at the moment when it is sent, and every entry that was ever made. It signs only with the
+// keys of its own nodes. It can delay or drop its own messages as it likes, but has no power over
+// the messages of others.
 type adversary struct {
 	w   *World
 	rng *rand.Rand
@@ -23,7 +23,7 @@ type adversary struct {
 	newTerms  []*consensus.NewTerm // the newest new-term messages, at most newTermsSeen
 	certs     []*juno.QuorumCertificate
 	elections []*consensus.ElectionCertificate
-	packets   []*packet // to be replayed
+	packets   []*packet // a sample of the packets of correct nodes, for replays
 	requests  []*request
 	forks     []*fork
 	asks      []*ask
@@ -34,13 +34,14 @@ type adversary struct {
 	contacts  map[*node]uint64      // which parties each of its processes talks to
 }
 
-// ask is a correct node's request to one of the adversary's.
+// ask is a sync request that a correct node has sent to one of the adversary's nodes.
 type ask struct {
 	to      juno.NodeID
 	request *consensus.SyncRequest
 }
 
-// These constants say how many messages of each kind the adversary keeps.
+// These constants say how many messages of each kind the adversary keeps. thingsSeen applies to all
+// kinds but votes and new-term messages.
 const (
 	votesSeen    = 512
 	newTermsSeen = 64
@@ -83,7 +84,7 @@ func (a *adversary) again(m move) {
 	})
 }
 
-// remember adds to a list that drops its oldest elements.
+// remember appends x to a list of at most most elements, and drops the oldest if it is full.
 func remember[T any](all []T, x T, most int) []T {
 	if len(all) == most {
 		all = all[1:] // append copies the rest when the capacity is used up
@@ -100,7 +101,8 @@ func pick[T any](rng *rand.Rand, all []T) (x T, ok bool) {
 	return all[i], true
 }
 
-// sees processes a message that a correct node sends.
+// sees processes a message that a correct node sends. It keeps the parts that later moves can use,
+// and a sample of the packets for replays. A vote or a new-term message may provoke a move at once.
 func (a *adversary) sees(p *packet, m consensus.Message) {
 	if len(a.ids) == 0 {
 		return
@@ -128,7 +130,7 @@ func (a *adversary) sees(p *packet, m consensus.Message) {
 	}
 }
 
-// certify keeps a certificate.
+// certify keeps a certificate for later moves, unless it is nil or already known.
 func (a *adversary) certify(c *juno.QuorumCertificate) {
 	if c == nil {
 		return
@@ -146,7 +148,8 @@ func (a *adversary) asked(_ juno.NodeID, r *request) {
 	a.requests = remember(a.requests, r, thingsSeen)
 }
 
-// signer returns the key of one of the adversary's nodes in an epoch.
+// signer returns the key of one of the adversary's nodes in an epoch. The second result is false if
+// the epoch has not begun, or the node is correct or no member.
 func (a *adversary) signer(id juno.NodeID, epoch uint32) (signer, bool) {
 	configs := a.w.oracle.configs
 	if int(epoch) >= len(configs) || !a.w.isByzantine(id) {
@@ -169,7 +172,8 @@ func (a *adversary) say(id juno.NodeID, epoch uint32, m consensus.Message, to []
 	}
 }
 
-// launch sends a packet of the adversary, regardless of all partitions.
+// launch sends a packet of the adversary to the correct parties in to, regardless of all
+// partitions.
 func (a *adversary) launch(p *packet, to []juno.NodeID) {
 	a.w.count(Lies)
 	for _, id := range to {
@@ -181,7 +185,7 @@ func (a *adversary) launch(p *packet, to []juno.NodeID) {
 	}
 }
 
-// some draws a set of parties: all, one, or any.
+// some draws the recipients of a message: one party, a random subset, or all parties.
 func (a *adversary) some() []juno.NodeID {
 	switch a.rng.IntN(4) {
 	case 0:
@@ -192,7 +196,7 @@ func (a *adversary) some() []juno.NodeID {
 	return a.members(^uint64(0))
 }
 
-// members returns the parties of a set.
+// members returns the ids of the parties in a bit mask.
 func (a *adversary) members(set uint64) []juno.NodeID {
 	var all []juno.NodeID
 	for _, p := range a.w.parties {
@@ -206,7 +210,9 @@ func (a *adversary) members(set uint64) []juno.NodeID {
 // one draws one of the adversary's nodes.
 func (a *adversary) one() juno.NodeID { return a.ids[a.rng.IntN(len(a.ids))] }
 
-// answers returns what the adversary answers to a client.
+// answers returns the result and the entry with which one of the adversary's nodes answers a
+// client. Half of the time they are the true ones. Otherwise the result is made up, and the index
+// may be wrong.
 func (a *adversary) answers(r juno.Result, e *juno.Entry) (juno.Result, *juno.Entry) {
 	if a.rng.IntN(2) == 0 {
 		return r, e
@@ -216,7 +222,8 @@ func (a *adversary) answers(r juno.Result, e *juno.Entry) (juno.Result, *juno.En
 	return juno.Result{Status: juno.StatusOK, Value: fmt.Sprint(a.rng.IntN(9))}, &lie
 }
 
-// forgeState returns what the adversary sends as the state of a checkpoint.
+// forgeState returns the state that the adversary sends in place of the true state s. That is
+// nothing, s itself, or a copy of s with one wrong value.
 func (a *adversary) forgeState(s *snapshot) *snapshot {
 	switch a.rng.IntN(3) {
 	case 0:
@@ -231,7 +238,8 @@ func (a *adversary) forgeState(s *snapshot) *snapshot {
 	return &forged
 }
 
-// left reports whether an alarm says that one of the adversary's nodes left.
+// left reports whether an alarm says that one of the adversary's nodes has sent a leave message,
+// which announces that it stops voting (H2).
 func (a *adversary) left(alarm string) bool {
 	for _, id := range a.ids {
 		if strings.HasPrefix(alarm, fmt.Sprintf("H2: %s left", id)) {

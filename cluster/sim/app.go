@@ -11,7 +11,8 @@ import (
 	"juno/db/state"
 )
 
-// elements is a state.View over a map, with its keys in order.
+// elements is a ledger's state in memory: a set of keys with their values. It implements
+// state.View. keys holds the keys of values in ascending order.
 type elements struct {
 	values map[string][]byte
 	keys   []string
@@ -43,6 +44,7 @@ func (e *elements) Scan(prefix, from []byte, yield func(key, value []byte) bool)
 	return nil
 }
 
+// put sets the value of a key.
 func (e *elements) put(key, value []byte) {
 	if _, known := e.values[string(key)]; !known {
 		at, _ := slices.BinarySearch(e.keys, string(key))
@@ -51,7 +53,8 @@ func (e *elements) put(key, value []byte) {
 	e.values[string(key)] = bytes.Clone(value)
 }
 
-// snapshot is a state that a node keeps on its disk.
+// snapshot is a state that a node keeps on its disk. pos is the last entry that the state includes,
+// root is the state's hash, and results holds the results of the commands up to there.
 type snapshot struct {
 	pos     juno.Pos
 	root    juno.Hash
@@ -63,17 +66,20 @@ type snapshot struct {
 type app struct {
 	machine *state.Machine
 	view    *elements
+	// hash is the state hash, without the changes that root has not flushed into it yet.
 	hash    state.SetHash
 	changes state.Changes
-	fx      state.Effects
-	index   juno.Index
-	atomic  execution
+	// fx is a buffer for the effects of one entry.
+	fx state.Effects
+	// index is the newest executed entry, and atomic is the newest atomic batch.
+	index  juno.Index
+	atomic execution
 	// results holds the result of each command. They count as durable at once, because package db
 	// has its own tests for that.
 	results map[juno.Index]juno.Result
 }
 
-// newApp starts from a snapshot.
+// newApp returns an app that continues from a copy of a snapshot's state. It adds to results.
 func newApp(from *snapshot, results map[juno.Index]juno.Result) *app {
 	a := &app{
 		machine: state.NewMachine(), view: from.view.clone(), index: from.pos.Index,

@@ -9,29 +9,32 @@ import (
 	"juno/internal/recovery"
 )
 
-// archive holds everything that correct nodes have certified in a ledger and its predecessors,
-// whether or not a recovery kept it. Successors are seeded from it, and the adversary knows all of
-// it.
+// archive holds the certificates and certified states that correct nodes have produced in a ledger
+// and its predecessors, whether or not a recovery kept them. Successors are seeded from it, and the
+// adversary knows all of it.
 type archive struct {
 	proofs      []*juno.QuorumCertificate
 	checkpoints []*juno.CheckpointCertificate
-	proven      map[juno.Hash]bool // positions of proofs
-	states      map[juno.Hash]*snapshot
+	// proven holds the chain hashes of the positions of proofs.
+	proven map[juno.Hash]bool
+	// states holds the state of each checkpoint, by its chain hash.
+	states map[juno.Hash]*snapshot
 }
 
 func newArchive() *archive {
 	return &archive{proven: make(map[juno.Hash]bool), states: make(map[juno.Hash]*snapshot)}
 }
 
-// addProof keeps the first commit certificate of a position. A run without a disaster has no
-// archive.
+// addProof keeps the first commit certificate of a position. It does nothing if a is nil, as in a
+// run without a disaster.
 func (a *archive) addProof(c *juno.QuorumCertificate) {
 	if a != nil && c != nil && !a.proven[c.Pos.Hash] {
 		a.proven[c.Pos.Hash], a.proofs = true, append(a.proofs, c)
 	}
 }
 
-// addCheckpoint keeps a checkpoint with its state, if the node has that.
+// addCheckpoint keeps a checkpoint with its state s. It ignores the checkpoint if the node lacks
+// the state, or has computed a wrong one.
 func (a *archive) addCheckpoint(k *juno.CheckpointCertificate, s *snapshot) {
 	if a != nil && s != nil && s.root == k.StateRoot && a.states[k.Hash] == nil {
 		a.states[k.Hash], a.checkpoints = s, append(a.checkpoints, k)
@@ -43,8 +46,9 @@ func (o *oracle) onChain(p juno.Pos) bool {
 	return int(p.Index) < len(o.golden) && o.golden[p.Index].pos == p
 }
 
-// source reads a node's disk as juno recover does. complete is false if the log does not reach the
-// node's highest certificate.
+// source reads a node's disk as juno recover does. It returns the epoch changes, and the newest
+// certificates whose positions are in the log. complete is false if the log does not reach the
+// node's HighQC.
 func (n *node) source() (s *recovery.Source, complete bool) {
 	s, complete = &recovery.Source{Name: n.id.String()}, true
 	held := func(c *juno.QuorumCertificate) bool {
@@ -74,7 +78,8 @@ func (n *node) source() (s *recovery.Source, complete bool) {
 	return s, complete
 }
 
-// notarizeSource is notarize for everything in a source.
+// notarizeSource returns a copy of a source whose certificates have real signatures in place of
+// fast ones, because package recovery can verify only those.
 func (w *World) notarizeSource(s *recovery.Source) *recovery.Source {
 	signed := &recovery.Source{Name: s.Name, Epochs: slices.Clone(s.Epochs)}
 	for i := range signed.Epochs {
@@ -86,8 +91,9 @@ func (w *World) notarizeSource(s *recovery.Source) *recovery.Source {
 	return signed
 }
 
-// seed gives a node of a successor the inherited history: all of it, or a certified state and the
-// entries after it; with some of the certificates, and no hard state.
+// seed writes the inherited history to the empty disk of a successor's node. The node gets either
+// the whole log, or a certified state and the entries after it. It also gets all epoch records and
+// some of the certificates, but no hard state.
 func (w *World) seed(n *node) {
 	o := w.oracle
 	tip, start := o.golden[len(o.golden)-1], o.golden[0]

@@ -5,7 +5,9 @@ import (
 	"juno/cluster/consensus"
 )
 
-// overhears keeps requests that correct nodes send to the adversary's.
+// overhears keeps the sync requests that correct nodes send to the adversary's nodes, for
+// answerAsk. Two kinds are also answered at once. A request with a zero commit position asks for a
+// repair (X2). A request of an epoch before w.founded asks for the inherited history (D1).
 func (a *adversary) overhears(to []juno.NodeID, m consensus.Message) {
 	r, ok := m.(*consensus.SyncRequest)
 	if !ok || len(to) != 1 || !a.w.isByzantine(to[0]) {
@@ -19,8 +21,9 @@ func (a *adversary) overhears(to []juno.NodeID, m consensus.Message) {
 	a.asks = remember(a.asks, &ask{to[0], r}, thingsSeen)
 }
 
-// answerAsk answers a correct node's sync request: with the wrong chain, with half of it, with a
-// certificate of something else.
+// answerAsk answers a correct node's earlier sync request with a misleading reply. The entries may
+// be those of a fork, and may stop anywhere. The certificate and the election may belong to other
+// entries.
 func (a *adversary) answerAsk() {
 	q, ok := pick(a.rng, a.asks)
 	if !ok {
@@ -40,6 +43,7 @@ func (a *adversary) answerAsk() {
 	}
 	if from != nil && chain.holds(from) {
 		reply.Entries = chain.entriesAfter(from)
+		// The request may begin later than right after the requester's commit position.
 		if first := q.request.From - q.request.Commit.Index - 1; int(first) <= len(reply.Entries) {
 			reply.Entries = reply.Entries[first:]
 		}

@@ -8,11 +8,12 @@ import (
 )
 
 // atomicEvery makes one in that many requests of a client an atomic batch, on ledgers that support
-// them.
+// them. The commands of such a batch must all be applied, or none.
 const atomicEvery = 6
 
-// atomicBatch returns the commands of an atomic batch, which may be larger than an append. Every
-// third has a command that is refused. It moves money between accounts of its own.
+// atomicBatch returns the commands of an atomic batch, which may exceed the plan's limits for an
+// append. One batch in three has a command that is refused. The commands move money between
+// accounts that no other operation observes.
 func (c *client) atomicBatch() []juno.Command {
 	rng := c.w.rng
 	all := make([]juno.Command, 2+rng.IntN(20))
@@ -27,7 +28,9 @@ func (c *client) atomicBatch() []juno.Command {
 	return all
 }
 
-// decide prepares the execution of entries[0], if that is the head of an atomic batch.
+// decide prepares the execution of entries[0], if that is the head of an atomic batch. The state
+// machine then tries out the whole batch, to learn whether it applies. decide also notes the
+// balances before it, for wholeOrNothing.
 func (a *app) decide(entries []juno.Entry) {
 	head, ok := atomicHead(&entries[0])
 	if !ok {
@@ -43,16 +46,17 @@ func (a *app) decide(entries []juno.Entry) {
 	a.atomic = execution{first: entries[0].Index + 1, count: head.Count, before: a.money()}
 }
 
+// atomicHead parses an entry as the head of an atomic batch, and reports whether it is one.
 func atomicHead(e *juno.Entry) (juno.BatchHead, bool) {
 	head, err := juno.ParseBatchHead(e.Payload)
 	return head, e.Type == juno.EntryBatchHead && err == nil && head.Atomic
 }
 
-// execution is the newest atomic batch of an app.
+// execution is the newest atomic batch of an app. It has count commands from the index first on.
 type execution struct {
 	first  juno.Index
 	count  int
-	before juno.Hash // app.money
+	before juno.Hash // the result of app.money before the batch
 }
 
 // money returns a hash of all balances.

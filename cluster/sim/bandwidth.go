@@ -11,7 +11,8 @@ import (
 // In a plan with a limited bandwidth, each party has one bottleneck for everything that it
 // receives, or with Net.uplinks for everything that it sends. As over TCP, a sender has two
 // connections to each receiver, one for entries and one for other messages. A connection is a FIFO
-// queue, and the connections share the bottleneck equally.
+// queue. The connections share the bottleneck equally: each in turn sends a part of its first
+// packet, called a segment.
 
 const (
 	// segmentTime is how long a connection has the bottleneck before the next one does.
@@ -25,11 +26,11 @@ const (
 // bottleneck is the slow link of one party.
 type bottleneck struct {
 	connections map[route]*connection // never iterated
-	busy        []*connection         // those with packets, in the order of their turns
-	bytes       int                   // that have passed
+	busy        []*connection         // those with packets, in the order in which they send
+	bytes       int                   // the total that has passed
 }
 
-// route names a connection.
+// route names a connection. entries says that it is the one for appends and sync replies.
 type route struct {
 	from, to juno.NodeID
 	entries  bool
@@ -40,8 +41,8 @@ type connection struct {
 	route
 	due     Micros // when the newest packet reaches the queue
 	packets []*packet
-	bytes   int // of the packets
-	passed  int // bytes of the first one that are through
+	bytes   int // the size of packets
+	passed  int // how many bytes of the first packet have passed
 }
 
 // fillBandwidth gives a share of the plans a bandwidth and long commands. It has its own random
@@ -51,15 +52,18 @@ func (p *Plan) fillBandwidth() {
 	if rng.IntN(bandwidthEvery) != 0 {
 		return
 	}
+	// The rate is 128 KiB/s to 8 MiB/s.
 	p.Net.bytesPerSecond = 128 << 10 << rng.IntN(7)
 	p.textBytesMax = juno.CommandTextBytesMax >> (2 * rng.IntN(4))
 	p.Net.uplinks, p.Net.stallPermille = rng.IntN(2) == 0, 10*rng.IntN(2)
+	// A trickling leader pretends to have a slow link, so that style belongs to these plans.
 	if p.Byzantine > 0 && rng.IntN(4) == 0 {
 		p.Styles[0] = styleTrickling
 	}
 }
 
-// pad lengthens the text of a command until the cluster heals. Each power of two is equally likely.
+// pad lengthens the text of a command with spaces, in a plan with long commands, and until the
+// cluster heals. The length is textBytesMax divided by a random power of two.
 func (w *World) pad(text string) string {
 	if w.plan.textBytesMax == 0 || w.healed {
 		return text
@@ -81,10 +85,12 @@ func (w *World) enqueue(p *packet, to juno.NodeID, after Micros) {
 		b.connections[r] = &connection{route: r}
 	}
 	c := b.connections[r]
+	// A full queue drops the packet, but an empty one takes a packet of any size.
 	if c.bytes > 0 && c.bytes+len(p.bytes) > queueBytesMax {
 		return
 	}
 	w.inFlight++
+	// A packet never overtakes an earlier one on its connection.
 	c.due, c.bytes = max(c.due, w.now+after), c.bytes+len(p.bytes)
 	w.queue.plan(c.due, func() {
 		if c.packets = append(c.packets, p); len(c.packets) == 1 {
@@ -93,15 +99,15 @@ func (w *World) enqueue(p *packet, to juno.NodeID, after Micros) {
 	})
 }
 
-// activate gives a connection its turn at a bottleneck.
+// activate adds a connection to those that share a bottleneck, and starts an idle bottleneck.
 func (w *World) activate(b *bottleneck, c *connection) {
 	if b.busy = append(b.busy, c); len(b.busy) == 1 {
 		w.transmit(b)
 	}
 }
 
-// transmit passes one segment of the connection whose turn it is, and goes on while any is busy.
-// After healing, packets take no time.
+// transmit passes one segment of the first busy connection, and repeats that for as long as any
+// connection is busy. After healing, packets take no time.
 func (w *World) transmit(b *bottleneck) {
 	c, rate := b.busy[0], Micros(w.plan.Net.bytesPerSecond)
 	p := c.packets[0]
@@ -117,6 +123,8 @@ func (w *World) transmit(b *bottleneck) {
 			w.inFlight--
 			c.packets, c.bytes, c.passed = c.packets[1:], c.bytes-len(p.bytes), 0
 		}
+		// A connection with more packets goes to the end of the line. If it has lost a segment, it
+		// first pauses for a round trip, as TCP does.
 		switch net := &w.plan.Net; {
 		case len(c.packets) == 0:
 		case !w.links.calm && w.chance(net.stallPermille):

@@ -6,13 +6,14 @@ import (
 
 // This file checks I12: the messages that nodes send do not grow without bound.
 
-// rate counts the messages that a node has sent since a point in time.
+// rate counts the messages that a node has sent. said is their number since the time since.
 type rate struct {
 	since Micros
 	said  int
 }
 
 const (
+	// rateSpan is the period after which the count starts again.
 	rateSpan = 10 * tickEvery
 	// rateMax bounds the messages that a node sends within rateSpan. A higher rate means that nodes
 	// provoke each other's messages in a loop (F15). A tenth of it is usual.
@@ -21,7 +22,8 @@ const (
 	inFlightMax = 50_000
 )
 
-// rate counts the messages of a Ready.
+// rate counts the messages of a Ready, and fails the run if a correct node sends too many, or too
+// many are on their way.
 func (w *World) rate(n *node, rd *consensus.Ready) {
 	w.Stats.Counts[Messages] += len(rd.Now) + len(rd.After)
 	if n.party.byzantine {

@@ -6,19 +6,22 @@ import (
 	"juno"
 )
 
-// Operation is an operation of a client, with its times: the input of the linearizability check.
+// Operation is an operation of a client, with the times of its call and its return. The operations
+// of a run are the input of the linearizability check. Code and Value are the result that the
+// client accepted. A hold is an amount that a contract reserves for a later payment; see
+// contracts.go.
 type Operation struct {
 	Client  int
 	Verb    Verb
 	Account int
-	To      int   // account that a transfer or a hold is for
-	Amount  int64 // of an adjustment, a transfer or a hold
+	To      int   // the account that receives a transfer or a hold
+	Amount  int64 // the amount of an adjustment, a transfer or a hold
 	Hold    int   // number in the name of a hold
 	Call    Micros
 	Return  Micros // 0 if the answer had not come when the run ended
 	Code    juno.Code
 	Value   string
-	at      juno.Pos // of the entry that was answered
+	at      juno.Pos // the position of its entry, once it is answered
 }
 
 // Verb is what an operation does.
@@ -26,29 +29,32 @@ type Verb string
 
 // The operations of clients; contracts.go has more.
 const (
-	Create   Verb = "create"   // an account
-	Observe  Verb = "observe"  // the balance of an account
-	Adjust   Verb = "adjust"   // the balance of an account, by Amount
-	Transfer Verb = "transfer" // Amount from Account to To; both are made if missing
-	Rotate   Verb = "rotate"   // the client's own key
+	Create   Verb = "create"   // create Account
+	Observe  Verb = "observe"  // read the balance of Account
+	Adjust   Verb = "adjust"   // add Amount to the balance of Account
+	Transfer Verb = "transfer" // move Amount from Account to To, creating them if missing
+	Rotate   Verb = "rotate"   // replace the client's own key
 	atomic   Verb = "atomic"   // an atomic batch, which is not in the history: see wholeOrNothing
 )
 
 // client sends one command at a time, and accepts a result once enough nodes agree on it.
 type client struct {
-	w       *World
-	number  int
-	seal    *secretKey // its current key
-	keys    uint32     // how often it has rotated its key
-	next    juno.RequestID
-	op      *Operation // the operation in progress; nil between operations
+	w      *World
+	number int
+	seal   *secretKey // its current key
+	keys   uint32     // how often it has rotated its key
+	// next is the request id of its newest command.
+	next juno.RequestID
+	op   *Operation // the operation in progress; nil between operations
+	// request is the operation in progress as it was sent, and command identifies its last entry.
 	request *request
 	command juno.Hash
-	heard   []answerFrom
-	asked   int // number of requests sent
+	// heard holds the answers to it, one for each node.
+	heard []answerFrom
+	asked int // how often it was sent again
 }
 
-// answerFrom is the answer of one node.
+// answerFrom is the answer of one node: the index of the command, and the hash of its result.
 type answerFrom struct {
 	node   juno.NodeID
 	at     juno.Index
@@ -57,7 +63,7 @@ type answerFrom struct {
 
 const (
 	clientTimeout = 150 * millisecond // after this time a client sends its request to all nodes
-	clientRepeat  = 400 * millisecond
+	clientRepeat  = 400 * millisecond // the interval of the further retries
 	// Accounts is how many accounts the clients use. There are few, so that their operations
 	// conflict.
 	Accounts = 3
@@ -66,6 +72,7 @@ const (
 // AccountName returns the name of an account that clients use.
 func AccountName(i int) string { return fmt.Sprintf("account%d", i) }
 
+// makeClients creates the clients, and schedules their first operations.
 func (w *World) makeClients() {
 	for i := range w.plan.Clients {
 		c := &client{w: w, number: i, seal: secretKeyOf(holderClient+uint32(i), 0)}
@@ -74,9 +81,11 @@ func (w *World) makeClients() {
 	}
 }
 
-// act sends the next command.
+// act begins the client's next operation.
 func (c *client) act() {
 	c.next++
+	// Atomic batches need the rules version that comes with Contracts. The first request is always
+	// an operation on contracts there; see draw.
 	if p := &c.w.plan; p.Contracts && p.atomic && c.next > 1 && c.w.rng.IntN(atomicEvery) == 0 {
 		all := c.atomicBatch()
 		c.op = &Operation{Client: c.number, Verb: atomic, Call: c.w.now}
@@ -89,7 +98,7 @@ func (c *client) act() {
 	c.submit(c.entries(&op))
 }
 
-// submit sends the entries of the operation.
+// submit sends the entries of the operation to one random node, and schedules the retry.
 func (c *client) submit(entries []juno.Entry) {
 	w := c.w
 	c.request = newRequest(entries...)
@@ -139,7 +148,7 @@ func (o *Operation) text() string {
 	return o.program()
 }
 
-// rotation asks for another key.
+// rotation returns the entry that replaces the client's key by its next one.
 func (c *client) rotation() juno.Entry {
 	next := c.nextKey()
 	o := juno.KeyOp{
@@ -156,7 +165,8 @@ func (c *client) nextKey() *secretKey {
 
 func clientName(number int) string { return fmt.Sprintf("client%d", number) }
 
-// entries makes a command, or a batch of several of which the last one is the command.
+// entries returns the signed entries of an operation. One command in eight becomes the last of a
+// client batch. The other commands of that batch use accounts that no operation observes.
 func (c *client) entries(op *Operation) []juno.Entry {
 	if op.Verb == Rotate {
 		return []juno.Entry{c.rotation()}
@@ -183,7 +193,9 @@ func (c *client) entries(op *Operation) []juno.Entry {
 	return c.sign(c.next-juno.RequestID(more), append(all, command))
 }
 
-// sign returns the entries of one command, or of a batch of several.
+// sign returns the entries of one command, or of a batch of several. first is the first request id.
+// A single command is signed only if the plan has real signatures, because nodes check them only
+// then.
 func (c *client) sign(first juno.RequestID, all []juno.Command) []juno.Entry {
 	key, cluster := c.seal.private, c.w.book.cluster
 	if command := all[0]; len(all) == 1 {
@@ -204,7 +216,8 @@ func (c *client) sign(first juno.RequestID, all []juno.Command) []juno.Entry {
 	return entries
 }
 
-// retry asks all nodes if no answer came.
+// retry sends the request to all nodes after a while, and then again and again, until the operation
+// has ended.
 func (c *client) retry(after Micros) {
 	op := c.op
 	c.w.queue.plan(c.w.now+after, func() {
@@ -219,7 +232,8 @@ func (c *client) retry(after Micros) {
 	})
 }
 
-// answered processes the answer of one node.
+// answered processes the answer of one node. The operation ends once more nodes agree than can be
+// faulty, and the client then schedules its next one.
 func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r juno.Result) {
 	if c.op == nil || command != c.command {
 		return
@@ -238,6 +252,8 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 		}
 	}
 	switch {
+	// A credulous client accepts the first answer, so that the linearizability check has something
+	// to find.
 	case c.w.plan.Credulous:
 	case agree <= c.w.faulty():
 		return
@@ -265,7 +281,8 @@ func (o *oracle) resultAccepted(c *client, said answerFrom) {
 		o.fail("I13", "client %d believes that its command is at %d, the history ends at %d",
 			c.number, said.at, len(o.golden)-1)
 	}
-	// After a recovery the request has another signature than the entry.
+	// After a recovery the request has another signature than the entry, so the bytes cannot be
+	// compared.
 	e, sent := &o.golden[said.at].entry, &c.request.entries[len(c.request.entries)-1]
 	name, _ := requestOf(sent)
 	if o.requests[name] != said.at || e.Type == juno.EntryCommand && !juno.SameRequest(e, sent) ||
@@ -278,7 +295,8 @@ func (o *oracle) resultAccepted(c *client, said answerFrom) {
 // requestFrom delivers a request from outside of the cluster to a node.
 func (w *World) requestFrom(to juno.NodeID, r *request) { w.request(0, to, r) }
 
-// request delivers a request to a node. Between nodes it goes through the network.
+// request delivers a request to the processes of a party, with the delays and losses of the
+// network. from is the node that forwards it, or 0.
 func (w *World) request(from, to juno.NodeID, r *request) {
 	after, ok := w.delay(from, to)
 	if !ok {
@@ -316,13 +334,16 @@ func (w *World) answer(n *node, e *juno.Entry, r juno.Result) {
 	}
 }
 
-// replay answers a request that was executed already, and reports whether it is in the log.
+// replay reports whether a request is already in the node's log. If the node has executed it,
+// replay also sends the client the result again.
 func (w *World) replay(n *node, r *request) bool {
 	last := &r.entries[len(r.entries)-1]
 	name, err := requestOf(last)
 	if err != nil {
 		return false
 	}
+	// The validator remembers only a client's recent requests. For an older one, the oracle stands
+	// in for the node's database.
 	at, used := juno.Index(0), false
 	if signer, known := n.prefix.Keyring().Lookup(name.key); known {
 		at, used = n.prefix.Lookup(signer.Subject, name.request)

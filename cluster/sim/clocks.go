@@ -2,8 +2,8 @@ package sim
 
 import "juno"
 
-// This file simulates wrong clocks. They jump by up to an hour, and are corrected at the healing.
-// The times that the ledger has taken from them remain.
+// This file simulates wrong clocks. They leap by up to an hour, and are corrected at the healing.
+// Entries keep the wrong times that they were given meanwhile.
 
 // leapMax is how far a clock may leap.
 const leapMax = 3600 * second
@@ -24,7 +24,8 @@ func (w *World) leapClocks() {
 	w.note(nil, "leap", "all clocks by %s", leap)
 }
 
-// setClocks sets all clocks right. In half of the runs the operators restart all nodes for that.
+// setClocks sets all clocks right. In half of the runs it also stops all nodes, as operators might,
+// and heal then starts them again.
 func (w *World) setClocks() {
 	if w.plan.Faults.LeapEvery == 0 {
 		return
@@ -37,8 +38,8 @@ func (w *World) setClocks() {
 	}
 }
 
-// timed checks I15: whoever leads, the time of the ledger is at most Limits.ClockAheadMax ahead of
-// the clocks of the correct nodes.
+// timed checks I15 for a committed entry. Whoever leads, its time is at most Limits.ClockAheadMax
+// ahead of the latest time that the clock of any correct node has shown.
 func (o *oracle) timed(e *juno.Entry) {
 	if most := o.w.latest + o.w.plan.Limits.ClockAheadMax; e.Time > most {
 		o.fail("I15", "entry %d is of %s, and no clock was beyond %s", e.Index, e.Time, o.w.latest)

@@ -8,22 +8,25 @@ import (
 	"juno/db/hopper"
 )
 
-// The operations on contracts, in runs that have them. Clients share one module, the library's
-// hold, with a number added by which its versions differ.
+// These are the operations on contracts, in runs that have them. A contract is a module of code in
+// the ledger, which commands can call. The clients share one, the module hold of package contracts.
+// A hold reserves an amount for a payee, who can capture it or void it. The simulator adds a
+// function that returns a number, the edition, by which the versions of the module differ.
 const (
-	Deploy  Verb = "deploy"  // the module, or its next version, of edition Amount
-	Edition Verb = "edition" // of the module
-	Place   Verb = "place"   // a hold of Amount, from Account to To
-	Capture Verb = "capture" // Amount of a hold, by Account; the rest goes back
-	Void    Verb = "void"    // a hold, by Account
-	Fail    Verb = "fail"    // after Amount went from Account to To
-	Exhaust Verb = "exhaust" // the gas, after the same
+	Deploy  Verb = "deploy"  // deploy or upgrade the module, with the edition Amount
+	Edition Verb = "edition" // read the edition of the module
+	Place   Verb = "place"   // place a hold of Amount, from Account to To
+	Capture Verb = "capture" // as Account, capture Amount of a hold; the rest goes back
+	Void    Verb = "void"    // as Account, void a hold
+	Fail    Verb = "fail"    // move Amount from Account to To, and then fail
+	Exhaust Verb = "exhaust" // move Amount likewise, and then run out of gas
 )
 
-// Holds is how many names of holds there are in a run. A name is used once.
+// Holds is how many names of holds there are in a run. Each can name only one hold.
 const Holds = 16
 
-// exhaustGas pays for a transfer, and not for what comes after it.
+// exhaustGas is the gas limit of an Exhaust. Gas measures the work of a program. The limit pays for
+// the transfer, but not for the loop after it.
 const exhaustGas = 2000
 
 // holdModule is the text of the module; %d is its edition.
@@ -44,6 +47,7 @@ func (c *client) drawContract(op *Operation) {
 	op.Amount = int64(1 + rng.IntN(9))
 	op.To = (op.Account + 1 + rng.IntN(Accounts-1)) % Accounts
 	switch draw := rng.IntN(16); {
+	// The very first request of client 0 deploys the module.
 	case draw == 0 || c.next == 1 && c.number == 0:
 		op.Verb = Deploy
 	case draw < 3:
@@ -54,6 +58,7 @@ func (c *client) drawContract(op *Operation) {
 		op.Verb = Exhaust
 	case draw < 10 || w.holds == 0:
 		op.Verb = Place
+		// Take the next unused name. Once all are used, take a random one again.
 		if op.Hold = w.holds; w.holds < Holds {
 			w.holds++
 		} else {
@@ -64,6 +69,7 @@ func (c *client) drawContract(op *Operation) {
 		if rng.IntN(3) == 0 {
 			op.Verb = Void
 		}
+		// Choose one of the three newest holds.
 		op.Hold = max(0, w.holds-1-rng.IntN(3))
 		if rng.IntN(4) > 0 { // otherwise the account is often one that is not allowed to do it
 			op.Account = w.payees[op.Hold]
@@ -98,13 +104,14 @@ func (o *Operation) program() string {
 	return ""
 }
 
-// countContract counts what became of an operation on contracts.
+// countContract counts the outcome of an operation on contracts, for the statistics.
 func (w *World) countContract(o *Operation) {
 	switch {
 	case o.Verb == Fail && o.Code == hopper.CodeFail:
 		w.count(Failed)
 	case o.Verb == Exhaust && o.Code == hopper.CodeGas:
 		w.count(Exhausted)
+	// Any other error is not counted.
 	case o.Code != "":
 	case o.Verb == Deploy && w.Stats.Counts[Deployed] > 0:
 		w.count(Upgraded)

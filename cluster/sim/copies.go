@@ -12,7 +12,7 @@ import (
 // have received the voter's votes. The voter must not contradict those votes (I3, I5), and avoids
 // that by asking the others first (H3).
 
-// backup is a copy of what a crash leaves of a process.
+// backup is a copy of the data that a node would find after a power failure.
 type backup struct {
 	disk      disk
 	snapshots []*snapshot
@@ -31,6 +31,7 @@ const (
 	// copiesAfter is when the copies are used, counted from healing: by then every voter has
 	// repeated its newest vote.
 	copiesAfter = 2 * second
+	// copiesRetry is the pause between two attempts to use a copy.
 	copiesRetry = 20 * millisecond
 	// copiesWithin is how long the simulator tries to use a copy before it gives up. A node that
 	// has entered a term alone may not vote for a long time, and a cluster of two cannot do without
@@ -38,7 +39,8 @@ const (
 	copiesWithin = 10 * second
 )
 
-// planCopies decides which node is copied, and when.
+// planCopies decides which node is copied, and when. With Faults.Twin a second process starts on
+// the copy. With Faults.PutBack the copy later replaces the node's own disk.
 func (w *World) planCopies() {
 	f := &w.plan.Faults
 	if !f.PutBack && !f.Twin {
@@ -62,6 +64,7 @@ func (w *World) hasGoneOn(n *node, b *backup) bool {
 	if n.seen.Last.Index <= tip {
 		return false
 	}
+	// said is what the node has signed in its current term.
 	said := w.oracle.promises[n.id-1].in[n.seen.Term]
 	switch {
 	case n.seen.Role == consensus.Observer || n.seen.Role == consensus.Quarantined:
@@ -69,7 +72,8 @@ func (w *World) hasGoneOn(n *node, b *backup) bool {
 	case said == nil || said.accepted == nil:
 		return false
 	}
-	// Being muted (F10) promises nothing: the copy still has the accepted chain, and may repeat it.
+	// The node may since have been muted (F10), and so have stopped voting for that chain. That
+	// promises nothing: the copy still has the accepted chain, and may vote for it again.
 	return said.accepted.pos.Index > tip
 }
 
@@ -84,7 +88,8 @@ func (w *World) retryCopy(attempt func()) {
 }
 
 // dispensable reports whether the present membership, and every one that may follow it, has a
-// quorum of correct voters without a node.
+// quorum of correct voters without a node. A node that finds out about its copy stops voting, and
+// the cluster must still make progress.
 func (w *World) dispensable(n *node) bool {
 	now := w.oracle.configs[len(w.oracle.configs)-1]
 	for _, c := range append([]*juno.EpochConfig{now}, w.admin.asked...) {
@@ -101,7 +106,8 @@ func (w *World) dispensable(n *node) bool {
 	return true
 }
 
-// putBack replaces the disk of a node by an older one, as soon as the node has gone on.
+// putBack replaces the disk of a node by an older copy. It waits until the node has promised more
+// than the copy knows, and the cluster can do without it.
 func (w *World) putBack(n *node, b *backup) {
 	if !n.up || !w.hasGoneOn(n, b) || !w.dispensable(n) {
 		w.retryCopy(func() { w.putBack(n, b) })
@@ -116,7 +122,7 @@ func (w *World) putBack(n *node, b *backup) {
 	w.startLater(n, 50*millisecond)
 }
 
-// startTwin starts another process on a copy of a node's disk, as soon as the node has gone on.
+// startTwin starts another process on a copy of a node's disk. It waits like putBack.
 func (w *World) startTwin(n *node, b *backup) {
 	if !n.up || !w.hasGoneOn(n, b) || !w.dispensable(n) {
 		w.retryCopy(func() { w.startTwin(n, b) })

@@ -36,8 +36,9 @@ const (
 	haltWithin = 5 * second
 )
 
-// fillDisaster draws a disaster, and the plan of the successor. It has its own random generator, so
-// that it does not change the rest of the plan of a seed.
+// fillDisaster draws a disaster, and the plan of the successor. If again is set, the successor may
+// have a disaster too. It has its own random generator, so that it does not change the rest of the
+// plan of a seed.
 func (p *Plan) fillDisaster(again bool) {
 	rng := rand.New(rand.NewPCG(p.Seed, 0x64697361))
 	next := Plan{Seed: rng.Uint64(), Limit: p.Limit}.fill(rng, []int{4, 4, 4, 1, 5, 7}[rng.IntN(6)])
@@ -53,7 +54,8 @@ func (p *Plan) fillDisaster(again bool) {
 	}
 }
 
-// backUp copies a node's disk, over an earlier copy.
+// backUp takes the backup of a node that a recovery may use, in place of an earlier one. It does
+// nothing in a run without a disaster, or after the disaster.
 func (n *node) backUp() {
 	if n.w.plan.Disaster != nil && !n.w.struck {
 		n.backup, _ = n.source()
@@ -92,6 +94,7 @@ func (w *World) recover() *World {
 		w.oracle.fail("D1", "%v", err)
 	}
 	w.note(nil, "recover", "%s of %s, committed %s", head.Pos, head.Source, head.Committed)
+	// The id 0 says that no node has named the position.
 	chain := w.oracle.must(0, head.Pos, "is recovered at")
 	w.oracle.kept(chain, heads, current)
 	next := w.found(w.draft(head), chain)
@@ -101,10 +104,14 @@ func (w *World) recover() *World {
 	return next
 }
 
-// salvage returns the heads of the sources that are left, and the set of correct nodes whose own
-// disks are among them. The adversary's nodes offer old copies, and any certificate that it has.
+// salvage returns the heads of the sources that are left. A source is a disk or a backup, and its
+// head is the highest position that it proves. current is the set of correct nodes whose own,
+// complete disks are among the sources. The adversary's nodes offer old backups, or any certificate
+// that it has.
 func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 	config := w.oracle.configs[len(w.oracle.configs)-1]
+	// left is how many voters keep their disks, which is always less than a quorum. Observers keep
+	// theirs, unless all disks are lost.
 	left := config.Quorum() - 1 - w.rng.IntN(2)*w.rng.IntN(config.Quorum())
 	for _, i := range w.rng.Perm(len(w.nodes)) {
 		n := w.nodes[i]
@@ -122,6 +129,8 @@ func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 			}
 		case survives:
 			var complete bool
+			// A node that has lost its disk before may have forgotten its votes, so it does not
+			// count.
 			if s, complete = n.source(); complete && n.lostKey == (juno.PublicKey{}) {
 				current |= 1 << (n.id - 1)
 			}
@@ -136,6 +145,7 @@ func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 			heads = append(heads, h)
 		}
 	}
+	// The genesis alone is a source too, so that there is always a head.
 	empty, err := recovery.Prove(w.genesis, &recovery.Source{Name: "the genesis"})
 	if err != nil {
 		w.oracle.fail("D1", "%v", err)
@@ -143,7 +153,10 @@ func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 	return append(heads, empty), current
 }
 
-// kept checks I16: a recovery keeps everything that any source proves to be committed, and every
+// kept checks I16 for the chain that a recovery has chosen. heads and current are the results of
+// salvage.
+//
+// The chain must hold everything that any source proves to be committed. It must also hold every
 // command of an epoch of which more than n-q correct voters have survived with their disks. A voter
 // that is a quorum by itself is exempt: it answers before it has written a certificate, and needs
 // no recovery.
@@ -153,6 +166,7 @@ func (o *oracle) kept(chain *block, heads []*recovery.Head, current uint64) {
 			o.fail("I16", "%s proves %s, and the head is %s", h.Source, h.Committed, chain.pos)
 		}
 	}
+	// Look at each committed entry that the recovery has lost, newest first.
 	for i := len(o.golden) - 1; !chain.holds(o.golden[i]); i-- {
 		b := o.golden[i]
 		config, survivors := o.config(b.entry.Term), 0
@@ -190,7 +204,8 @@ func (w *World) draft(head *recovery.Head) *juno.Genesis {
 	return g
 }
 
-// found builds the successor. One correct node is seeded, and a third of the others.
+// found builds the World of the successor, whose genesis is g. It continues chain. One correct node
+// is always seeded, and each other node with a chance of one in three.
 func (w *World) found(g *juno.Genesis, chain *block) *World {
 	p := *w.plan.Disaster.Successor
 	p.Mutant, p.Credulous, p.Real = w.plan.Mutant, w.plan.Credulous, w.plan.Real
@@ -233,6 +248,8 @@ func (o *oracle) inherit(before *oracle, recovered *block) {
 // takeClients moves the clients of the predecessor here. They forget operations that the recovery
 // lost, and send the one that has no answer again, signed for the successor.
 func (w *World) takeClients(old *World) {
+	// The successor's virtual time starts at 0 again, so the old operations get negative times. A
+	// Return of 0 means unanswered, and stays so.
 	earlier := func(op Operation) Operation {
 		if op.Call -= old.now + 1; op.Return != 0 {
 			op.Return -= old.now + 1
@@ -244,6 +261,8 @@ func (w *World) takeClients(old *World) {
 		c.w, c.heard, c.keys = w, nil, 0
 		w.clients = append(w.clients, &c)
 	}
+	// The recovery may have lost key rotations too, so count the kept ones to find each client's
+	// key.
 	for _, op := range old.history {
 		if !w.oracle.onChain(op.at) {
 			continue
@@ -283,8 +302,9 @@ func (c *client) signAgain() []juno.Entry {
 	return c.sign(all[0].Request, all)
 }
 
-// supersede lets all nodes return, and later sends the permanent halt to a correct one until it has
-// passed it on. It returns when every correct node is halted, and has been restarted since.
+// supersede lets the predecessor's nodes return, and later sends the permanent halt to a correct
+// one. It runs until the correct nodes have passed the halt on. It then restarts them, so that the
+// oracle can check that they stay halted.
 func (w *World) supersede(halt *juno.ModeChange) {
 	for _, n := range w.nodes {
 		n.guard(n.start)
@@ -295,6 +315,8 @@ func (w *World) supersede(halt *juno.ModeChange) {
 	receiver := w.honest[w.rng.IntN(len(w.honest))]
 	w.note(receiver, "button", "the permanent halt")
 	w.queue.plan(w.now, func() { w.sendHalt(receiver, halt) })
+	// runs reports whether a node has yet to pass the halt on. A node with a wrong state may be
+	// quarantined, and one in an inherited epoch takes no halt. A single node has nobody to tell.
 	runs := func(n *node) bool {
 		return !n.spread && n.corrupt == 0 && !n.seen.Inherited && len(w.parties) > 1
 	}
@@ -308,8 +330,8 @@ func (w *World) supersede(halt *juno.ModeChange) {
 	w.runUntil(w.now+5*tickEvery, func() bool { return false })
 }
 
-// sendHalt sends the halt to a node, and to another one a little later while it is not passed on:
-// a node that is quarantined, or in an inherited epoch, takes none.
+// sendHalt sends the halt to a node. If the node has not passed it on after half a second, sendHalt
+// tries another one, because a node that is quarantined or in an inherited epoch ignores it.
 func (w *World) sendHalt(n *node, halt *juno.ModeChange) {
 	w.deliver(newPacket(0, &consensus.Halt{Change: halt}), n.id)
 	w.queue.plan(w.now+second/2, func() {
@@ -319,9 +341,10 @@ func (w *World) sendHalt(n *node, halt *juno.ModeChange) {
 	})
 }
 
-// stopped checks the status of a node against I17: once halted permanently, it stays halted, and
-// appends and commits no entry. It also checks H1: the node has obeyed the newest mode change in
-// its log.
+// stopped checks the status of a node against I17. Once halted permanently, the node stays halted,
+// and appends and commits no entry. It must not be so halted before the administrators have sent
+// that halt, which World.fenced records. stopped also checks H1: a node whose log is all committed
+// has obeyed the newest mode change in it.
 func (o *oracle) stopped(n *node, before, now *consensus.Status) {
 	moved := now.Committed != before.Committed || now.Last != before.Last
 	if (before.Superseded || n.spread) && (!now.Superseded || moved) ||
@@ -358,14 +381,17 @@ func (o *oracle) silent(n *node, m consensus.Message) {
 	}
 }
 
-// pinsChecked bounds the certificates of each kind that pinned checks: they need real signatures.
+// pinsChecked limits the certificates of each kind that pinned checks, because they need real
+// signatures, which are slow.
 const pinsChecked = 3
 
-// pinned checks I18. No certificate of a successor verifies for a party that trusts the
-// predecessor's identity. Of the predecessor's certificates, only those that the recovery kept
-// verify for a party that trusts the successor's identity.
+// pinned checks I18. To pin an identity is to trust only the ledger that has it. No certificate of
+// a successor verifies for a party that pins the predecessor. Of the predecessor's certificates,
+// only those that the recovery kept verify for a party that pins the successor.
 func (w *World) pinned() {
 	o, old := w.oracle, w.before
+	// mine verifies for a party that pins the successor, and theirs for one that pins the
+	// predecessor.
 	mine, err := verify.FromGenesis(w.genesis, w.book.cluster)
 	theirs, oldErr := verify.FromGenesis(old.genesis, old.book.cluster)
 	if err != nil || oldErr != nil {
@@ -379,6 +405,9 @@ func (w *World) pinned() {
 	if err == nil || theirs.Clone().ExtendAll(w.genesis.Epochs(nil)) == nil {
 		o.fail("I18", "the recovery verifies for those who pin the predecessor")
 	}
+	// There are three kinds of certificates, with a counter each: the predecessor's that the
+	// recovery kept, those that it lost, and the successor's own. For each certificate, members is
+	// the verifier, signer is the World that made it, and want says whether it must verify.
 	var kept, lost, own int
 	for i, c := range w.archive.proofs {
 		members, signer, want, n := mine, old, o.onChain(c.Pos), &kept
@@ -390,6 +419,7 @@ func (w *World) pinned() {
 		case !want:
 			n = &lost
 		}
+		// The limit does not apply to lost certificates at or below the index of the recovery.
 		if *n++; *n > pinsChecked && (want || c.Pos.Index > o.bases[w.founded].Index) {
 			continue
 		}

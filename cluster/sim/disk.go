@@ -18,8 +18,9 @@ type disk interface {
 	sync(n int)
 	// drop removes the entries below an index, which a checkpoint replaces.
 	drop(below juno.Index)
-	// crash returns the disk after a power failure, or, without power, after the process was
-	// killed. The old disk is not used any more.
+	// crash returns the disk as the next start finds it. If power is set the power has failed, and
+	// unsynced groups may be lost. Otherwise only the process was killed. The old disk is not used
+	// any more.
 	crash(rng *rand.Rand, power bool) disk
 	// stored returns the input of a new core.
 	stored(genesis *juno.EpochConfig) *consensus.Stored
@@ -28,16 +29,21 @@ type disk interface {
 	// damage flips a bit on a disk that is no longer in use, and checks that opening the log
 	// notices it. It does nothing on a disk without real files.
 	damage(w *World)
-	// begins returns the lowest index after which the log may begin following a crash.
+	// begins returns the lowest index after which the log may begin following a crash. The node
+	// must keep the snapshots from there on.
 	begins() juno.Index
 }
 
-// image is one state of a log.
+// image is the contents of a log at one moment: the entries after the position start, their chain
+// hashes, and the records.
 type image struct {
 	start   juno.Pos
 	entries []juno.Entry
 	hashes  []juno.Hash
-	state   [4]*juno.Record // by kind, from RecordHardState on
+	// state holds the newest record of each of the four kinds that replace their predecessors, from
+	// juno.RecordHardState to juno.RecordHeaders.
+	state [4]*juno.Record
+	// history holds all records of the other kinds, in the order in which they were written.
 	history []juno.Record
 }
 
@@ -47,7 +53,8 @@ type group struct {
 	drop  juno.Index // if ready is nil, the entries below this index are dropped
 }
 
-// memDisk is a disk in memory: fast, and as unreliable as a disk may be.
+// memDisk is a fast disk in memory. now is the log with all writes, and durable is the log with
+// only the synced ones. unsynced holds the writes between the two.
 type memDisk struct {
 	now, durable image
 	unsynced     []group
@@ -101,6 +108,7 @@ func (im *image) tip() juno.Pos {
 	return juno.Pos{Index: im.start.Index + juno.Index(n), Hash: im.hashes[n-1]}
 }
 
+// apply performs one write. It panics if the Ready does not fit the log.
 func (im *image) apply(g *group) {
 	if g.ready == nil {
 		im.drop(g.drop)
@@ -130,6 +138,8 @@ func (im *image) apply(g *group) {
 	}
 }
 
+// record stores a record. As in the real log, the indices of the history records of one kind must
+// never decrease.
 func (im *image) record(r *juno.Record) {
 	if r.Kind < juno.RecordProof {
 		im.state[r.Kind-juno.RecordHardState] = r
@@ -227,6 +237,8 @@ func (d *memDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 			st.Records = append(st.Records, *r)
 		}
 	}
+	// Of the history, a core gets all epoch and evidence records, and the newest of each other
+	// kind.
 	newest := make(map[juno.RecordKind]int)
 	for i := range im.history {
 		newest[im.history[i].Kind] = i

@@ -5,7 +5,38 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// # Terms
+// # Terms of the protocol
+//
+// Package consensus defines these in full. Names such as H3 or I7 are rules and invariants of
+// docs/SPECIFICATION.md.
+//
+//   - An epoch is the period of one membership. Of its n voters, f may be Byzantine, and q are a
+//     quorum. Observers do not vote. A term is an epoch and a round, and has one leader.
+//   - A position is a log index with the chain hash at that index. A chain holds all its positions.
+//   - Voters first accept a position, and prepare it once a quorum has accepted it. The votes of a
+//     quorum form a prepare certificate or a commit certificate, which is also called a proof.
+//     Final means committed. HighQC is a node's highest prepare certificate. Certificates are
+//     ranked by term, then by index.
+//   - A leader sends entries in appends. They follow the base of its term, which an election
+//     proves: a quorum of new-term messages that each name their sender's HighQC.
+//   - A config entry ends an epoch. A term that begins at such an entry can only confirm it, with
+//     an empty append called a seal.
+//   - A Ready is the output of a core: data to write, messages to send before and after the sync of
+//     the disk, and committed entries. Records are the data beside the entries, such as
+//     certificates, the hard state with the node's term, and the epoch record that ends an epoch. A
+//     promise is what a node's signed messages commit it to.
+//   - A sync request asks a peer for missing entries. A checkpoint is an index at which the voters
+//     sign the hash of the state, its root. A snapshot is a copy of that state.
+//   - The administrators sign changes of the membership, and mode changes, which halt or resume the
+//     ledger and are numbered by a nonce.
+//   - A disaster recovery continues a ledger, the predecessor, as a new one, the successor. The
+//     successor inherits the epochs up to a position called the head, and the predecessor is halted
+//     permanently. A node of the successor is seeded if it starts with the inherited history on its
+//     disk. Otherwise it fetches that history, and checks it by links, which are entry headers.
+//   - A gap is a range of entries or records that damage has made unreadable. Scrubbing rereads a
+//     log to find gaps, and a repair fetches their contents from the peers.
+//
+// # Terms of the simulator
 //
 //   - A World is one simulated cluster. It has real cores (package consensus), the real wire
 //     format, the real state machine (package db/state), and in some runs the real log (package
@@ -15,25 +46,42 @@
 //     delays of the network, the faults and the adversary's moves. PlanOf draws them from a seed. A
 //     run is a function of its Plan.
 //   - A party is one node identity, and a node is one process. A party can have several processes,
-//     called twins, which share its key. A set of parties is often a bit mask, in which bit i
-//     stands for node id i+1.
+//     called twins, which share its key. They are also called its hosts. A set of parties is often
+//     a bit mask, in which bit i stands for node id i+1. Id 0 is a client or an administrator.
+//   - A party is correct, or honest, unless the adversary owns it. A correct node may still suffer
+//     a fault that counts towards f: it loses its disk, computes wrong states, or has its disk
+//     copied. A fault is bearable if the cluster can still tolerate it.
+//   - The life of a node is the period between a start and a crash. node.life changes at both, so
+//     that the events of an earlier life can be ignored.
 //   - The oracle observes the correct nodes and checks the invariants. It keeps every entry that
-//     was ever created as a block in a tree. The golden chain is the committed history.
-//   - Healing is the moment at which the faults end.
+//     was ever created as a block in a tree. The golden chain is the committed history. oracle.fail
+//     ends the run with a panic, and so never returns.
+//   - Healing is the moment at which the faults end. Plan.Chaos is its time.
+//   - Most runs use fast signatures, which are keyed hashes. Plan.Real selects ed25519 instead.
+//
+// # Conventions of the code
+//
+//   - World.queue.plan schedules a function for a point in virtual time. World.note adds a line to
+//     the trace, and World.count counts an event for the statistics.
+//   - A condition such as rng.IntN(4) == 0 chooses one case in four. Those odds only vary the runs,
+//     and no invariant depends on them. One more draw changes all later ones, so some features have
+//     a generator of their own. The hexadecimal constant that seeds such a generator is arbitrary.
+//   - The clients' commands write an amount as a ratio, so 5%1 is 5.
 //
 // # A run
 //
 // A run has two phases. In the first, there are faults. Messages are lost, delayed, duplicated and
 // reordered. Nodes freeze, or crash and lose their unsynced writes. Clocks jump by up to an hour,
 // the network is partitioned, the membership changes, and administrators halt and resume the
-// ledger. An adversarial scheduler strikes at the worst moments, when a node has just formed a
-// certificate, voted, signed a new-term message or committed. In the second phase all faults have
-// ended, except for the adversary, and the cluster must make progress.
+// ledger. An adversarial scheduler strikes at the worst moments: when a node has just entered a
+// term, begun to lead, accepted, formed a certificate or committed. In the second phase all faults
+// have ended, except for the adversary, and the cluster must make progress.
 //
 // In about a fifth of the runs, the logs of all correct nodes are damaged too, whether the nodes
-// are running or stopped. Bits flip, sectors are zeroed or misdirected, and files are truncated.
-// One intact copy of each entry is always left. The nodes scrub their logs, the adversary lies in
-// repairs, and in the end every log must verify.
+// are running or stopped. The code calls such damage rot. Bits flip, sectors are zeroed or
+// misdirected, and files are truncated. One intact copy is left of each entry that the cluster may
+// need. The nodes scrub their logs, the adversary lies in repairs, and in the end every log must
+// verify.
 //
 // In every seventh run the quorum is lost before healing; see Disaster. Package recovery then
 // recovers the ledger from the survivors and from backups, and the run continues with the same

@@ -8,8 +8,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// fork is a chain with which one of the adversary's nodes leads a term, and the parties that see
-// it.
+// fork is a chain with which one of the adversary's nodes leads a term. It runs from the block base
+// to the block tip. shown is the set of parties to which the leader sends it.
 type fork struct {
 	term     juno.Term
 	leader   juno.NodeID
@@ -19,9 +19,9 @@ type fork struct {
 	shown    uint64
 }
 
-// certificate makes a certificate of a term at a block from the votes that were seen, with the
-// votes of the adversary's own nodes added; nil if they are not enough. It does not check whether
-// such votes count at such a block: the receivers must.
+// certificate makes a certificate of a term at a block. It uses the votes that the adversary has
+// seen, and adds votes of its own nodes. It returns nil if they are not enough. It does not check
+// whether votes of that term count at that block (F1), because the receivers must check that.
 func (a *adversary) certificate(
 	t juno.Term, at *block, kind juno.CertificateKind,
 ) *juno.QuorumCertificate {
@@ -35,6 +35,8 @@ func (a *adversary) certificate(
 	}
 	var votes []vote
 	voted := make(map[juno.NodeID]bool)
+	// Take each voter's newest vote for the block or for a later one on its chain. A commit
+	// certificate can use only prepared positions.
 	for i := len(a.votes) - 1; i >= 0; i-- {
 		c := &a.votes[i]
 		if c.Term != t || voted[c.Node] {
@@ -55,6 +57,8 @@ func (a *adversary) certificate(
 			votes = append(votes, vote{own.SignedVote, at})
 		}
 	}
+	// Take the quorum of votes that are closest to the block, and the headers up to the furthest
+	// one.
 	slices.SortStableFunc(votes, func(x, y vote) int {
 		return cmp.Compare(x.at.pos.Index, y.at.pos.Index)
 	})
@@ -74,7 +78,8 @@ func (a *adversary) certificate(
 	return c
 }
 
-// vote makes a vote of one of the adversary's nodes; ok is false if it has no key in the epoch.
+// vote makes a vote of one of the adversary's nodes. accepted and prepared may be nil. The second
+// result is false if the node has no key in the epoch.
 func (a *adversary) vote(id juno.NodeID, t juno.Term, accepted, prepared *block,
 ) (*consensus.Vote, bool) {
 	s, ok := a.signer(id, t.Epoch())
@@ -93,8 +98,9 @@ func (a *adversary) vote(id juno.NodeID, t juno.Term, accepted, prepared *block,
 	return v, true
 }
 
-// lie makes a new-term message of one of the adversary's nodes with some certificate: a stale one,
-// one that claims less than it could, or none.
+// lie makes a new-term message of one of the adversary's nodes for the term t. The message names a
+// stale certificate, a lower one than the node could show, or only the base of the epoch. lie
+// returns nil if the node has no key in the epoch.
 func (a *adversary) lie(id juno.NodeID, t juno.Term) *consensus.NewTerm {
 	config := a.w.oracle.config(t)
 	s, ok := a.signer(id, t.Epoch())
@@ -122,7 +128,8 @@ func (a *adversary) lie(id juno.NodeID, t juno.Term) *consensus.NewTerm {
 	return r
 }
 
-// underclaim makes a certificate of some term before t at a block below what was voted for.
+// underclaim makes a prepare certificate of some term before t, for a block up to three entries
+// below one that was voted for. It returns nil if it cannot.
 func (a *adversary) underclaim(t juno.Term) *juno.QuorumCertificate {
 	c, ok := pick(a.rng, a.votes)
 	if !ok || c.Term >= t || c.Accepted == nil {
@@ -146,9 +153,9 @@ func (w *World) baseRank(epoch uint32) juno.Rank {
 	return juno.Rank{Term: base.entry.Term, Index: base.pos.Index}
 }
 
-// elect makes an election certificate of term t from the new-term messages that were seen and lies
-// of its own, in any of the ways that a quorum allows, and returns it with the block where the term
-// begins.
+// elect makes an election certificate of term t, and returns it with the block where the term
+// begins. It chooses a random quorum from the new-term messages that were seen and from lies of its
+// own, so different calls may give different bases. It returns nil if there is no quorum yet.
 func (a *adversary) elect(t juno.Term) (*consensus.ElectionCertificate, *block) {
 	config := a.w.oracle.config(t)
 	if config == nil || t.Round() == 0 {
@@ -192,8 +199,9 @@ func (a *adversary) elect(t juno.Term) (*consensus.ElectionCertificate, *block) 
 	return e, a.w.oracle.tree.at(top.Pos)
 }
 
-// extend makes entries after a block: the start of the term if there is none yet, and commands of
-// clients, or of its own.
+// extend returns entries that continue a fork, and does not change the fork. They begin with the
+// term-start entry if the fork has none yet. n requests follow, each of which is a client's request
+// or a command of the adversary's own client.
 func (a *adversary) extend(f *fork, n int) []juno.Entry {
 	last := f.tip
 	clock := a.w.clock()
@@ -237,7 +245,8 @@ func (a *adversary) command() []byte {
 	return c.Payload()
 }
 
-// show signs entries that follow the fork and sends them to the parties that may see it.
+// show signs an append with entries that follow the fork's tip, sends it to the parties in to, and
+// advances the tip.
 func (a *adversary) show(f *fork, entries []juno.Entry, to []juno.NodeID) {
 	s, ok := a.signer(f.leader, f.term.Epoch())
 	if !ok {

@@ -8,7 +8,7 @@ package sim
 // term and the one after.
 const freezeMax = 3 * second
 
-// freeze stops a process for a while.
+// freeze stops a correct process for a while. It does nothing after the healing.
 func (w *World) freeze(n *node) {
 	if n.party.byzantine || n.frozen || !n.up || w.healed {
 		return
@@ -25,7 +25,8 @@ func (w *World) freeze(n *node) {
 	n.frozen = true
 }
 
-// thaw goes on where freeze stopped: with the inbox, and then with everything else.
+// thaw resumes a frozen process. The process first handles its inbox, and then its other postponed
+// events.
 func (n *node) thaw() {
 	n.w.note(n, "thaw", "with %d messages", len(n.inbox))
 	inbox, held, life := n.inbox, n.postponed, n.life
@@ -43,7 +44,7 @@ func (n *node) thaw() {
 	}
 }
 
-// awake runs a function of the process, once it is not frozen.
+// awake runs a function of the process now or, if the process is frozen, when it thaws.
 func (n *node) awake(run func()) {
 	if n.frozen {
 		n.postponed = append(n.postponed, run)

@@ -8,7 +8,8 @@ import (
 )
 
 // This file is the adversary of a successor. It has everything that the predecessor's nodes ever
-// certified, and all their keys, and answers nodes that fetch the inherited history (D1).
+// certified, and all their keys. With those it misleads the nodes that fetch the inherited history,
+// which must accept only the chain that the recovery has chosen (D1).
 
 // inherit gives the adversary the messages of the predecessor to replay, and its permanent halt.
 func (a *adversary) inherit(old *World, halt *juno.ModeChange) {
@@ -18,13 +19,15 @@ func (a *adversary) inherit(old *World, halt *juno.ModeChange) {
 	old.archived = len(a.w.archive.proofs)
 }
 
-// mislead answers a request of a node in an inherited epoch.
+// mislead answers a sync request that a node in an inherited epoch has sent to the adversary's node
+// id. The reply has true or false links, a history or a state that the recovery may have dropped,
+// or one that the adversary forges with the old keys.
 func (a *adversary) mislead(id juno.NodeID, q *consensus.SyncRequest) {
 	reply := &consensus.SyncReply{Node: id, Nonce: q.Nonce}
 	from := a.w.oracle.tree.at(q.Commit)
 	switch draw := a.rng.IntN(6); {
 	case from == nil || draw == 0:
-		a.impersonate(id, q) // its core answers, if it has one
+		a.impersonate(id, q) // no forged reply; the node's core answers, if it has one
 		return
 	case q.Want != nil:
 		reply.Links = a.links(q)
@@ -42,8 +45,8 @@ func (a *adversary) mislead(id juno.NodeID, q *consensus.SyncRequest) {
 	a.launch(newPacket(id, reply), []juno.NodeID{q.Node})
 }
 
-// impersonate says with an old key that a voter of the node's epoch has left, whose number a
-// correct node may have now.
+// impersonate uses an old key to announce that a voter of the requester's epoch has left. A correct
+// node of the successor may have the same id, and must not be reported for that.
 func (a *adversary) impersonate(id juno.NodeID, q *consensus.SyncRequest) {
 	m, _ := pick(a.rng, a.w.oracle.config(q.Term).Voters)
 	l := &consensus.Leave{Node: m.ID, Epoch: q.Term.Epoch(), Reason: consensus.LeaveState}
@@ -51,7 +54,8 @@ func (a *adversary) impersonate(id juno.NodeID, q *consensus.SyncRequest) {
 	a.launch(newPacket(id, l), a.some())
 }
 
-// links returns the true links, or the links of any chain that was ever certified.
+// links returns the links that a request asks for. Sometimes it returns those of another chain that
+// was once certified instead.
 func (a *adversary) links(q *consensus.SyncRequest) *consensus.Links {
 	last := a.w.oracle.tree.at(*q.Want)
 	if c, ok := pick(a.rng, a.w.archive.proofs); ok && a.rng.IntN(3) == 0 {
@@ -65,8 +69,8 @@ func (a *adversary) links(q *consensus.SyncRequest) *consensus.Links {
 	return l
 }
 
-// serveArchived answers with a chain that was committed: if there is one, one that the recovery has
-// dropped.
+// serveArchived fills a reply with a once committed chain that continues the block from. It prefers
+// a chain that the recovery has dropped.
 func (a *adversary) serveArchived(reply *consensus.SyncReply, from *block) {
 	for _, c := range a.w.archive.proofs {
 		b := a.w.oracle.tree.at(c.Pos)
@@ -81,7 +85,8 @@ func (a *adversary) serveArchived(reply *consensus.SyncReply, from *block) {
 }
 
 // offerArchived offers a state that was certified, whether the recovery kept it or not, with the
-// true ends of the epochs.
+// true ends of the epochs. epoch is the requester's. It returns nil if the drawn checkpoint is
+// before that epoch, or not inherited.
 func (a *adversary) offerArchived(epoch uint32) *consensus.SnapshotOffer {
 	k, ok := pick(a.rng, a.w.archive.checkpoints)
 	ends := a.w.genesis.Epochs(nil)
@@ -97,10 +102,12 @@ func (a *adversary) offerArchived(epoch uint32) *consensus.SnapshotOffer {
 	return o
 }
 
-// offerForged offers a true state at a position that was made up, in the node's epoch or in one
-// that was made up too.
+// offerForged offers a true state at a forged position. It forges a chain from the block from up to
+// the index of a real checkpoint, and signs it with the old keys. The chain may begin with a forged
+// end of the requester's epoch.
 func (a *adversary) offerForged(from *block, t juno.Term) *consensus.SnapshotOffer {
 	known, ok := pick(a.rng, a.w.archive.checkpoints)
+	// Leave space for a forged end of the epoch, and for entries after it.
 	if !ok || known.Index <= from.pos.Index+2 {
 		return nil
 	}
@@ -125,14 +132,16 @@ func (a *adversary) offerForged(from *block, t juno.Term) *consensus.SnapshotOff
 		o.Checkpoint.Votes = append(o.Checkpoint.Votes, v)
 	}
 	o.Proof = a.certifyAs(config, last, t)
+	// Store the state under the forged position, so that the adversary can serve it; see offered.
 	state := *a.w.archive.states[known.Hash]
 	state.pos = last.pos
 	a.w.archive.states[last.pos.Hash] = &state
 	return o
 }
 
-// forgeAfter makes a valid entry after a block, which no leader made; with ends a change to the
-// same members, which the administrators have approved.
+// forgeAfter makes a valid entry after a block, although no leader has proposed it. It is a noop.
+// If ends is set it is a config entry instead, which keeps the members and is approved by the
+// administrators.
 func (a *adversary) forgeAfter(b *block, t juno.Term, ends bool) *block {
 	e := juno.Entry{
 		Index: b.pos.Index + 1, Term: max(t, b.entry.Term), Time: b.entry.Time + 1,
@@ -155,6 +164,7 @@ func (a *adversary) certifyForged(b *block, t juno.Term) *juno.QuorumCertificate
 	return a.certifyAs(a.w.oracle.config(t), b, t)
 }
 
+// certifyAs makes a commit certificate for a block with the keys of all voters of c.
 func (a *adversary) certifyAs(c *juno.EpochConfig, b *block, t juno.Term) *juno.QuorumCertificate {
 	cert := &juno.QuorumCertificate{
 		Term: t, Pos: b.pos, Kind: juno.Commit, Detached: true, PrevHash: b.parent.pos.Hash,

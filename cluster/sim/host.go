@@ -8,7 +8,8 @@ import (
 // This file does for a core what package cluster does, but without goroutines. It writes, syncs,
 // sends and executes in the order that consensus.Ready demands.
 
-// advance carries out the Readies of the core after an input.
+// advance carries out the Readies of the core after an input. It does nothing while n.advancing is
+// set, which means that a caller further up will take the Readies.
 func (n *node) advance() {
 	if n.advancing {
 		return
@@ -32,7 +33,8 @@ func (n *node) advance() {
 	}
 }
 
-// handle carries out the part of a Ready that needs no sync, and keeps the rest.
+// handle carries out the part of a Ready that needs no sync, and keeps the Ready in n.pending for
+// the rest.
 func (n *node) handle(rd *consensus.Ready) {
 	n.w.rate(n, rd)
 	if rd.Truncate != nil && *rd.Truncate < n.executed && !n.party.byzantine {
@@ -61,7 +63,7 @@ func (n *node) handle(rd *consensus.Ready) {
 	n.release()
 }
 
-// life is an incarnation of a node.
+// life is a value of node.life. A function that is given one stops if the node has crashed since.
 type life int
 
 // before returns the position that the entries of a Ready follow.
@@ -83,12 +85,13 @@ func (n *node) enter(config *juno.EpochConfig) {
 	if n.party.byzantine {
 		return
 	}
+	// The oracle must first learn of the commit that has ended the previous epoch.
 	st := n.core.Status()
 	n.w.oracle.committed(n.id, n.w.oracle.must(n.id, st.Committed, "committed"))
 	n.w.oracle.entered(n.id, config, st.Committed)
 }
 
-// handleRest carries out the other parts of a Ready.
+// handleRest carries out the parts of a Ready that are neither writes, messages nor commits.
 func (n *node) handleRest(rd *consensus.Ready) {
 	if rd.Forward != 0 {
 		n.forward(rd.Forward)
@@ -110,7 +113,8 @@ func (n *node) handleRest(rd *consensus.Ready) {
 	}
 }
 
-// startSync begins to make written groups durable, if messages wait for them.
+// startSync begins to make the written groups durable, if a pending Ready asks for a sync and none
+// is running. A group is the data of one write. The sync covers only the groups that exist now.
 func (n *node) startSync() {
 	wanted := false
 	for i := range n.pending {
@@ -152,7 +156,8 @@ func (n *node) persisted(upTo uint64) {
 }
 
 // release sends the After messages of the Readies that need no sync and follow no Ready that does.
-// A Ready that has written something stays pending until the next sync.
+// A Ready that has written something stays pending until the next sync, when n.durable must learn
+// of it.
 func (n *node) release() {
 	at := life(n.life)
 	for i := 0; i < len(n.pending) && !n.pending[i].Sync; i++ {
@@ -176,7 +181,8 @@ func writes(rd *consensus.Ready) bool {
 	return rd.Truncate != nil || rd.Reset != nil || len(rd.Append) > 0 || len(rd.Records) > 0
 }
 
-// send signs and sends messages, and passes the core's own back to it.
+// send signs and sends messages, and passes the core's own back to it. It stops if the node's life
+// is no longer at.
 func (n *node) send(all []consensus.Out, at life) {
 	for i := range all {
 		if !n.up || life(n.life) != at {
@@ -210,7 +216,8 @@ func (n *node) commit(c *consensus.Committed) {
 	n.pool.done(c.Entries)
 }
 
-// execute applies entries, answers clients, and tells the core of checkpoints.
+// execute applies the entries that are not executed yet, and takes their checkpoints. If fresh is
+// set it also answers the clients. A start, which replays the log, does not set it.
 func (n *node) execute(entries []juno.Entry, fresh bool) {
 	for i := range entries {
 		e := &entries[i]
@@ -222,6 +229,7 @@ func (n *node) execute(entries []juno.Entry, fresh bool) {
 		result := n.app.apply(e)
 		n.executed = e.Index
 		switch {
+		// A node that the plan has corrupted computes wrong results from the index n.corrupt on.
 		case n.corrupt > 0 && e.Index >= n.corrupt:
 			result.Value += "wrong"
 		case !n.party.byzantine:
@@ -256,7 +264,9 @@ func (n *node) checkpoint(at juno.Index) {
 	}
 	if n.corrupt > 0 && at >= n.corrupt {
 		s.root[0] ^= 1
-		// A node that is late may not get the checkpoints of a quorum before the next one.
+		// Note the first wrong checkpoint after the healing, at which oracle.damaged expects a
+		// quarantine. Skip one that a quorum has already signed, because this node may have missed
+		// those signatures.
 		if _, late := n.w.oracle.roots[at]; n.w.healed && n.wrongAt == 0 && !late {
 			n.wrongAt, n.wrongSince = at, n.w.now
 		}
@@ -264,7 +274,8 @@ func (n *node) checkpoint(at juno.Index) {
 	n.core.Executed(at, s.root)
 }
 
-// compact drops the log below the checkpoint before a certified one.
+// compact handles a newly certified checkpoint. It drops the log up to the previous certified
+// checkpoint, if the node has a snapshot from which it can start there (Y4).
 func (n *node) compact(k *juno.CheckpointCertificate) {
 	if !n.party.byzantine {
 		n.w.oracle.certified(k)
@@ -297,7 +308,8 @@ func (n *node) forward(leader juno.NodeID) {
 	}
 }
 
-// admit accepts a request, or answers it if it was executed.
+// admit adds a request to the pool. If the request is in the log already, admit only repeats its
+// result. A node whose start waits for a repair takes no requests.
 func (n *node) admit(r *request) {
 	if n.repairing || n.w.replay(n, r) {
 		return

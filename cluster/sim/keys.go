@@ -10,7 +10,7 @@ import (
 	"juno/cluster/consensus"
 )
 
-// secretKey is a secret key with its holder.
+// secretKey is a key pair of a node, a client or an administrator.
 type secretKey struct {
 	private juno.PrivateKey
 	public  juno.PublicKey
@@ -24,13 +24,15 @@ var rings = struct {
 	made map[[2]uint32]*secretKey
 }{made: make(map[[2]uint32]*secretKey)}
 
-// The holders of keys that are not nodes.
+// A holder is the number from which the keys of one owner are derived. A node's holder is its id.
+// The administrators and the clients are numbered from these constants on.
 const (
 	holderAdmin  = 1 << 16
 	holderClient = 1 << 17
 )
 
-// secretKeyOf returns the key of a holder's generation, always the same one.
+// secretKeyOf returns a holder's key. generation tells its successive keys apart. Equal arguments
+// always give the same key.
 func secretKeyOf(holder, generation uint32) *secretKey {
 	rings.Lock()
 	defer rings.Unlock()
@@ -50,7 +52,8 @@ func secretKeyOf(holder, generation uint32) *secretKey {
 	return s
 }
 
-// nodeKeyOf returns a node's key from an epoch on, in the ledger after so many recoveries.
+// nodeKeyOf returns the key that a node gets at an epoch. recoveries is the number of recoveries
+// that the ledger has had, since a successor's nodes have new keys.
 func nodeKeyOf(id juno.NodeID, recoveries int, epoch uint32) *secretKey {
 	return secretKeyOf(uint32(id), uint32(recoveries)<<16|epoch)
 }
@@ -83,12 +86,15 @@ type keyBook struct {
 	cluster juno.ClusterID
 	real    bool
 	byID    map[juno.KeyID]*secretKey
-	// checked caches real signatures that are good: the same one is verified by every node.
+	// checked caches whether real signatures are valid, because every node verifies the same ones.
 	checked map[uint64]bool
-	// before is the book of the predecessor, whose epochs end before founded; nil if there is none.
+	// before is the book of the predecessor, or nil. founded is the first epoch that is not
+	// inherited from it.
 	before  *keyBook
 	founded uint32
-	salt    uint64 // of the fast signatures, in place of the identity
+	// salt makes the fast signatures of a successor differ from its predecessor's, as the ledger's
+	// identity does for real signatures.
+	salt uint64
 }
 
 // of returns the book of a successor.
@@ -107,8 +113,8 @@ func (k *keyBook) in(epoch uint32) *keyBook {
 	return k
 }
 
-// notarize returns a certificate with real signatures in place of good fast ones, for package
-// verify.
+// notarize returns a copy of a certificate in which each valid fast signature is replaced by a real
+// one, because package verify knows only those.
 func (k *keyBook) notarize(c *juno.QuorumCertificate) *juno.QuorumCertificate {
 	k = k.in(c.Term.Epoch())
 	signed := *c
@@ -150,6 +156,8 @@ func (s signer) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 	return s.seal.id, fastSignature(s.seal.secret+s.book.salt, kind, body)
 }
 
+// fastSignature returns a keyed hash of a statement. It fills the first 16 bytes of the signature,
+// and leaves the rest zero.
 func fastSignature(secret uint64, kind juno.Kind, body []byte) (sig juno.Signature) {
 	h := mixBytes(mix(secret, uint64(kind)), body)
 	binary.LittleEndian.PutUint64(sig[:], h)
@@ -157,13 +165,15 @@ func fastSignature(secret uint64, kind juno.Kind, body []byte) (sig juno.Signatu
 	return sig
 }
 
-// good reports whether an envelope was signed with a key.
+// good reports whether an envelope was signed with a key. admin says that the key is an
+// administrator's.
 func (k *keyBook) good(public juno.PublicKey, e *juno.Envelope, admin bool) bool {
 	s := k.byID[e.Key]
 	if s == nil || s.public != public {
 		return false
 	}
-	// Administrators sign through package juno, which has no fast signatures; see also notarize.
+	// Administrators sign through package juno, which has no fast signatures. A node's signature
+	// may be a real one too, after notarize. The zero bytes from 16 on mark a fast one.
 	if !k.real && !admin && binary.LittleEndian.Uint64(e.Signature[16:]) == 0 {
 		return e.Signature == fastSignature(s.secret+k.salt, e.Kind, e.Body)
 	}
@@ -176,8 +186,8 @@ func (k *keyBook) good(public juno.PublicKey, e *juno.Envelope, admin bool) bool
 	return k.checked[h]
 }
 
-// verifier holds the keys that a node knows: a consensus.Verifier with the meaning of
-// consensus.Keys.
+// verifier holds the memberships that a node knows. It is a consensus.Verifier that behaves like
+// consensus.Keys, but also accepts fast signatures.
 type verifier struct {
 	book    *keyBook
 	configs []*juno.EpochConfig // by epoch, from 0 on
@@ -201,6 +211,7 @@ func (v *verifier) Verify(all []consensus.Statement) error {
 }
 
 func (v *verifier) verify(s *consensus.Statement) error {
+	// The statement may use a key of any epoch that is not inherited.
 	if s.Anywhere {
 		for i := len(v.configs) - 1; i >= int(v.book.founded); i-- {
 			if v.signedUnder(v.configs[i], s) {
@@ -223,6 +234,8 @@ func (v *verifier) verify(s *consensus.Statement) error {
 	return nil
 }
 
+// signedUnder reports whether a statement was signed with the key that a membership gives its node.
+// Node 0 stands for any administrator.
 func (v *verifier) signedUnder(config *juno.EpochConfig, s *consensus.Statement) bool {
 	book := v.book.in(config.Epoch)
 	if s.Node != 0 {

@@ -12,7 +12,9 @@ import (
 // contradict each other. It counts every vote that any correct node has ever signed, sent or not,
 // and assumes any vote of the adversary's nodes.
 
-// termVotes is what correct nodes signed in one term.
+// termVotes sums up the votes and new-term messages that correct nodes have signed in one term. A
+// certificate can exist once enough correct voters have voted that the adversary can complete the
+// quorum; see oracle.enough.
 type termVotes struct {
 	// lowest and prepared are the lowest and the highest block for which a prepare certificate can
 	// exist. final is the highest block for which a commit certificate can exist.
@@ -20,13 +22,14 @@ type termVotes struct {
 	newTerms                []highClaim
 }
 
-// highClaim is the highest certificate in a correct node's new-term message.
+// highClaim is the HighQC that a correct node's new-term message names: its rank and its block.
 type highClaim struct {
 	node juno.NodeID
 	rank juno.Rank
 	at   *block
 }
 
+// votesIn returns the votes of a term, and creates them if necessary.
 func (o *oracle) votesIn(t juno.Term) *termVotes {
 	if r := o.termVotes[t]; r != nil {
 		return r
@@ -37,7 +40,9 @@ func (o *oracle) votesIn(t juno.Term) *termVotes {
 	return o.termVotes[t]
 }
 
-// count records that a voter accepted, or prepared, b in term t, and with it the blocks before b.
+// count records that a voter has accepted the block b in term t, and with it the blocks before b.
+// If prepared is set, the voter has prepared them too. count then checks the certificates that have
+// just become possible.
 func (o *oracle) count(id juno.NodeID, t juno.Term, b *block, prepared bool) {
 	config := o.config(t)
 	if config == nil {
@@ -49,6 +54,8 @@ func (o *oracle) count(id juno.NodeID, t juno.Term, b *block, prepared bool) {
 	enough, bit := o.enough(config), uint64(1)<<(id-1)
 	var newlyPrepared, newlyFinal []*block // from the highest down
 	for at := b; at.parent != nil; at = at.parent {
+		// Votes of a term count only at its own entries, and at the config entry that ends its
+		// epoch (F1). o.loose lifts that rule for a mutant that breaks it.
 		if at.entry.Term != t && !at.endsEpoch(t) && !o.loose {
 			break // votes of t do not count here, nor below
 		}
@@ -68,7 +75,7 @@ func (o *oracle) count(id juno.NodeID, t juno.Term, b *block, prepared bool) {
 			newlyFinal = append(newlyFinal, at)
 		}
 		if at.entry.Term != t && !o.loose {
-			break // the seal stands alone
+			break // a vote for the end of the epoch counts at no block below it
 		}
 	}
 	if n := len(newlyPrepared); n > 0 {
@@ -79,9 +86,9 @@ func (o *oracle) count(id juno.NodeID, t juno.Term, b *block, prepared bool) {
 	}
 }
 
-// prepareCertificates checks the blocks from low to high, of which prepare certificates of term t
-// can exist from now on: they are on one chain with all others of t, and they hold everything
-// that any older term may have committed.
+// prepareCertificates is called when prepare certificates of term t become possible for the blocks
+// from low to high. It checks that those blocks are on one chain with all others that t can
+// prepare. They must also hold everything that any older term may have committed.
 func (o *oracle) prepareCertificates(t juno.Term, low, high *block) {
 	r := o.votesIn(t)
 	if r.prepared != nil && !high.holds(r.prepared) && !r.prepared.holds(high) {
@@ -99,7 +106,8 @@ func (o *oracle) prepareCertificates(t juno.Term, low, high *block) {
 	}
 }
 
-// finalBefore returns the highest block that a term before t can have committed.
+// finalBefore returns the newest term before t that can have committed anything, and the highest
+// such block. The block is nil if there is no such term.
 func (o *oracle) finalBefore(t juno.Term) (juno.Term, *block) {
 	for i := len(o.terms) - 1; i >= 0; i-- {
 		if older := o.terms[i]; older < t && o.termVotes[older].final != nil {
@@ -109,7 +117,8 @@ func (o *oracle) finalBefore(t juno.Term) (juno.Term, *block) {
 	return 0, nil
 }
 
-// commitCertificates checks that later terms hold what term t can have committed.
+// commitCertificates is called when a commit certificate of term t becomes possible for the block
+// high. It checks that t can commit only one chain, and that every later term holds that block.
 func (o *oracle) commitCertificates(t juno.Term, high *block) {
 	r := o.votesIn(t)
 	if r.final != nil && !high.holds(r.final) && !r.final.holds(high) {
@@ -141,9 +150,9 @@ func (o *oracle) newTermSigned(id juno.NodeID, m *consensus.NewTerm) {
 	}
 }
 
-// electable checks that no leader of term t, however it chooses among the new-term messages, and
-// whatever messages the adversary adds, gets an election that drops what an older term may have
-// committed.
+// electable checks that every possible election of term t holds the blocks that older terms may
+// have committed. The leader may choose any quorum of new-term messages, and the adversary may add
+// its own.
 func (o *oracle) electable(t juno.Term) {
 	older, final := o.finalBefore(t)
 	config := o.config(t)
@@ -151,6 +160,7 @@ func (o *oracle) electable(t juno.Term) {
 		return
 	}
 	r := o.termVotes[t]
+	// Try each message as the highest of the election, whose block then becomes the base.
 	for _, top := range r.newTerms {
 		if top.at.holds(final) {
 			continue

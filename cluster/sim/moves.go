@@ -15,7 +15,8 @@ type move struct {
 }
 
 // moves are the moves of the adversary besides the styles of its nodes, each with a name that plans
-// show. "echo" and "usurp" also happen in answer to messages of correct nodes.
+// show. "echo" and "usurp" also happen in answer to messages of correct nodes. Most moves use a
+// fork, which is a chain with which one of the adversary's nodes leads a term; see forge.go.
 var moves = []move{
 	{"echo", 40 * millisecond, (*adversary).echo},
 	{"usurp", 60 * millisecond, (*adversary).usurpAgain},
@@ -37,10 +38,11 @@ var moves = []move{
 	{confess, 5 * millisecond, (*adversary).confess},
 }
 
-// confess is drawn separately, after everything else, so that it does not change the rest of the
-// plan of a seed.
+// confess is the name of a move that is drawn separately, after the others, so that it does not
+// change the rest of the plan of a seed.
 const confess = "confess"
 
+// moveNames returns the names of the moves that plans draw from, which are all but confess.
 func moveNames() []string {
 	var all []string
 	for _, m := range moves {
@@ -54,20 +56,23 @@ func moveNames() []string {
 // makes reports whether a move is part of the plan.
 func (a *adversary) makes(name string) bool { return slices.Contains(a.w.plan.Moves, name) }
 
-// react answers the vote of a correct node at once, in one of the ways of echo.
+// react sometimes echoes the vote of a correct node at once, if the plan has that move.
 func (a *adversary) react(v *consensus.Vote) {
 	if a.makes("echo") && a.rng.IntN(3) == 0 {
 		a.echoOf(&v.SignedVote)
 	}
 }
 
-// echo votes for what some correct node voted for: for every fork, to all nodes or to one.
+// echo supports a random recent vote of a correct node. Over time the adversary thus votes for
+// every chain that any correct node votes for.
 func (a *adversary) echo() {
 	if c, ok := pick(a.rng, a.votes); ok {
 		a.echoOf(&c)
 	}
 }
 
+// echoOf has all the adversary's nodes accept, and usually prepare, the position that a vote
+// accepts. It sends their votes to some of the parties.
 func (a *adversary) echoOf(c *juno.SignedVote) {
 	if c.Accepted == nil {
 		return
@@ -85,14 +90,16 @@ func (a *adversary) echoOf(c *juno.SignedVote) {
 	}
 }
 
-// usurp leads a term, in two or three ways at once, when the new-term messages for it arrive.
+// usurp begins another fork when a correct node sends a new-term message to one of the adversary's
+// nodes. The term is thus led in several ways at once.
 func (a *adversary) usurp(r *consensus.NewTerm) {
 	if a.makes("usurp") && a.w.isByzantine(r.Candidate) {
 		a.usurpTerm(r.Term)
 	}
 }
 
-// usurpAgain tries the newest terms that one of the adversary's nodes may lead.
+// usurpAgain tries to begin a fork in each of the three newest terms of the epoch. It uses round 0
+// only while that is the newest term.
 func (a *adversary) usurpAgain() {
 	for t := a.newest; t+3 > a.newest && t.Round() > 0; t-- {
 		a.usurpTerm(t)
@@ -105,6 +112,8 @@ func (a *adversary) usurpAgain() {
 // forksMax bounds the chains that one term is led with.
 const forksMax = 3
 
+// usurpTerm begins a fork in term t, if one of the adversary's nodes is its leader and can be
+// elected. It shows the fork to a random set of parties.
 func (a *adversary) usurpTerm(t juno.Term) {
 	config := a.w.oracle.config(t)
 	if config == nil || !a.w.isByzantine(config.Leader(t)) {
@@ -135,7 +144,7 @@ func (a *adversary) usurpTerm(t juno.Term) {
 	a.support(f)
 }
 
-// goOn lengthens one of the forks.
+// goOn lengthens one of the forks, and sometimes shows it to more parties.
 func (a *adversary) goOn() {
 	f, ok := pick(a.rng, a.forks)
 	if !ok {
@@ -188,7 +197,8 @@ func (a *adversary) termChangeLeap() {
 		a.some())
 }
 
-// invalid shows entries that no validator may accept, as the leader of a fork.
+// invalid shows entries that no correct node may accept, as the leader of a fork. One entry gets a
+// wrong term, time, type or payload, or is repeated.
 func (a *adversary) invalid() {
 	f, ok := pick(a.rng, a.forks)
 	if !ok {
@@ -201,6 +211,7 @@ func (a *adversary) invalid() {
 	case 0:
 		e.Term--
 	case 1:
+		// This time is before the previous entry's.
 		e.Time = 1
 	case 2:
 		e.Type = juno.EntryConfig
@@ -211,6 +222,7 @@ func (a *adversary) invalid() {
 			e.Type, e.Payload = old.entry.Type, old.entry.Payload
 		}
 	case 5:
+		// This time is decades ahead of every clock.
 		e.Time += 1 << 40
 	case 6:
 		entries = append(entries[:1], entries...)
@@ -240,7 +252,8 @@ func (a *adversary) beginElsewhere(f *fork) {
 	a.support(own)
 }
 
-// afterConfig tries to go on after the end of an epoch.
+// afterConfig tries to continue a fork after the end of its epoch. In half of the cases it first
+// appends the administrators' newest config entry itself.
 func (a *adversary) afterConfig() {
 	change := a.w.admin.change
 	f, ok := pick(a.rng, a.forks)
@@ -350,7 +363,8 @@ func (a *adversary) confess() {
 	a.launch(newPacket(id, e), a.some())
 }
 
-// leave sends a leave message for no reason, and stays.
+// leave announces without any reason that one of the adversary's nodes stops voting. The node then
+// carries on.
 func (a *adversary) leave() {
 	id := a.one()
 	tip := a.w.oracle.golden[len(a.w.oracle.golden)-1].pos
@@ -370,7 +384,8 @@ func (a *adversary) repeatRequest() {
 	}
 }
 
-// proofLie sends a certificate that was not requested, under-claimed or of the wrong kind.
+// proofLie sends a certificate as an unrequested proof of a commit. It may really be a prepare
+// certificate, perhaps with its kind changed, and may be lower than the votes in it.
 func (a *adversary) proofLie() {
 	c, ok := pick(a.rng, a.certs)
 	if a.rng.IntN(2) == 0 {

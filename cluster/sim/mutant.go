@@ -29,8 +29,8 @@ func newCore(m Mutant, cfg consensus.Config, st *consensus.Stored, ports consens
 	return consensus.NewMutant(m.Mutant, cfg, st, ports, now)
 }
 
-// harmfulMutants returns the mutants that the adversary's nodes may run. The mutants after
-// consensus.MutantStay harm only the node that breaks the rule.
+// harmfulMutants returns the mutants that the adversary's nodes may run, which are those up to and
+// including consensus.MutantStay. The later ones mostly harm only the node that breaks the rule.
 func harmfulMutants() []Mutant {
 	all := consensus.Mutants()[:consensus.MutantStay]
 	harmful := make([]Mutant, len(all))
@@ -40,11 +40,14 @@ func harmfulMutants() []Mutant {
 	return harmful
 }
 
-// breaksTermMatch reports whether votes count at entries of older terms.
+// breaksTermMatch reports whether votes count at entries of older terms. With this method and the
+// next two, the oracle adapts its checks to the rule that the plan's mutant breaks.
 func (m Mutant) breaksTermMatch() bool {
 	return m.Mutant == consensus.MutantNoTermMatch || m.Mutant == consensus.MutantAnyTerm
 }
 
+// breaksQuorum reports whether the nodes count 2f+1 votes as a quorum.
 func (m Mutant) breaksQuorum() bool { return m.Mutant == consensus.MutantNaiveQuorum }
 
+// votesAfterLeaving reports whether the nodes keep voting in a term that they have left.
 func (m Mutant) votesAfterLeaving() bool { return m.Mutant == consensus.MutantVoteAfterLeave }

@@ -28,6 +28,7 @@ func parseMutant(name string) (Mutant, error) {
 		name, "go run ./internal/test/mutate test")
 }
 
+// newCore makes a correct core.
 func newCore(_ Mutant, cfg consensus.Config, st *consensus.Stored, ports consensus.Ports,
 	now juno.Millis,
 ) (*consensus.Core, error) {
@@ -38,6 +39,7 @@ func newCore(_ Mutant, cfg consensus.Config, st *consensus.Stored, ports consens
 // all rules of the core, and do harm only in other ways.
 func harmfulMutants() []Mutant { return []Mutant{NoMutant} }
 
+// breaksTermMatch and the next two methods let the oracle adapt to a mutant; see mutant.go.
 func (Mutant) breaksTermMatch() bool { return false }
 
 func (Mutant) breaksQuorum() bool { return false }

@@ -42,6 +42,7 @@ func (w *World) unleash() {
 	w.every(f.FreezeEvery, func() { w.freeze(w.randomNode()) })
 	w.every(f.HaltEvery, w.toggleHalt)
 	w.every(f.LeapEvery, w.leapClocks)
+	// The late node has just started with the others, so stop it before it does anything.
 	if f.Late > 0 {
 		n := w.honest[w.rng.IntN(len(w.honest))]
 		n.crash(false)
@@ -50,6 +51,7 @@ func (w *World) unleash() {
 	w.unleashRot()
 	if f.LoseDisk {
 		w.queue.plan(w.now+between(w.rng, 0, w.plan.Chaos), func() {
+			// In a run with rot, the doomed node loses only the end of its log; see loseDisk.
 			w.loseDisk(cmp.Or(w.doomed, w.randomNode()))
 		})
 	}
@@ -84,7 +86,8 @@ func (w *World) crashLater(n *node) {
 	w.startLater(n, down)
 }
 
-// startLater starts a process that is down after a while, unless that happens before.
+// startLater schedules the start of a process that is down. The start is skipped if something else
+// has started the process meanwhile.
 func (w *World) startLater(n *node, after Micros) {
 	life := n.life
 	w.queue.plan(w.now+after, func() {
@@ -94,12 +97,16 @@ func (w *World) startLater(n *node, after Micros) {
 	})
 }
 
-// loseDisk takes everything from a correct node. It may never vote again under its key, because it
-// does not know its promises.
+// loseDisk takes everything from a correct node. The node may never vote again under its key,
+// because it does not know its promises. The node World.doomed loses only the end of its log, with
+// the same consequence (X5).
 func (w *World) loseDisk(n *node) {
+	// Spare the seeded node on which a successor relies. Also spare a node that has passed on the
+	// permanent halt, which it would forget.
 	if n.party.byzantine || w.healed || n == w.keeper || n.spread {
 		return
 	}
+	// Mark the node as faulty first, so that bearableNow counts it.
 	n.observe = true
 	n.lostIn = uint32(len(w.oracle.configs) - 1)
 	if n.lostKey = w.publicOf(n); !w.bearableNow() {
@@ -112,6 +119,7 @@ func (w *World) loseDisk(n *node) {
 		n.start()
 		return
 	}
+	// The disk is no longer needed, so use it to check that the log detects a flipped bit.
 	n.disk.damage(w)
 	w.count(DisksLost)
 	w.note(n, "lost", "its disk")
@@ -120,8 +128,8 @@ func (w *World) loseDisk(n *node) {
 	n.start()
 }
 
-// regainVote lets a node vote again that lost its disk, once it has another key in an epoch that
-// began later: it promised nothing there yet. Its operator restarts it for that.
+// regainVote lets a node that has lost its disk vote again, once it has another key in an epoch
+// that began later. It has promised nothing there yet. Its operator restarts it for that.
 func (n *node) regainVote() {
 	m, votes := n.config.Voter(n.id)
 	if !n.observe || !votes || m.Public == n.lostKey || n.config.Epoch <= n.lostIn ||
@@ -163,6 +171,7 @@ func (w *World) bearableNow() bool {
 	return true
 }
 
+// publicOf returns a node's key in the newest membership.
 func (w *World) publicOf(n *node) juno.PublicKey {
 	m, _, _ := w.oracle.configs[len(w.oracle.configs)-1].Member(n.id)
 	return m.Public
@@ -173,6 +182,7 @@ func (w *World) partition() {
 	w.count(Partitions)
 	until := w.now + between(w.rng, 50*millisecond, 2*second)
 	n := len(w.parties)
+	// side is the set of parties on one side of the partition.
 	side := w.rng.Uint64()
 	switch w.rng.IntN(4) {
 	case 0: // one alone
@@ -195,7 +205,8 @@ func (w *World) partition() {
 	w.note(nil, "part", "sides %b, bridge %d, until %s", side&(1<<n-1), bridge, until)
 }
 
-// moment is an occasion for the adversarial scheduler.
+// moment describes, for the trace, what a node has just done when the adversarial scheduler
+// strikes.
 type moment string
 
 // strike may do harm to a node at a bad moment. Its last decision is on its way to the disk and not
@@ -225,7 +236,7 @@ func (w *World) strike(n *node, m moment) {
 	}
 }
 
-// isolate cuts a node off from all but a set of others.
+// isolate cuts a node off for a while, in both directions, from all parties but the set friends.
 func (w *World) isolate(id juno.NodeID, friends uint64, during Micros) {
 	for _, p := range w.parties {
 		if friends>>(p.id-1)&1 == 0 {
@@ -246,7 +257,8 @@ func (w *World) deafen(id juno.NodeID, friends uint64, during Micros) {
 	}
 }
 
-// observeStatus compares a node before and after an input: for the oracle, and for the scheduler.
+// observeStatus compares the status of a node before and after an input. The oracle checks the
+// change, and the adversarial scheduler may strike because of it.
 func (n *node) observeStatus() {
 	if !n.up || n.repairing {
 		return
@@ -291,7 +303,8 @@ func samePos(a, b *juno.Pos) bool {
 	return a == b || (a != nil && b != nil && *a == *b)
 }
 
-// toggleHalt halts the ledger, or resumes it.
+// toggleHalt halts or resumes the ledger, at random. A resume is an entry of the log. A halt is
+// either an entry too, or a message that goes to a single node, which must pass it on (H1).
 func (w *World) toggleHalt() {
 	w.admin.nonce++
 	halted := w.rng.IntN(2) == 0
@@ -312,8 +325,9 @@ func (w *World) toggleHalt() {
 }
 
 // unprotect sends a mode change that turns client protection off, which the clients need in order
-// to upgrade modules. Its number is above the number of every halt and resume, so a node that
-// mistook it for one of those would obey no later one.
+// to upgrade modules. Such a change has its own sequence of numbers, and neither halts nor resumes.
+// This one's number is above the number of every halt and resume, so a node that mistook it for one
+// of those would obey no later one.
 func (w *World) unprotect() {
 	change := &juno.ModeChange{ProtectClients: new(false), Nonce: 1<<32 + w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)
@@ -321,7 +335,8 @@ func (w *World) unprotect() {
 	w.submit(newRequest(juno.Entry{Type: juno.EntryMode, Payload: change.Payload()}))
 }
 
-// resume ends every halt, for good.
+// resume submits the mode change that ends any halt at the healing. It does nothing if the ledger
+// cannot have been halted.
 func (w *World) resume() {
 	if w.plan.Faults.HaltEvery == 0 && w.admin.nonce == 0 {
 		return

@@ -6,7 +6,7 @@ import (
 	"juno/cluster/internal/traffic"
 )
 
-// packet is a message on its way.
+// packet is a message on its way. hash is the hash of its bytes, for the digest of the run.
 type packet struct {
 	from  juno.NodeID
 	bytes []byte
@@ -24,7 +24,8 @@ func newPacket(from juno.NodeID, m consensus.Message) *packet {
 	return &packet{from: from, bytes: b, hash: mixBytes(0, b), kind: m.Kind()}
 }
 
-// decode returns the message of the packet.
+// decode returns the message of the packet. If again is set it decodes the bytes anew, instead of
+// returning the message that the receivers share.
 func (p *packet) decode(again bool) (consensus.Message, error) {
 	if !p.decoded || again {
 		p.message, p.err = consensus.Decode(p.bytes)
@@ -33,11 +34,12 @@ func (p *packet) decode(again bool) (consensus.Message, error) {
 	return p.message, p.err
 }
 
-// links are the links between the parties.
+// links are the links between the parties. They are indexed by node id, and index 0 stands for
+// clients and administrators.
 type links struct {
 	// cut holds until when a link is cut, by sender and receiver.
 	cut  [][]Micros
-	calm bool // healed: no loss, no delay to speak of
+	calm bool // the links have healed: they lose nothing, and are fast
 	// bottlenecks are by party. Only a plan with a bandwidth uses them.
 	bottlenecks []bottleneck
 }
@@ -62,7 +64,7 @@ func (l *links) heal() {
 	}
 }
 
-// delay draws how long a message takes; ok is false if it never arrives.
+// delay draws how long a message takes. ok is false if the message never arrives.
 func (w *World) delay(from, to juno.NodeID) (after Micros, ok bool) {
 	net := &w.plan.Net
 	if w.links.cut[from][to] > w.now {
@@ -74,7 +76,8 @@ func (w *World) delay(from, to juno.NodeID) (after Micros, ok bool) {
 	if w.chance(net.LossPermille) {
 		return 0, false
 	}
-	// In a queue one slow message would hold up all others.
+	// No message is extra slow under a limited bandwidth, where it would hold up its whole
+	// connection.
 	if net.bytesPerSecond == 0 && w.chance(net.SlowPermille) {
 		return between(w.rng, net.DelayMax, max(net.DelayMax, net.SlowMax)), true
 	}
@@ -148,6 +151,7 @@ func (n *node) receive(p *packet) {
 	}
 	w := n.w
 	w.hash(uint64(n.id)<<32|uint64(p.from), p.hash)
+	// One seed in four decodes for every receiver; see packet.message.
 	m, err := p.decode(w.plan.Seed%4 == 0)
 	if err != nil {
 		w.note(n, "garbage", "from %d: %v", p.from, err)
@@ -167,6 +171,8 @@ func (n *node) receive(p *packet) {
 		return
 	}
 	w.refused(n, m, n.core.Step(checked))
+	// Sometimes the host takes the next Ready only later, as if its inbox were crowded. The core
+	// may then process several messages before one Ready.
 	if w.chance(w.plan.Net.CrowdPermille) {
 		w.count(Crowds)
 		n.later(between(w.rng, 1, crowdMax), n.advance)

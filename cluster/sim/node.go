@@ -13,8 +13,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// party is an identity: a node of the cluster, correct or not. A correct party is one process; one
-// of the adversary's may be none, one, or several that share the identity (Twins).
+// party is an identity: a member of the cluster, correct or not. hosts are its processes. A correct
+// party has one, unless its disk is copied (see copies.go). One of the adversary's has none, one or
+// two, according to its style.
 type party struct {
 	id        juno.NodeID
 	byzantine bool
@@ -36,22 +37,28 @@ type node struct {
 	entryBytes int // the size of all entries that it has received, useful or not
 
 	// These fields survive a crash.
-	disk      disk
-	snapshots []*snapshot // by index
+	disk disk
+	// snapshots holds the states of its checkpoints, and results the result of each executed
+	// command.
+	snapshots []*snapshot
 	results   map[juno.Index]juno.Result
 	observe   bool       // it lost its disk and may not vote under its key
 	corrupt   juno.Index // its states are wrong from this entry on; 0 for never
 	copied    bool       // its disk was replaced by an older copy, or a copy of it is running
-	lostKey   juno.PublicKey
-	lostIn    uint32 // newest epoch in which it may have made a promise that it lost
-	spread    bool   // it has passed on the permanent halt
-	backup    *recovery.Source
+	// lostKey is the key that it had when it lost its disk.
+	lostKey juno.PublicKey
+	lostIn  uint32 // newest epoch in which it may have made a promise that it lost
+	spread  bool   // it has passed on the permanent halt
+	// backup is what a recovery may find of it if its disk is lost.
+	backup *recovery.Source
 
-	// These fields are lost in a crash.
-	up         bool
-	life       int // number of the incarnation, so that events of older ones are ignored
-	core       *consensus.Core
-	durable    *consensus.Durable
+	// These fields describe the running process. A start resets most of them.
+	up   bool
+	life int // number of the incarnation, so that events of older ones are ignored
+	core *consensus.Core
+	// durable tracks what is on disk, to check that no message is sent too early (I6).
+	durable *consensus.Durable
+	// prefix validates entries against the log before them. It is the core's Validator.
 	prefix     *state.Prefix
 	app        *app
 	pool       *pool
@@ -62,19 +69,21 @@ type node struct {
 	certified  juno.Index
 	wrongAt    juno.Index // the first checkpoint after healing at which its state was wrong
 	wrongSince Micros     // when it reached that checkpoint
-	wanted     *consensus.SnapshotRequest
-	pending    []consensus.Ready // not persisted, or waiting for those that are not
-	installed  bool              // its log began after a snapshot at least once
-	written    int               // the groups that were written and are not synced yet
-	syncing    bool
-	advancing  bool
-	repairing  bool      // its start waits for a repair
-	frozen     bool      // it gets no CPU time; see freeze.go
-	inbox      []*packet // the messages that arrived while it was frozen
-	postponed  []func()  // the other events that became due while it was frozen
-	rate       rate
-	states     stateCheck
-	seen       consensus.Status // the status after the last input
+	// wanted is the core's request for the state that is being fetched, or nil.
+	wanted    *consensus.SnapshotRequest
+	pending   []consensus.Ready // the Readies that wait for a sync
+	installed bool              // its log began after a snapshot at least once
+	written   int               // the groups that were written and are not synced yet
+	// syncing says that a sync is running, and advancing that advance is.
+	syncing   bool
+	advancing bool
+	repairing bool      // its start waits for a repair
+	frozen    bool      // it gets no CPU time; see freeze.go
+	inbox     []*packet // the messages that arrived while it was frozen
+	postponed []func()  // the other events that became due while it was frozen
+	rate      rate
+	states    stateCheck
+	seen      consensus.Status // the status after the last input
 }
 
 // newNode returns a process that is not running.
@@ -104,7 +113,7 @@ func (n *node) clock() juno.Millis {
 	return t
 }
 
-// base returns the state that the log begins after.
+// base returns the snapshot of the state after which the log begins.
 func (n *node) base() *snapshot {
 	first := n.disk.First() - 1
 	if first == 0 {
@@ -126,7 +135,7 @@ func (n *node) snapshotAt(i juno.Index) *snapshot {
 	return nil
 }
 
-// start starts the process on what its disk holds.
+// start starts the process from the contents of its disk.
 func (n *node) start() {
 	n.up, n.life = true, n.life+1
 	st := n.disk.stored(&n.w.genesis.Config)
@@ -145,17 +154,20 @@ func (n *node) start() {
 		}
 	}
 	n.config = n.verifier.configs[len(n.verifier.configs)-1]
+	// Load a snapshot, and give the validator all entries after it.
 	base := n.startBase(st)
 	n.loadPrefix(base.view)
 	entries := n.read(base.pos.Index+1, n.disk.tip().Index+1)
 	for i := range entries {
 		n.check(n.prefix.Append(&entries[i]))
 	}
+	// If damage has cut the reading short, tell the core where (X4).
 	if next := base.pos.Index + 1 + juno.Index(len(entries)); next <= n.disk.tip().Index {
 		st.Unread = next
 	}
 	n.makeCore(st)
 	n.app, n.executed = newApp(base, n.results), base.pos.Index
+	// Replay the committed entries, without answering clients again.
 	if final := n.seen.Committed.Index; !n.repairing {
 		n.execute(entries[:final-base.pos.Index], false)
 		n.prefix.Committed(final)
@@ -172,6 +184,7 @@ func (n *node) makeCore(st *consensus.Stored) {
 	n.check(err)
 	cfg := consensus.Config{
 		ID: n.id, Cluster: n.w.book.cluster, Limits: n.w.plan.Limits,
+		// If the end of its log is lost, the core must stop voting without being asked to (X5).
 		Observe: n.observe && !st.TailLost, Recall: n.w.plan.Recall,
 	}
 	ports := consensus.Ports{Validator: n, Pool: n.pool, Log: n.disk, Rand: n.rng}
@@ -197,6 +210,7 @@ func (n *node) check(err error) {
 	}
 }
 
+// loadPrefix creates the validator from a state.
 func (n *node) loadPrefix(view *elements) {
 	var err error
 	n.prefix, err = state.LoadPrefix(view)
@@ -243,8 +257,8 @@ func (n *node) later(after Micros, run func()) {
 	})
 }
 
-// guard runs a function of a process. A process of the adversary may panic: a core that breaks
-// rules need not survive that.
+// guard runs a function of a process. If the process is the adversary's, guard catches a panic,
+// because a core that breaks rules may well panic.
 func (n *node) guard(run func()) {
 	if n.party.byzantine {
 		defer func() {
@@ -273,6 +287,8 @@ func (n *node) broke(why any) {
 	})
 }
 
+// tickLater schedules the node's next tick, which schedules the one after it. A new start has ticks
+// of its own.
 func (n *node) tickLater(after Micros) {
 	n.later(after, func() {
 		n.ticks++
@@ -285,8 +301,8 @@ func (n *node) tickLater(after Micros) {
 	})
 }
 
-// Append implements consensus.Validator. Client signatures are checked as package cluster does,
-// before an entry comes here, if they are real.
+// Append implements consensus.Validator. If the plan has real signatures, it first checks the
+// client's signature, as package cluster does.
 func (n *node) Append(e *juno.Entry) error {
 	if n.w.plan.Real {
 		if err := n.prefix.Verify([]juno.Entry{*e}); err != nil {

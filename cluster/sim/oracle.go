@@ -26,9 +26,10 @@ type oracle struct {
 	w    *World
 	tree *tree
 	// golden is the committed history, by index: every entry that any correct node has committed.
-	golden    []*block
-	traces    []juno.Hash // the state's trace after each entry; zero if no node executed it
-	results   []juno.Hash // the hash of each entry's result, by index
+	golden  []*block
+	traces  []juno.Hash // the state's trace after each entry; zero if no node executed it
+	results []juno.Hash // the hash of each entry's result, by index
+	// requests holds the index of each committed request.
 	requests  map[requestName]juno.Index
 	configs   []*juno.EpochConfig // by epoch
 	bases     []juno.Pos          // by epoch
@@ -83,7 +84,8 @@ func (o *oracle) fail(rule, format string, args ...any) {
 	panic(&Violation{o.w.now, rule, fmt.Sprintf(format, args...)})
 }
 
-// must returns the block at a position that a correct node names.
+// must returns the block at a position that a correct node names, and fails the run if there is
+// none. what is the verb for the error message, as in "node2 committed 7/3f09".
 func (o *oracle) must(id juno.NodeID, p juno.Pos, what string) *block {
 	b := o.tree.at(p)
 	if b == nil {
@@ -214,6 +216,8 @@ func (o *oracle) status(n *node, before, now *consensus.Status) {
 	if !tip.holds(o.must(n.id, now.Committed, "committed")) {
 		o.fail("I2", "%s has %s and committed %s", n.id, now.Last, now.Committed)
 	}
+	// The log must hold the position of HighQC (I4). The exceptions are a node that has installed a
+	// snapshot and is still fetching up to there, and a node with a damaged tail.
 	high := o.must(n.id, now.HighPos, "is sure of")
 	fetching := (n.installed || now.Unread != 0) && now.HighPos.Index > now.Last.Index
 	if !tip.holds(high) && !fetching {
@@ -221,7 +225,8 @@ func (o *oracle) status(n *node, before, now *consensus.Status) {
 	}
 }
 
-// proven checks that the certificate of executed entries is valid for anyone who knows the members.
+// proven checks that the certificate of committed entries is valid for anyone who knows the
+// members.
 func (o *oracle) proven(id juno.NodeID, c *consensus.Committed) {
 	cert := c.Certificate
 	if cert == nil {
@@ -231,6 +236,7 @@ func (o *oracle) proven(id juno.NodeID, c *consensus.Committed) {
 	if config == nil || cert.Kind != juno.Commit || cert.Pos != c.Pos {
 		o.fail("I7", "%s proves %s by a %s certificate of %s", id, c.Pos, cert.Kind, cert.Pos)
 	}
+	// The certificate of a recovery has no votes, and counts because the genesis contains it (D1).
 	recovers := slices.ContainsFunc(o.w.genesis.Recoveries, func(r juno.Recovery) bool {
 		return len(cert.Votes) == 0 && r.Pos() == cert.Pos
 	})
@@ -289,13 +295,16 @@ func (o *oracle) accused(n *node, e *consensus.Evidence) {
 // alarmed fails the run for an alarm of a correct node, unless an injected fault or the adversary
 // explains the alarm.
 func (o *oracle) alarmed(id juno.NodeID, a consensus.Alarm) {
+	// The adversary may send leave messages, and a permanent halt raises an alarm everywhere.
 	if o.w.adversary.left(a.Text) || o.w.fenced && strings.HasPrefix(a.Text, "D1: ") {
 		return
 	}
+	// Damaged entries may be unavailable for a while, and the doomed node reports its lost tail.
 	if o.w.plan.rots() && strings.HasPrefix(a.Text, "X2: entries") || // a partition hides the copy
 		o.w.doomed != nil && o.w.doomed.id == id && strings.HasPrefix(a.Text, "X5: ") {
 		return
 	}
+	// A node with a copied disk or a wrong state reports that itself, and the others report it too.
 	for _, n := range o.w.honest {
 		left := strings.HasPrefix(a.Text, fmt.Sprintf("H2: %s left", n.id))
 		if n.copied && (left || (n.id == id && strings.HasPrefix(a.Text, "H3: the key"))) {

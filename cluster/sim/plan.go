@@ -29,7 +29,7 @@ type Plan struct {
 	WAL             bool // package wal on a disk in memory instead of the fast one
 	Recall          bool // nodes ask what they have signed when they start (H3)
 	Contracts       bool // clients also deploy and call a contract
-	Credulous       bool // clients accept the first answer (B8); tests the checks
+	Credulous       bool // clients accept the first answer, which the checks must notice (B8)
 
 	Net    Net
 	Disk   Disk
@@ -57,9 +57,10 @@ type Net struct {
 	// the core processes several messages before the next Ready.
 	CrowdPermille int
 
-	bytesPerSecond int  // that a party can receive from the others; 0 for no limit
+	bytesPerSecond int  // the rate at which a party can receive; 0 for no limit
 	uplinks        bool // the limit is for what a party sends instead
-	// stallPermille of the segments are lost, which holds their connection up for a round trip.
+	// stallPermille is how many segments in a thousand are lost under a limited bandwidth. A loss
+	// holds their connection up for a round trip.
 	stallPermille int
 }
 
@@ -73,19 +74,20 @@ type Disk struct {
 type Faults struct {
 	CrashEvery     Micros
 	PartitionEvery Micros
-	// CutPermille is how often the adversarial scheduler strikes when a node has just formed a
-	// certificate, signed a prepare, signed a new-term message, led or committed.
+	// CutPermille is how many times in a thousand the adversarial scheduler strikes when a node has
+	// just entered a term, begun to lead, accepted, formed a certificate or committed.
 	CutPermille int
 	EpochEvery  Micros // changes of the membership
 	HaltEvery   Micros // halts, and resumes
 	FreezeEvery Micros // processes that get no CPU time for a while
 	ClockSkew   Micros // the largest difference between the clocks of two nodes
 	LeapEvery   Micros // clocks that leap; all are right after healing
-	Late        Micros // when one node starts for the first time; the others do at once
-	// LoseDisk lets one node that the adversary does not own lose its disk, Corrupt lets one
-	// compute a wrong state from some moment on. Either counts as faulty.
+	Late        Micros // if not 0, one node starts only at this time
+	// LoseDisk lets one correct node lose its disk. Corrupt lets one compute wrong states from some
+	// moment on. Either node counts as faulty.
 	LoseDisk, Corrupt bool
-	// PutBack replaces the disk of a voter by an older copy, Twin starts a second process on one.
+	// PutBack replaces the disk of a voter by an older copy. Twin starts a second process on such a
+	// copy.
 	PutBack, Twin bool
 }
 
@@ -93,6 +95,8 @@ type Faults struct {
 // and the adversary are all drawn at random.
 func PlanOf(seed uint64) Plan { return PlanFor(seed, votersOf(seed)) }
 
+// votersOf returns the size of the cluster of a seed. Most clusters have four to seven voters, and
+// half have four.
 func votersOf(seed uint64) int {
 	sizes := []int{4, 4, 4, 4, 4, 4, 4, 4, 5, 5, 6, 6, 7, 7, 7, 10, 1, 4, 4, 7}
 	return sizes[seed%uint64(len(sizes))]
@@ -105,6 +109,7 @@ func PlanFor(seed uint64, n int) Plan {
 	return p
 }
 
+// drawPlan draws a plan for n voters, before fillNodeFault adjusts it.
 func drawPlan(seed uint64, n int) Plan {
 	rng := rand.New(rand.NewPCG(seed, 0x706c616e))
 	p := Plan{Seed: seed, Limit: 60 * second}.fill(rng, n)
@@ -116,6 +121,7 @@ func drawPlan(seed uint64, n int) Plan {
 	return p
 }
 
+// fill draws the parameters that a ledger and a successor both have, for n voters.
 func (p Plan) fill(rng *rand.Rand, n int) Plan {
 	p.Voters, p.Clients = n, 2+rng.IntN(4)
 	if rng.IntN(3) == 0 {
@@ -145,6 +151,8 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 		p.Faults.LeapEvery = between(rng, 300*millisecond, 3*second)
 	}
 	p.Recall = rng.IntN(4) > 0
+	// If the adversary leaves space for one more faulty node, that may be a copied disk instead of
+	// a lost disk or a wrong state. A copy needs recalls, which detect it, and the fast disk.
 	if p.Byzantine < juno.Faulty(p.Voters) && rng.IntN(2) == 0 {
 		p.Recall, p.WAL, p.Faults.LoseDisk, p.Faults.Corrupt = true, false, false, false
 		p.Faults.PutBack = rng.IntN(2) == 0
@@ -155,6 +163,8 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 	return p
 }
 
+// fillLimits draws limits that are much smaller than the defaults, so that a short run reaches
+// them.
 func (p *Plan) fillLimits(rng *rand.Rand) {
 	l := consensus.DefaultLimits()
 	l.InFlightMax = 1 + rng.IntN(4)
@@ -181,10 +191,13 @@ func (p *Plan) fillLimits(rng *rand.Rand) {
 	}
 	l.Revolution = rng.IntN(4) == 0
 	l.DelayTicks = uint64(rng.IntN(4))
-	if p.Seed%2 == 1 { // after a search for entries, an offer of the adversary is rarely taken
+	// After a search for entries (Y6), a snapshot offer of the adversary is rarely taken. So half
+	// of the seeds do without the search.
+	if p.Seed%2 == 1 {
 		l.SearchTimeouts = 0
 	}
 	p.Limits = l
+	// In a third of the plans the interval is so long that there are no checkpoints.
 	p.CheckpointEvery = 1 << 40
 	if rng.IntN(3) > 0 {
 		p.CheckpointEvery = uint64(4 << rng.IntN(4))
@@ -213,6 +226,8 @@ func (p *Plan) fillNet(rng *rand.Rand) {
 }
 
 func (p *Plan) fillFaults(rng *rand.Rand) {
+	// sometimes draws a span in one of oneIn plans, and otherwise returns 0, which disables the
+	// fault.
 	sometimes := func(oneIn int, low, high Micros) Micros {
 		if rng.IntN(oneIn) != 0 {
 			return 0
@@ -230,6 +245,7 @@ func (p *Plan) fillFaults(rng *rand.Rand) {
 	if rng.IntN(4) != 0 {
 		p.Faults.CutPermille = 1 << rng.IntN(9)
 	}
+	// If the adversary has fewer than f nodes, one more node may be faulty.
 	if p.Byzantine < juno.Faulty(p.Voters) {
 		p.Faults.LoseDisk = rng.IntN(2) == 0
 		p.Faults.Corrupt = !p.Faults.LoseDisk
@@ -246,14 +262,14 @@ func (p *Plan) fillAdversary(rng *rand.Rand) {
 	rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	switch {
 	case p.Byzantine == 0:
-	case rng.IntN(3) == 0: // the ones that belong together
+	case rng.IntN(3) == 0: // the moves that build and support forks
 		p.Moves = []string{"echo", "usurp", "fork", "seal", "invalid", "new-term"}
 	default:
 		p.Moves = all[:1+rng.IntN(len(all))]
 	}
 }
 
-// between draws a span.
+// between draws a span from low to high, both included.
 func between(rng *rand.Rand, low, high Micros) Micros {
 	return low + Micros(rng.Int64N(int64(high-low)+1))
 }

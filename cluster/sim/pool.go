@@ -7,33 +7,35 @@ import (
 	"juno"
 )
 
-// request is what a client, or an administrator, wants in the log as a whole: one entry, or a
-// batch head with its commands.
+// request is the unit that a client or an administrator submits, and that enters the log as a
+// whole: one entry, or a batch head with its commands.
 type request struct {
-	id      juno.Hash // of the first payload
+	id      juno.Hash // the hash of the first payload
 	entries []juno.Entry
-	tick    uint64 // when it was admitted here
-	waiting bool   // for its place in the log
+	tick    uint64 // the tick at which the pool admitted it
+	waiting bool   // it waits to be proposed
 }
 
 func newRequest(entries ...juno.Entry) *request {
 	return &request{id: sha256.Sum256(entries[0].Payload), entries: entries}
 }
 
-// pool is what a node was asked to put into the log. It implements consensus.Pool.
+// pool holds the requests that a node has admitted, until they are committed or refused. It
+// implements consensus.Pool.
 type pool struct {
-	ticks   *uint64
-	waiting []*request
-	count   int // entries of waiting
-	known   map[juno.Hash]*request
-	oldest  []*request // of known, in the order of admission; some may be gone
+	ticks   *uint64                // the node's count of ticks
+	waiting []*request             // the requests that wait to be proposed
+	count   int                    // the number of entries in waiting
+	known   map[juno.Hash]*request // all requests of the pool, by id
+	oldest  []*request             // in the order of admission; some may be done
 }
 
 func newPool(ticks *uint64) *pool {
 	return &pool{ticks: ticks, known: make(map[juno.Hash]*request)}
 }
 
-// add admits a request, once.
+// add admits a request, and returns false if it is already in the pool. It stores a copy, because
+// the pools of all nodes are given the same request.
 func (p *pool) add(r *request) bool {
 	if p.known[r.id] != nil {
 		return false
@@ -96,7 +98,7 @@ func (p *pool) OldestTicks() (uint64, bool) {
 	return 0, false
 }
 
-// older returns the requests that were admitted so many ticks ago and are not done.
+// older returns the requests that were admitted at least so many ticks ago and are not done.
 func (p *pool) older(ticks uint64) []*request {
 	var all []*request
 	for _, r := range p.oldest {
@@ -107,6 +109,8 @@ func (p *pool) older(ticks uint64) []*request {
 	return all
 }
 
+// find returns the request that begins with an entry, or nil. Term-start entries and noops come
+// from leaders, and belong to no request.
 func (p *pool) find(e *juno.Entry) *request {
 	if e.Type == juno.EntryTermStart || e.Type == juno.EntryNoop {
 		return nil

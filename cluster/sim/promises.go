@@ -5,14 +5,15 @@ import (
 	"juno/cluster/consensus"
 )
 
-// promises are the promises of one correct node.
+// promises records what one correct node has signed, across its restarts.
 type promises struct {
 	newTerm   juno.Term // the newest term of its new-term messages; it has left older ones
 	requested juno.Term // the newest term that it asked for
-	entered   juno.Term
-	in        map[juno.Term]*word
-	asking    instant             // when it sent the last sync request
-	asked     map[juno.NodeID]int // sync requests at that instant, by recipient
+	// entered is the newest term that it has entered, and in holds what it has signed in each term.
+	entered juno.Term
+	in      map[juno.Term]*word
+	asking  instant             // when it sent the last sync request
+	asked   map[juno.NodeID]int // sync requests at that instant, by recipient
 }
 
 // instant is a tick in the life of a process.
@@ -28,6 +29,7 @@ type word struct {
 	led                *block // end of the chain that it signed as leader
 }
 
+// word returns what a node has signed in a term, and creates the record if necessary.
 func (o *oracle) word(id juno.NodeID, t juno.Term) *word {
 	in := o.promises[id-1].in
 	if in[t] == nil {
@@ -69,6 +71,8 @@ func (o *oracle) voted(n *node, v *consensus.Vote) {
 	said := o.word(id, v.Term)
 	committed := o.must(id, v.Committed, "says that it committed")
 	o.committed(id, committed)
+	// A vote without an accepted position, after one with it, shows that the node is muted (F10).
+	// It must then accept nothing more in the term.
 	if v.Accepted == nil {
 		said.muted = said.muted || said.accepted != nil
 		return
@@ -120,7 +124,8 @@ func (o *oracle) led(id juno.NodeID, ae *consensus.Append) {
 }
 
 // rooted checks the rest of I3. The entries that a node accepts in a term must be of that term,
-// must begin right above the base, and must not follow the end of the epoch.
+// must begin right above the base, and must not follow the end of the epoch. before is the block
+// that the node had accepted earlier in the term, or nil.
 func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 	at := accepted
 	for ; at != before && at.parent != nil && at.entry.Term == t; at = at.parent {
@@ -129,6 +134,8 @@ func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 				t.Epoch())
 		}
 	}
+	// at is now the block before the newly accepted entries of the term. It is compared with the
+	// base only at the node's first accept, and only if the node knows the base.
 	st := n.core.Status()
 	if before != nil || o.loose || st.Term != t || !st.TermKnown || at.pos == st.Base {
 		return

@@ -11,14 +11,14 @@ const (
 )
 
 // event is something that happens at a point in virtual time. Events at one point happen in the
-// order in which they were planned, so a run is a function of its seed.
+// order in which they were planned, which seq records. That keeps a run deterministic.
 type event struct {
 	at  Micros
 	seq uint64
 	run func()
 }
 
-// eventQueue is a binary heap of what is still to happen.
+// eventQueue is a binary heap of the future events, with the earliest at the root.
 type eventQueue struct {
 	heap []event
 	seq  uint64

@@ -9,15 +9,17 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// This file is the host's part of a repair, as in package cluster, and the adversary's.
+// This file connects a core that repairs its log to the simulated disk, as package cluster does for
+// a real one (X2). It also has the adversary's answers to repair requests.
 
 var _ optional.RepairPort = (*walDisk)(nil)
 
 // Gaps implements optional.RepairPort.
 func (d *walDisk) Gaps() []optional.Gap { return walport.Gaps(d.log) }
 
-// RequestOffer implements optional.RepairPort. It checks I20: a repair stores only certificates of
-// the one history, and names only nodes of the adversary.
+// RequestOffer implements optional.RepairPort. It gives the log a patch, which is one node's copy
+// of lost entries or records. It checks I20: a repair stores only certificates of the committed
+// history, and blames only nodes of the adversary for wrong entries.
 func (d *walDisk) RequestOffer(p optional.Patch) {
 	w := d.w
 	for _, r := range p.Records {
@@ -54,8 +56,9 @@ func (d *walDisk) RequestRepair(keep []juno.Record) {
 	}
 }
 
-// startBase returns the state from which a start executes. Where logs are damaged it is often the
-// newest one, so that the node starts without its old entries.
+// startBase returns the snapshot from which a start replays the log. Usually that is the state
+// before the log. In a run with rot it is often the newest snapshot at or below the newest commit
+// certificate, so that the node starts without its old entries.
 func (n *node) startBase(st *consensus.Stored) *snapshot {
 	base := n.base()
 	if !n.w.plan.rots() || n.rng.IntN(3) == 0 {
@@ -72,7 +75,8 @@ func (n *node) startBase(st *consensus.Stored) *snapshot {
 	return base
 }
 
-// retryStart starts a process anew whose start has waited for a repair, once that may succeed.
+// retryStart starts a process again if its start has waited for a repair, and the repair has made
+// progress. It reports whether it did.
 func (n *node) retryStart() (started bool) {
 	if !n.repairing || !n.core.Status().Repaired {
 		return false
@@ -81,8 +85,9 @@ func (n *node) retryStart() (started bool) {
 	return true
 }
 
-// poison answers a request for a repair at once: with other entries, with one right entry at a
-// time, or with a certificate of its own making.
+// poison usually answers a repair request at once, and unhelpfully. A request for a certificate,
+// which has no Want, gets one with a single vote. A request for entries gets only one right entry,
+// or a run of entries of which one is falsified.
 func (a *adversary) poison(id juno.NodeID, q *consensus.SyncRequest) {
 	golden := a.w.oracle.golden
 	if q.From >= juno.Index(len(golden)) || a.rng.IntN(4) == 0 {

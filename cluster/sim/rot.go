@@ -19,9 +19,9 @@ import (
 // of the disk, and is skipped if it would destroy the last intact copy of an entry or of an epoch
 // record.
 
-// fillRot draws whether logs are damaged. It has its own random generator, so that it does not
-// change the rest of the plan of a seed. Runs on the real log are the slowest, so all of them get
-// damage too.
+// fillRot draws whether logs are damaged. A test sets always to force the damage. It has its own
+// random generator, so that it does not change the rest of the plan of a seed. Runs on the real log
+// are the slowest, so they get damage too, as far as rots allows.
 func (p *Plan) fillRot(always bool) {
 	rng := rand.New(rand.NewPCG(p.Seed, 0x726f74))
 	if rng.IntN(5) == 0 || p.WAL || always {
@@ -46,6 +46,7 @@ func (w *World) unleashRot() {
 	}
 	w.count(rotRuns)
 	rng := w.fresh(0x726f7474)
+	// In a run with rot, a lost disk takes the form of a log that loses its end; see loseTail.
 	if w.plan.Faults.LoseDisk {
 		w.doomed = w.honest[rng.IntN(len(w.honest))]
 	}
@@ -54,7 +55,8 @@ func (w *World) unleashRot() {
 			w.strikeLog(w.honest[rng.IntN(len(w.honest))], rng)
 			return
 		}
-		// All at once, and then none of them starts without the others.
+		// Stop and damage all nodes at once, so that their starts may depend on each other's
+		// repairs.
 		for _, n := range w.honest {
 			w.crashLater(n)
 			w.strikeLog(n, rng)
@@ -68,7 +70,8 @@ func (w *World) unleashRot() {
 // strikeLog damages a log, if that is bearable; sometimes the node restarts right afterwards.
 func (w *World) strikeLog(n *node, rng *rand.Rand) {
 	d := n.disk.(*walDisk)
-	// Damage to a batch that nothing proves to be synced looks like a torn write.
+	// Record that the log is synced. Otherwise damage to its last batch would look like a torn
+	// write, which the log cuts off silently.
 	must(d.log.MarkDurable())
 	b := drawBlow(d, rng)
 	trial := d.fs.Clone()
@@ -82,6 +85,7 @@ func (w *World) strikeLog(n *node, rng *rand.Rand) {
 	w.count(b.kind)
 	w.note(n, "rot", "%s: %s at %d; gaps %v", b.kind, b.file, b.offset, gaps)
 	if !n.up {
+		// The stopped node's log is already open for its next start, so open it again.
 		w.count(stoppedDamaged)
 		n.disk = d.crash(rng, false)
 	} else if rng.IntN(4) == 0 {
@@ -89,7 +93,8 @@ func (w *World) strikeLog(n *node, rng *rand.Rand) {
 	}
 }
 
-// noteBlow begins a pass of the scrubber over the segments that exist now.
+// noteBlow marks the disk as damaged, and begins a pass of the scrubber over the segments that
+// exist now. A segment is one file of the log.
 func (d *walDisk) noteBlow() {
 	d.hurt, d.scrubbed, d.scrubNext, d.scrubEnd = true, false, 0, uint64(len(d.segments()))
 }
@@ -99,13 +104,14 @@ type blow struct {
 	kind   Count
 	file   string
 	offset int64
-	bytes  []byte // that are written there; nil cuts the file
+	bytes  []byte // the bytes to write at offset; nil truncates the file there
 }
 
 const sectorBytes = 512
 
-// drawBlow draws damage to a segment, most often to the end of the last one, or to a file beside
-// them.
+// drawBlow draws damage to a file of the log. One blow in three hits the end of the last segment. A
+// few hit the files TIP and DURABLE, in which the log records where it ends and how far it is
+// synced. A misdirected blow writes sectors of some segment to the wrong place.
 func drawBlow(d *walDisk, rng *rand.Rand) blow {
 	segments := d.segments()
 	b := blow{file: segments[rng.IntN(len(segments))]}
@@ -174,14 +180,16 @@ func (d *walDisk) survey(copied *vfs.Mem) (gaps []optional.Gap, tailLost bool) {
 	return gaps, tailLost
 }
 
-// holder is a correct node as a source for the repairs of another.
+// holder is a correct node as a source for the repairs of another. tip and durable are the ends of
+// its written and its synced log, and gaps is its own damage.
 type holder struct {
 	disk         *walDisk
 	tip, durable *block
 	gaps         []optional.Gap
 }
 
-// holders returns the correct nodes but one, without a node that will lose the end of its log.
+// holders returns the correct nodes other than except. It leaves out a node that will lose the end
+// of its log.
 func (w *World) holders(except *node) (all []holder) {
 	for _, n := range w.honest {
 		if n == except || n == w.doomed {
@@ -198,6 +206,7 @@ func (w *World) holders(except *node) (all []holder) {
 	return all
 }
 
+// hasIntact reports whether the holder has a synced and undamaged copy of a block.
 func (h holder) hasIntact(b *block) bool {
 	i := b.pos.Index
 	return h.tip.holds(b) && h.durable.holds(b) && i >= h.disk.First() &&
@@ -206,10 +215,11 @@ func (h holder) hasIntact(b *block) bool {
 		})
 }
 
-// bearableGaps reports whether other correct nodes have an intact copy of what a node would lose.
-// An entry that only this node has ever stored needs none, unless it is a quorum by itself.
+// bearableGaps reports whether other correct nodes have an intact copy of the entries and the epoch
+// records that a node would lose in gaps.
 func (w *World) bearableGaps(n *node, gaps []optional.Gap) bool {
 	holders, d := w.holders(n), n.disk.(*walDisk)
+	// Lost epoch records need a holder that has lost none, and has reached the node's epoch.
 	if slices.ContainsFunc(gaps, hidesEpochs) && !slices.ContainsFunc(holders, func(h holder) bool {
 		return !slices.ContainsFunc(h.gaps, hidesEpochs) && h.disk.epoch >= d.entered()
 	}) {
@@ -217,6 +227,8 @@ func (w *World) bearableGaps(n *node, gaps []optional.Gap) bool {
 	}
 	for _, b := range w.lostEntries(d, gaps) {
 		intact := slices.ContainsFunc(holders, func(h holder) bool { return h.hasIntact(b) })
+		// An uncommitted entry that no other correct node has needs no copy. That exception does
+		// not apply if a single voter is a quorum, or if some node will lose the end of its log.
 		shared := w.oracle.onChain(b.pos) || w.doomed != nil ||
 			w.oracle.config(b.entry.Term).Quorum() == 1 ||
 			slices.ContainsFunc(holders, func(h holder) bool { return h.tip.holds(b) })
@@ -227,6 +239,7 @@ func (w *World) bearableGaps(n *node, gaps []optional.Gap) bool {
 	return true
 }
 
+// hidesEpochs reports whether a gap has lost epoch records.
 func hidesEpochs(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
 
 // lostEntries returns the entries of a disk that lie in gaps.
@@ -243,6 +256,7 @@ func (w *World) lostEntries(d *walDisk, gaps []optional.Gap) (all []*block) {
 }
 
 // scrubLater lets a node reread one segment after the other, for as long as it may be damaged.
+// Scrub returns the number of the next segment, or 0 at the end of a pass.
 func (w *World) scrubLater(n *node, rng *rand.Rand) {
 	w.queue.plan(w.now+between(rng, millisecond, 200*millisecond), func() {
 		w.scrubLater(n, rng)
@@ -251,7 +265,9 @@ func (w *World) scrubLater(n *node, rng *rand.Rand) {
 			return
 		}
 		if !d.scrubbed {
-			if d.scrubNext > d.scrubEnd { // a busy log may grow faster than it is scrubbed
+			// A busy log may grow faster than it is scrubbed. So after the segments that may be
+			// damaged, skip to the last one, which ends the pass.
+			if d.scrubNext > d.scrubEnd {
 				d.scrubNext = math.MaxUint64
 			}
 			var err error
@@ -263,7 +279,8 @@ func (w *World) scrubLater(n *node, rng *rand.Rand) {
 	})
 }
 
-// loseTail takes the end of a node's log, and the second copy of its promises (X5).
+// loseTail truncates the last segment of a node's log, and empties the file TIP, which has the
+// second copy of its promises (X5).
 func (w *World) loseTail(n *node) {
 	d := n.disk.(*walDisk)
 	segments := d.segments()
@@ -302,8 +319,9 @@ func (w *World) whole() bool {
 	return at < 0
 }
 
-// beyondRepair reports that a correct node has prepared an entry which was never committed, and of
-// which the others have dropped the intact copies. Nothing tells the node that it may forget it.
+// beyondRepair reports whether a correct node has lost an uncommitted entry at or below its HighQC,
+// and the others have dropped their intact copies. Nothing tells the node that it may forget the
+// entry, so the run need not make progress.
 func (w *World) beyondRepair() bool {
 	return w.plan.rots() && slices.ContainsFunc(w.honest, func(n *node) bool {
 		d, holders := n.disk.(*walDisk), w.holders(n)

@@ -34,12 +34,14 @@ func Run(p Plan, trace bool) (r Result) {
 			}
 		}
 		r.Plan, r.History = p, w.operations()
+		// Combine the successor and its predecessors. The oldest trace comes first.
 		for ; w != nil; w = w.before {
 			w.sum()
 			r.Digest, r.Trace = r.Digest*31+w.digest, append(w.log, r.Trace...)
 			r.Stats.Add(&w.Stats)
 		}
 	}()
+	// After a disaster, the run continues in the World of the successor.
 	for w.run(); w.struck; w.run() {
 		w = w.recover()
 	}
@@ -58,6 +60,7 @@ func (w *World) run() {
 	if w.plan.Disaster == nil {
 		w.queue.plan(w.plan.Chaos, w.heal)
 	}
+	// World.struck says that the disaster has happened.
 	if !w.runUntil(w.plan.Chaos+w.plan.Limit, func() bool {
 		return w.struck || w.healed && w.isWell()
 	}) {
@@ -66,6 +69,8 @@ func (w *World) run() {
 		}
 		w.oracle.fail("live", "%s after healing: %s", w.plan.Limit, w.stragglers())
 	}
+	// Make the final checks: nodes with wrong states are quarantined, logs are intact, and the
+	// certificates of a successor and its predecessor do not verify for each other.
 	for _, n := range w.honest {
 		w.oracle.damaged(n)
 	}
@@ -108,7 +113,8 @@ func (w *World) heal() {
 }
 
 // isWell reports whether every correct node has executed enough entries, every command from before
-// the healing was answered, and all damage is repaired. It checks at most once in 5 ms.
+// the healing was answered, and all damage is repaired. A node that computes wrong states is
+// exempt, because it is quarantined. isWell checks at most once in 5 ms.
 func (w *World) isWell() bool {
 	if w.now-w.checkedAt < 5*millisecond {
 		return false
@@ -117,6 +123,7 @@ func (w *World) isWell() bool {
 	if w.plan.Faults.Corrupt && w.now < w.plan.Chaos+3*second {
 		return false // wait until the wrong state must have been detected
 	}
+	// Wait until the plan's copy of a disk has been used, or given up.
 	if !w.copied && (w.plan.Faults.PutBack || w.plan.Faults.Twin) {
 		return false
 	}

@@ -7,12 +7,14 @@ import (
 	"juno/cluster/consensus"
 )
 
-// fetch gets the state of a checkpoint from a node that has it (Y5).
+// fetch gets the state of a checkpoint from a node that has it, and installs it after a random
+// delay (Y5).
 func (n *node) fetch(r *consensus.SnapshotRequest) {
 	n.wanted = r
 	n.w.note(n, "fetch", "state at %d from %d", r.Checkpoint.Index, r.From)
 	n.later(between(n.w.rng, millisecond, 100*millisecond), func() {
-		n.advance() // a crowd of messages may have brought the offer of another one
+		// Take the waiting Readies first, because one of them may ask for a newer state.
+		n.advance()
 		if n.wanted == r {
 			n.wanted = nil
 			n.install(r)
@@ -21,7 +23,8 @@ func (n *node) fetch(r *consensus.SnapshotRequest) {
 	})
 }
 
-// install installs a state, if it is the one of the checkpoint and still needed.
+// install fetches and installs a state. It gives up if no node sends the right one, if the node has
+// committed that far meanwhile, or if the ledger is halted permanently.
 func (n *node) install(r *consensus.SnapshotRequest) {
 	s := n.w.offered(n, r)
 	k := r.Checkpoint
@@ -42,8 +45,8 @@ func (n *node) install(r *consensus.SnapshotRequest) {
 	n.w.note(n, "install", "state at %s", k.Pos())
 }
 
-// offered returns the state of a checkpoint as the other node sends it. The adversary may send
-// another one.
+// offered returns the state of a checkpoint as another node sends it, or nil. It tries the sender
+// of the offer, and then one random party. The adversary may send a wrong state.
 func (w *World) offered(to *node, r *consensus.SnapshotRequest) *snapshot {
 	ids := []juno.NodeID{r.From, juno.NodeID(1 + w.rng.IntN(len(w.parties)))}
 	for _, id := range ids {
@@ -51,6 +54,7 @@ func (w *World) offered(to *node, r *consensus.SnapshotRequest) *snapshot {
 			continue
 		}
 		p := w.parties[id-1]
+		// The adversary of a successor also has the predecessor's states.
 		if p.byzantine && w.before != nil && w.archive.states[r.Checkpoint.Hash] != nil {
 			return w.adversary.forgeState(w.archive.states[r.Checkpoint.Hash])
 		}

@@ -5,22 +5,27 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// The comparison of states (H4), faster than in a real node because runs last seconds. It draws no
-// random numbers and plans no events, so the seeds of the regression tests keep their runs.
+// Nodes sample the hash of their state once in samplePeriod of the ledger's time, and compare their
+// samples every compareTicks (H4). Both intervals are shorter than in a real node, because a run
+// lasts only seconds. The comparison draws no random numbers and plans no events, so it does not
+// change the run of any seed.
 const (
 	samplePeriod juno.Millis = 500
 	compareTicks uint64      = 20
 )
 
-// stateCheck is what a process knows of states. A crash takes it.
+// stateCheck is a process's state of that comparison. It is lost in a crash.
 type stateCheck struct {
-	samples      statecheck.Table
+	// samples holds the recent samples of this node and of the others.
+	samples statecheck.Table
+	// executedTime is the time of the newest executed entry.
 	executedTime juno.Millis
 	executed     juno.Index // at the last comparison
-	found        bool
+	// found says that the node has found its state to be wrong.
+	found bool
 }
 
-// sampleBefore is called before an entry is executed.
+// sampleBefore samples the state before an entry is executed, if the entry begins a new period.
 func (n *node) sampleBefore(e *juno.Entry) {
 	if statecheck.BeginsPeriod(n.states.executedTime, e, samplePeriod) {
 		n.sample()
@@ -28,11 +33,14 @@ func (n *node) sampleBefore(e *juno.Entry) {
 	n.states.executedTime = e.Time
 }
 
+// sample records the hash of a correct node's state. The hash is wrong if the plan has corrupted
+// the node.
 func (n *node) sample() {
 	if n.party.byzantine {
 		return
 	}
-	// Reading the chain hash from the disk would reveal damage earlier than the core finds it.
+	// The position gets no chain hash. Reading that from the disk would reveal damage earlier than
+	// the core finds it.
 	s := statecheck.Sample{Pos: juno.Pos{Index: n.executed}, State: n.app.root()}
 	if n.corrupt > 0 && n.executed >= n.corrupt {
 		s.State[0] ^= 1
@@ -40,13 +48,15 @@ func (n *node) sample() {
 	n.states.samples.Add(n.id, s)
 }
 
-// compareStates gives a correct node the reports that reach it, and checks its verdict. All nodes
-// of the adversary confirm a wrong state, and contradict a right one with the hash of a wrong one.
+// compareStates gives a correct node the samples of the nodes that reach it, and checks that only a
+// node with a wrong state is found wrong. The adversary's nodes do their worst. They confirm a
+// wrong state, and contradict a right one with the hash that a corrupted node would report.
 func (n *node) compareStates() {
 	w, c := n.w, &n.states
 	if n.party.byzantine || n.ticks%compareTicks != 0 || c.found {
 		return
 	}
+	// An idle node samples its last entry, since no further entry may begin a period.
 	if c.executed == n.executed {
 		n.sample()
 	}
@@ -68,6 +78,7 @@ func (n *node) compareStates() {
 		}
 	}
 	v := c.samples.Compare(n.id, n.config)
+	// The verdict does not count while the node is in an inherited epoch.
 	if v == nil || v.Err() == nil || int(n.config.Epoch) < w.founded {
 		return
 	}

@@ -118,7 +118,7 @@ var countNames = [allCounts]string{
 	statesFound: "wrong states found",
 }
 
-// Counts returns everything that Stats.Counts holds.
+// Counts returns the kinds of events that Stats.Counts holds.
 func Counts() []Count {
 	all := make([]Count, counts)
 	for i := range all {
@@ -136,6 +136,7 @@ type Stats struct {
 	Healed Micros // how long it took to make progress after healing
 	End    Micros // how long the run was
 
+	// disasters holds the unexported counts, from recoveries on.
 	disasters [allCounts - counts]int
 }
 
@@ -158,7 +159,8 @@ func (s *Stats) Add(o *Stats) {
 // count notes that something happened.
 func (w *World) count(c Count) { *w.Stats.at(c)++ }
 
-// sum counts what is known at the end of a run only.
+// sum fills in the statistics that are known only at the end of a run. It leaves out the entries
+// and epochs that the ledger has inherited.
 func (w *World) sum() {
 	s := &w.Stats
 	s.Healed, s.End = w.now-w.plan.Chaos, w.now

@@ -8,7 +8,7 @@ import (
 	"juno/cluster/consensus"
 )
 
-// style is the behaviour of one of the adversary's nodes between the moves.
+// style is how one of the adversary's nodes behaves, apart from the moves that all of them make.
 type style int
 
 const (
@@ -17,7 +17,7 @@ const (
 	styleTwins                  // it runs two, with one key; each talks to some of the others
 	styleBroken                 // it runs a core that breaks a rule
 	styleSelective              // it runs a correct core that serves some of the others only
-	styleTardy                  // it runs a correct core that is slow, just not too slow
+	styleTardy                  // it runs a correct core whose messages are late, but in time
 	styleMiser                  // it runs a correct core and answers no sync requests
 	styleTrickling              // as leader it opens its term, and then never completes an append
 	styles
@@ -68,7 +68,9 @@ func (a *adversary) reconnect() {
 	a.w.queue.plan(a.w.now+between(a.rng, 100*millisecond, 2*second), a.reconnect)
 }
 
-// hears reports whether a process of the adversary listens to a packet.
+// hears reports whether a process of the adversary listens to a packet. A selective node hears
+// everybody, and is selective only in what it sends. Every process hears the administrators, whose
+// id is 0.
 func (a *adversary) hears(n *node, p *packet) bool {
 	if a.styles[n.id] == styleSelective {
 		return true
@@ -76,7 +78,8 @@ func (a *adversary) hears(n *node, p *packet) bool {
 	return p.from == 0 || a.contacts[n]>>(p.from-1)&1 == 1
 }
 
-// sends sends a message of an adversary's core, or does something else with it.
+// sends sends a message of an adversary's core to the parties that the process talks to. The node's
+// style may drop or delay it.
 func (a *adversary) sends(n *node, p *packet, out *consensus.Out) {
 	w := a.w
 	if a.styles[n.id] == styleMiser && out.Message.Kind() == consensus.KindSyncReply {
@@ -86,11 +89,14 @@ func (a *adversary) sends(n *node, p *packet, out *consensus.Out) {
 		if a.contacts[n]>>(to-1)&1 == 0 {
 			continue
 		}
+		// A trickling leader sends only the appends that begin at the base. For a later one it only
+		// signals that bytes are arriving, which makes the followers wait for it.
 		ae, _ := out.Message.(*consensus.Append)
 		if a.styles[n.id] == styleTrickling && ae != nil && ae.Prev != n.core.Status().Base {
 			w.queue.plan(w.now, func() { w.arriving(n.id, to) })
 			continue
 		}
+		// A tardy node delays its messages by a quarter to a half of the election timeout.
 		if a.styles[n.id] == styleTardy {
 			late := Micros(w.plan.Limits.ElectionTicks) * tickEvery / 2
 			w.queue.plan(w.now+between(a.rng, late/2, late), func() { w.deliver(p, to) })
@@ -100,7 +106,7 @@ func (a *adversary) sends(n *node, p *packet, out *consensus.Out) {
 	}
 }
 
-// half draws a set of about half of the parties that is not empty.
+// half draws a set of parties that is not empty. It has about half of them.
 func (a *adversary) half() uint64 {
 	all := uint64(1)<<len(a.w.parties) - 1
 	for {

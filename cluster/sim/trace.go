@@ -8,7 +8,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// TraceHeader explains the columns of a trace.
+// TraceHeader names the columns of a trace. last, acc, prep and done are the node's last, accepted,
+// prepared and committed index.
 const TraceHeader = "time       node  event    term  role  last  acc   prep  done  what"
 
 // note adds a line to the trace, if there is one. n is nil for events without a node.
@@ -20,7 +21,8 @@ func (w *World) note(n *node, event, format string, args ...any) {
 		fmt.Sprintf(format, args...)))
 }
 
-// columns returns the fixed part of a line: node, event, and the node's position.
+// columns returns the fixed part of a line: node, event, and the node's position. The adversary's
+// processes get a letter after their id, as in 3a and 3b for twins.
 func columns(n *node, event string) string {
 	if n == nil {
 		return fmt.Sprintf("%-5s %-8s", "-", event)

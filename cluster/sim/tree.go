@@ -14,14 +14,15 @@ type block struct {
 	support []support // by term
 }
 
-// support is the sets of correct nodes that accepted, or prepared, the block or a later one in a
-// term. Only terms whose votes count at the block are kept.
+// support holds the sets of correct nodes that have accepted, and that have prepared, the block or
+// a later one in a term. Only terms whose votes count at the block are kept.
 type support struct {
 	term               juno.Term
 	accepted, prepared uint64 // sets of nodes
 }
 
-// tree is all histories of a run; they share their beginnings.
+// tree holds all histories of a run, which share their beginnings. The root is index 0, and has no
+// entry.
 type tree struct {
 	root   *block
 	byHash map[juno.Hash]*block
@@ -65,7 +66,8 @@ func (t *tree) growAll(prev juno.Pos, entries []juno.Entry) *block {
 	return b
 }
 
-// behind returns the block at an index in the history that ends with b.
+// behind returns the block at an index in the history that ends with b. It returns b itself if the
+// index is beyond b.
 func (b *block) behind(i juno.Index) *block {
 	for b != nil && b.pos.Index > i {
 		b = b.parent

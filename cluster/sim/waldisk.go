@@ -14,22 +14,24 @@ import (
 	"juno/wal"
 )
 
-// walDisk is the log of package wal on a file system in memory, which after a power failure keeps
-// synced data, and of the rest a random part: some writes, some sectors of a write.
+// walDisk is the log of package wal on a file system in memory. After a power failure that file
+// system keeps the synced data, and a random part of the rest, down to single sectors of a write.
 type walDisk struct {
 	w   *World
 	id  juno.NodeID
 	fs  *vfs.Mem
 	log *wal.Log
-	rng *rand.Rand // of the salts
-	// number counts the logs of the node: one that begins after a snapshot is another one, in a
+	// rng supplies the salts for the checksums of the log's segments, which are its files.
+	rng *rand.Rand
+	// number counts the logs of the node. A log that begins after a snapshot is a new one, in a
 	// directory of its own.
 	number int
 	boots  int    // power failures so far
-	epoch  uint32 // that the log had entered at the last sync
+	epoch  uint32 // the epoch that the log had entered at the last sync
 
-	hurt      bool // it may be damaged
-	scrubbed  bool // since the last damage
+	hurt     bool // it may be damaged
+	scrubbed bool // a whole pass of the scrubber has followed the last damage
+	// scrubNext is the segment that the scrubber reads next.
 	scrubNext uint64
 	scrubEnd  uint64 // the newest segment that may be damaged
 	doomed    bool   // it has lost its end on purpose
@@ -38,6 +40,8 @@ type walDisk struct {
 // walSegmentBytes makes segments so small that a run has several.
 const walSegmentBytes = 16 << 10
 
+// options returns the options of the log with a number. It is tolerant, which means that it opens
+// in spite of damage, and lists the gaps.
 func (d *walDisk) options(number int) wal.Options {
 	return wal.Options{
 		FS: d.fs, Dir: walDir(number), Cluster: d.w.book.cluster, SegmentBytes: walSegmentBytes,
@@ -47,7 +51,7 @@ func (d *walDisk) options(number int) wal.Options {
 
 func walDir(number int) string { return fmt.Sprintf("/log%d", number) }
 
-// Read implements io.Reader with the salts of segments.
+// Read implements io.Reader for wal.Options.Entropy, so that the salts depend only on the seed.
 func (d *walDisk) Read(b []byte) (int, error) {
 	for i := range b {
 		b[i] = byte(d.rng.Uint32())
@@ -61,7 +65,7 @@ func newWALDisk(w *World, id juno.NodeID, salt uint64) *walDisk {
 	return d
 }
 
-// create begins the log with the present number.
+// create creates the log with the present number. It begins after the position start.
 func (d *walDisk) create(start juno.Pos) {
 	dir := walDir(d.number)
 	must(d.fs.MkdirAll(dir))
@@ -125,6 +129,7 @@ func (d *walDisk) restart(start juno.Pos, first *wal.Batch) {
 	must(d.log.AppendSync(first))
 }
 
+// sync implements disk. The real log can only sync everything, so the number of groups is ignored.
 func (d *walDisk) sync(int) {
 	must(d.log.Sync())
 	d.epoch = d.entered()
@@ -155,6 +160,7 @@ func (d *walDisk) crash(rng *rand.Rand, power bool) disk {
 	after := *d
 	after.fs = d.fs.Clone()
 	if power {
+		// The seed must not be 0, with which every unsynced write would be lost.
 		after.fs, after.boots = d.fs.CrashClone(rng.Uint64()|1), d.boots+1
 	}
 	if power && d.hurt {
@@ -171,8 +177,8 @@ func (d *walDisk) crash(rng *rand.Rand, power bool) disk {
 	return &after
 }
 
-// open opens the newest complete log, removing nothing: an older one is there if a crash came in
-// between.
+// open opens the newest complete log. If a crash has interrupted restart, the newest directory has
+// no log, and the previous one is used.
 func (d *walDisk) open() {
 	for {
 		var err error
@@ -200,7 +206,8 @@ func (d *walDisk) segments() (all []string) {
 	return all
 }
 
-// damage flips a bit in the oldest segment if that is full: there every byte is covered.
+// damage flips a bit in the oldest segment, and checks that a strict open reports the corruption.
+// It does nothing unless that segment is full, because only then do checksums cover every byte.
 func (d *walDisk) damage(w *World) {
 	segments := d.segments()
 	if len(segments) < 2 {
@@ -220,6 +227,7 @@ func (d *walDisk) damage(w *World) {
 	w.count(BitsFlipped)
 }
 
+// begins returns 0, so that the node keeps all its snapshots.
 func (d *walDisk) begins() juno.Index { return 0 }
 
 func (d *walDisk) tip() juno.Pos { return d.log.Tip() }

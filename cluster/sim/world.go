@@ -39,20 +39,22 @@ type World struct {
 	clients   []*client
 	admin     admin
 
-	latest    juno.Millis // the latest time that the clock of any correct node has shown
+	latest juno.Millis // the latest time that the clock of any correct node has shown
+	// inFlight is the number of packets on their way.
 	inFlight  int
 	healed    bool
 	copied    bool       // the fault PutBack or Twin has happened, or was given up
 	wellAt    Micros     // since when only repairs are outstanding; 0 before that
 	checkedAt Micros     // time of the last check by isWell
 	target    juno.Index // the index that every correct node must execute after healing
-	history   []Operation
-	holds     int        // the number of hold names that were used
-	payees    [Holds]int // the payee account of each hold
-	digest    uint64     // a hash of everything that has happened
-	log       []string   // the trace; nil unless logging is set
-	logging   bool
-	Stats     Stats
+	// history holds the answered operations of the clients.
+	history []Operation
+	holds   int        // the number of hold names that were used
+	payees  [Holds]int // the payee account of each hold
+	digest  uint64     // a hash of everything that has happened
+	log     []string   // the trace; nil unless logging is set
+	logging bool
+	Stats   Stats
 }
 
 // newWorld builds the cluster of a plan; nothing has happened in it yet.
@@ -112,6 +114,9 @@ func (w *World) makeParties() {
 // genesisTime is when the ledgers of the simulator begin.
 const genesisTime juno.Millis = 1_700_000_000_000
 
+// makeGenesis creates the genesis and the state before the first entry. The ledger is open, so
+// anyone may debit an account or adjust its balance. Two of its three administrators must sign a
+// change.
 func (w *World) makeGenesis() {
 	g := &juno.Genesis{
 		Created: genesisTime, Open: true,
@@ -136,6 +141,7 @@ func (w *World) makeGenesis() {
 	if w.plan.Contracts {
 		g.Contracts = juno.RulesVersion()
 	}
+	// The one additional client is the adversary's.
 	for i := range uint32(w.plan.Clients) + 1 {
 		g.Clients = append(g.Clients, juno.ClientKey{
 			Name: clientName(int(i)), Role: juno.RoleClient,
