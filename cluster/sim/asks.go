@@ -22,7 +22,7 @@ func (a *adversary) overhears(to []juno.NodeID, m consensus.Message) {
 }
 
 // answerAsk answers a correct node's earlier sync request with a misleading reply. The entries may
-// be those of a fork, and may stop anywhere. The certificate and the election may belong to other
+// come from a fork, and may stop anywhere. The certificate and the election may belong to other
 // entries.
 func (a *adversary) answerAsk() {
 	q, ok := pick(a.rng, a.asks)

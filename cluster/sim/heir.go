@@ -54,8 +54,8 @@ func (a *adversary) impersonate(id juno.NodeID, q *consensus.SyncRequest) {
 	a.launch(newPacket(id, l), a.some())
 }
 
-// links returns the links that a request asks for. Sometimes it returns those of another chain that
-// was once certified instead.
+// links returns the links that a request asks for. Sometimes it returns the links of another chain
+// that was once certified instead.
 func (a *adversary) links(q *consensus.SyncRequest) *consensus.Links {
 	last := a.w.oracle.tree.at(*q.Want)
 	if c, ok := pick(a.rng, a.w.archive.proofs); ok && a.rng.IntN(3) == 0 {
