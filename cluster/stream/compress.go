@@ -21,13 +21,14 @@ const compressBytesMin = 4 << 10
 
 var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
 
-// The options are constant, so the constructors do not fail.
+// encoder and decoder return the zstd objects that all connections share. Their options are
+// constant, so the constructors do not fail.
 var (
 	encoder = network.Shared(func() *zstd.Encoder {
 		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest),
 			zstd.WithWindowSize(256<<10), zstd.WithSingleSegment(true), zstd.WithEncoderCRC(false))
-		// The encoder finishes its setup at its first use. That must happen here; see
-		// network.Shared.
+		// The encoder creates its channels at its first use. That must happen here, because
+		// network.Shared runs this function outside any synctest bubble of a test.
 		e.EncodeAll([]byte{0}, nil)
 		return e
 	})
@@ -84,9 +85,9 @@ func (c compressed) Read(most int) ([]byte, error) {
 	return plain, nil
 }
 
-// compressCache lets a leader compress an append once for all its connections, which all receive
-// the same slice. Frames are identified by their address. The pointers are weak, so the cache keeps
-// no frame in memory.
+// compressCache lets a leader compress a frame of new entries once for all its connections, which
+// all receive the same slice. Frames are identified by their address and length. The pointers are
+// weak, so the cache keeps no frame in memory.
 type compressCache struct {
 	mu     sync.Mutex
 	recent [8]weak.Pointer[compression]

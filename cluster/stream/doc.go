@@ -1,7 +1,7 @@
 // Package stream holds the code that the transports over TCP share. It listens, connects, and moves
 // frames, and so implements wire.Transport. A [Protocol], from package cluster/tls or cluster/zmq,
-// encrypts the connections and authenticates the keys. Package wire defines the other terms, such
-// as endpoint, link and hello.
+// encrypts the connections and authenticates the keys. Package wire has the logic that needs no
+// socket, such as the send queues and the decision who may connect.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -10,6 +10,14 @@
 //
 // # Terms
 //
+//   - A frame is one message. An endpoint is a node's listener together with its connections to the
+//     other nodes, its peers.
+//   - The handshake encrypts a connection. A proof is the public key that it has authenticated.
+//   - The hello is the first frame after the handshake, and says who connects and why. The
+//     listening side accepts or refuses it in an answer. A session is an inbound connection whose
+//     hello was accepted, and its replies are the responses to a client's requests.
+//   - A link is the state of an outbound connection, which is reconnected when it breaks. Its
+//     outbox holds the frames that wait to be sent.
 //   - A [Channel] is an encrypted connection that carries frames.
 //   - The executor runs one function at a time, and so guards all state of an endpoint. It is a
 //     mutex rather than a goroutine.
@@ -18,8 +26,7 @@
 // # Guarantees
 //
 // The guarantees of package wire hold. The goroutine that reads a frame also runs its handler, so a
-// frame waits only for the handlers that are running at that moment. Memory for a frame is
-// allocated as its bytes arrive. Both ends receive a frame or a heartbeat every two seconds. They
-// close a connection on which nothing has arrived for five seconds, or on which far too many
-// heartbeats arrive.
+// frame waits for the executor, but in no queue of received frames. Memory for a frame is allocated
+// as its bytes arrive. Both ends send a heartbeat about every two seconds. They close a connection
+// on which nothing has arrived for five seconds, or on which far too many heartbeats arrive.
 package stream

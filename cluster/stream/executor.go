@@ -28,7 +28,8 @@ func newExecutor() *executor {
 	return e
 }
 
-// Post implements wire.Transport. It never waits, so a caller may hold locks that callbacks take.
+// Post implements wire.Transport. It does not wait for a running function, so a caller may hold
+// locks that callbacks take.
 func (e *executor) Post(f func()) bool {
 	e.postMu.Lock()
 	defer e.postMu.Unlock()
@@ -36,6 +37,8 @@ func (e *executor) Post(f func()) bool {
 		return false
 	}
 	e.posted = append(e.posted, f)
+	// The first function in the queue starts a goroutine to run it, because there may be no other
+	// call of do soon.
 	if !e.waiting.Swap(true) {
 		e.running.Go(e.serve)
 	}
@@ -69,7 +72,8 @@ func (e *executor) do(f func()) bool {
 	return true
 }
 
-// end runs a last function, and waits until all goroutines have ended.
+// end refuses further calls of Post, runs the posted functions and then last, and waits until all
+// goroutines have ended.
 func (e *executor) end(last func()) {
 	e.postMu.Lock()
 	e.closing = true

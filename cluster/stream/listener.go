@@ -33,7 +33,8 @@ type listener struct {
 
 var errNotAdmitted = errors.New("the key is not admitted here")
 
-// listen begins to accept, and returns the "host:port" that is listened on.
+// listen begins to accept connections for admission, which decides who may connect. It returns the
+// "host:port" that is listened on.
 func (t *transport) listen(admission *wire.Listener) (address string, err error) {
 	l := &listener{Listener: admission, t: t}
 	kind, address, err := localAddress(admission.Config().Listen)
@@ -45,6 +46,7 @@ func (t *transport) listen(admission *wire.Listener) (address string, err error)
 		return "", fmt.Errorf("%w; does the node run already, and is this an address of this "+
 			"machine?", err)
 	}
+	// The hour is only a placeholder: WakeAt resets the timer whenever there is a deadline.
 	l.timer = time.AfterFunc(time.Hour, func() { t.Post(func() { l.Tick(time.Now()) }) })
 	admission.WakeAt = func(at time.Time) { l.timer.Reset(time.Until(at)) }
 	t.running.Go(l.run)
@@ -92,6 +94,8 @@ func (l *listener) run() {
 			l.t.running.Go(func() { l.serve(conn) })
 			continue
 		}
+		// The process may have run out of file descriptors. Free one by closing a connection that
+		// has not sent a valid hello yet.
 		l.Gate.Shortage()
 		select {
 		case <-l.t.ctx.Done():
@@ -114,6 +118,8 @@ func (l *listener) serve(conn net.Conn) {
 		Remote: netip.AddrPortFrom(remote.Addr().Unmap(), remote.Port()),
 		HangUp: func() { _ = conn.Close() }, Open: func() bool { return !ended.Load() },
 	}
+	// The gate counts the connection against the limits, and closes it unless its hello is accepted
+	// by the time due. LookAt schedules the check of that deadline.
 	due := l.Gate.Enter(c, time.Now())
 	defer l.Gate.Leave(c)
 	l.t.Post(func() { l.LookAt(due) })

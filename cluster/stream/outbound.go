@@ -23,7 +23,7 @@ type outbound struct {
 	wake   Wake // signals that the outbox has frames
 
 	closed bool
-	paused bool               // hurry would end a pause, and not a dial
+	paused bool               // the wait in progress is a pause, and not a dial
 	hurry  context.CancelFunc // ends the pause or the dial in progress; nil if there is none
 }
 
@@ -36,9 +36,10 @@ func (c *outbound) Start() {
 // Schedule implements wire.Outbound.
 func (c *outbound) Schedule() { c.wake.Signal() }
 
-// RetryNow implements wire.Outbound. It ends a pause. It also abandons a dial in progress, because
-// one that began before the peer was up may hang or fail. It does that only once, so that the dial
-// which follows can finish.
+// RetryNow implements wire.Outbound. It is called when the peer has connected to this node, and so
+// is known to be up. It ends a pause between two attempts. It also abandons a dial in progress,
+// because one that began before the peer was up may hang or fail. If PeerUp is already set, an
+// earlier call has done that, and the dial is allowed to finish.
 func (c *outbound) RetryNow() {
 	if c.hurry != nil && (c.paused || !c.PeerUp) {
 		c.Pause = 0
@@ -69,6 +70,8 @@ func (c *outbound) run() {
 			if c.closed {
 				return
 			}
+			// A dial that RetryNow abandoned is not a failure of the peer, so it is not reported
+			// and no pause follows it.
 			if pause = c.Down(); !hurried {
 				c.Problem(err)
 			}
@@ -146,6 +149,8 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 	case errors.Is(err, os.ErrDeadlineExceeded):
 		return nil, errSilent
 	}
+	// A node that uses the other transport also fails the handshake. Probe for that, because it
+	// gives the operator a more useful error.
 	if other := wire.CheckTransport(c.ctx, c.Address, c.t.protocol.Name); other != nil {
 		return nil, other
 	}
@@ -221,6 +226,8 @@ func (c *outbound) carry(s *socket, channel Channel) error {
 			return frame, ok
 		})
 	})
+	// A client receives responses of full size. A peer receives at most another answer to its
+	// hello.
 	most := wire.HelloBytesMax
 	if c.OnFrame != nil {
 		most = c.t.frameBytesMax

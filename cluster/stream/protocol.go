@@ -14,15 +14,19 @@ import (
 
 // Protocol encrypts TCP connections, authenticates the keys of both ends, and delimits frames.
 type Protocol struct {
-	Name     juno.Transport
+	Name juno.Transport
+	// Identify maps an ed25519 public key to the key that this protocol's handshake authenticates.
 	Identify wire.Identify
 	// Own returns the Handshaker for a local key, which Identify has already accepted.
 	Own func(juno.PrivateKey) (Handshaker, error)
 }
 
 // Handshaker performs handshakes with one local key. The caller limits their duration, and closes
-// the connection. The connection's reads and writes bypass Go's scheduler, so it must be used as it
-// is given.
+// the connection. On Linux, conn is a wrapper that makes cheaper system calls, so the channel must
+// read and write through conn itself.
+//
+// A channel signals wake if Read has found something that the next Flush must send, such as the
+// answer to a heartbeat.
 type Handshaker interface {
 	// Accept performs the handshake on an inbound connection. It returns the key that the other end
 	// has proven and that admit has accepted. If admit returns an error, the other end is notified

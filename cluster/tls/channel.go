@@ -36,6 +36,7 @@ func Dial(cfg wire.DialConfig) (*wire.Conn, error) { return stream.Dial(protocol
 // handshaker implements stream.Handshaker.
 type handshaker struct{ certificate tls.Certificate }
 
+// own returns the handshaker for a local key; see stream.Protocol.Own.
 func own(key juno.PrivateKey) (stream.Handshaker, error) {
 	c, err := newCertificate(key)
 	return &handshaker{c}, err
@@ -110,9 +111,9 @@ func (c *channel) Read(most int) ([]byte, error) {
 	return stream.ReadBytes(c.in, int(n))
 }
 
-// refusal turns the alert that refuses the local key into stream.ErrRefused. The alert arrives at
-// the first read, because in TLS 1.3 the server checks the client's key after the client's
-// handshake has ended.
+// refusal turns a TLS alert from the other end into stream.ErrRefused, because that is how a server
+// refuses the local key. The alert arrives at the first read, because in TLS 1.3 the server checks
+// the client's key after the client's handshake has ended.
 func refusal(err error) error {
 	if remote := (*net.OpError)(nil); errors.As(err, &remote) && remote.Op == "remote error" {
 		return fmt.Errorf("%w: %w", stream.ErrRefused, err)

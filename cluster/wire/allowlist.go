@@ -27,7 +27,7 @@ type principal struct {
 	admin  bool
 }
 
-// serves reports whether the key may send requests.
+// serves reports whether the node serves requests that are sent under this key.
 func (p principal) serves() bool { return p.client || p.admin }
 
 // allowlist holds the keys that may connect. It is indexed twice: the handshake knows only the
@@ -94,12 +94,13 @@ func (a *allowlist) setPeers(peers []Peer) error {
 	})
 }
 
-// setClients replaces the clients; unusable keys are as in setPeers.
+// setClients replaces the clients. It leaves out unusable keys and returns the error of the first.
 func (a *allowlist) setClients(keys []juno.PublicKey) error {
 	return a.setRole("clients", keys, func(p *principal, i int) { p.client = i >= 0 })
 }
 
-// setAdmins replaces the administrators; unusable keys are as in setPeers.
+// setAdmins replaces the administrators. It leaves out unusable keys and returns the error of the
+// first.
 func (a *allowlist) setAdmins(keys []juno.PublicKey) error {
 	return a.setRole("administrators", keys, func(p *principal, i int) { p.admin = i >= 0 })
 }

@@ -33,9 +33,9 @@ const (
 type budget struct{ newcomers, perAddress, clients, admins int }
 
 // budgetOf divides the file descriptors that the process may open. Up to half are reserved for
-// files, and then the peers get theirs. A quarter of the rest stays unassigned, because a
-// connection must be accepted before the gate can refuse it. each is the number of descriptors that
-// one connection uses. budgetOf returns an error if too few are left.
+// files, and then the peers get theirs. At least a quarter of the rest stays unassigned, because a
+// connection must be accepted before the gate can refuse it. The argument each is the number of
+// descriptors that one connection uses. budgetOf returns an error if too few are left.
 func budgetOf(descriptors, each, peers int) (budget, error) {
 	left := (descriptors-min(filesMax, descriptors/2))/each - peers*peerDescriptors
 	if left < descriptorsMin {
@@ -52,6 +52,5 @@ func budgetOf(descriptors, each, peers int) (budget, error) {
 	return b, nil
 }
 
-// unlimitedDescriptors is the limit that is assumed if the system reports none. All such systems
-// allow more.
+// unlimitedDescriptors is the limit that is assumed if the system reports none.
 const unlimitedDescriptors = 2 * filesMax

@@ -36,8 +36,9 @@ const (
 	HeartbeatTTL     = 5 * time.Second // either side closes after this much silence
 )
 
-// laneBytesDefault holds the default size limit of each lane. A vote has a few hundred bytes, an
-// append with a full batch has a few MiB, and a sync reply has at most 16 MiB of entries.
+// laneBytesDefault holds the default size limit of each lane. A vote has a few hundred bytes, a
+// leader's frame of new entries has a few MiB, and the reply to a node that is catching up has at
+// most 16 MiB of entries.
 var laneBytesDefault = [LaneCount]int{1 << 20, 8 << 20, 64 << 20, 32 << 20}
 
 // Peer is another node of the cluster.
@@ -136,16 +137,18 @@ var (
 	ErrWrongKey = errors.New("wrong key")
 	// ErrNotAdmitted: the remote node does not admit the local key.
 	ErrNotAdmitted = errors.New("not admitted")
-	// ErrVersion: the remote node speaks another version of the protocol.
+	// ErrVersion: the remote node speaks another version of the protocol, or its answer to the
+	// hello is invalid.
 	ErrVersion = errors.New("other protocol version")
 	// ErrCluster: the remote node belongs to another cluster.
 	ErrCluster = errors.New("other cluster")
 	// ErrIdentity: the remote node is not the expected one, or the local key is not the key that
 	// the remote node expects of this node or client.
 	ErrIdentity = errors.New("other identity")
-	// ErrTooManyConns: the remote node has reached its limit of client connections.
+	// ErrTooManyConns: the remote node has reached a limit of client connections, or the local key
+	// has just exceeded its request rate.
 	ErrTooManyConns = errors.New("too many connections")
-	// ErrLost: an established connection broke.
+	// ErrLost: a connection broke after its handshake.
 	ErrLost = errors.New("connection lost")
 	// ErrConnecting: the first attempt has not ended yet.
 	ErrConnecting = errors.New("still connecting")

@@ -87,8 +87,8 @@ func (c *Conn) Send(request []byte) bool {
 	return c.link.send(LaneCommands, request)
 }
 
-// Err returns nil while the connection is up, and otherwise the reason why it is not, which wraps
-// one of the errors of this package, or juno.ErrSigner.
+// Err returns nil while the connection is up, and otherwise the reason why it is not. That wraps
+// one of the errors of this package, or is the failure of an external signer (juno.ErrSigner).
 func (c *Conn) Err() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -16,11 +16,14 @@
 //   - An [Endpoint] is a node's listener together with its connections to its peers.
 //   - A [Conn] is a client's connection to one node. It carries requests and their responses.
 //   - A [Lane] is a priority class of frames, with its own send queue.
+//   - The consensus protocol sends votes on entries of the log, and evidence, which proves that a
+//     node has misbehaved. Commands are the writes of clients, which nodes forward to the leader.
 //   - A [Link] is an outbound connection, which is reconnected with a backoff.
 //   - The handshake is the transport's own, such as the TLS handshake. The [Hello] and its [Answer]
 //     follow it, and identify the cluster, the node and the purpose of the connection.
 //   - A newcomer is an inbound connection whose hello has not been accepted yet. A [Session] is one
 //     whose hello was accepted.
+//   - The [Gate] counts the inbound connections, and closes those that exceed a limit.
 //   - The allowlist holds the public keys that may connect.
 //   - A proof, in the names of this package, is the [HandshakeKey] that a handshake authenticates.
 //   - An external signer, such as an SSH agent, signs with a key whose secret it does not reveal.

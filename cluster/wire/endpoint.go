@@ -64,8 +64,9 @@ func (n *Endpoint) Send(to juno.NodeID, lane Lane, frame []byte) bool {
 }
 
 // Incomplete returns how many bytes have arrived of a peer's next frame on the lanes of entries and
-// commands, counted as they are on the wire. It returns 0 if the transport does not report that. It
-// is cheap.
+// commands, counted as they are on the wire. A caller can thus tell a peer whose long frame is
+// still arriving from a silent one. Incomplete returns 0 if the transport does not report the
+// number. It is cheap.
 func (n *Endpoint) Incomplete(from juno.NodeID) uint64 {
 	p := (*n.peers.Load())[from]
 	if p == nil {

@@ -193,7 +193,8 @@ func (g *Gate) welcome(c *Inbound, r role) {
 	}
 }
 
-// refuse counts a refusal. If c is not nil, that newcomer is closed after the time grace.
+// refuse counts a refusal. If c is not nil, it also moves that newcomer's deadline to the time
+// grace from now. The caller must pass the new deadline to Listener.LookAt.
 func (g *Gate) refuse(kind refusalKind, c *Inbound, grace time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -253,7 +254,7 @@ func (g *Gate) tick(now time.Time) (next time.Time) {
 	return next
 }
 
-// setPeers computes the limits again for a new number of peers. If too few descriptors are left, it
+// setPeers recalculates the limits for a new number of peers. If too few descriptors are left, it
 // keeps the old limits and returns an error. libzmq.Descriptors is the number of file descriptors
 // that one connection takes in this build.
 func (g *Gate) setPeers(peers int) error {

@@ -105,8 +105,8 @@ func (o *Outbox) Push(lane Lane, frame []byte) (accepted, mustSchedule bool) {
 	return true, mustSchedule
 }
 
-// Pop removes the first frame of the lowest lane that has one. If there is none, the outbox is no
-// longer scheduled, and the next Push asks for that again.
+// Pop removes the first frame of the lowest lane that has one. If there is none, the transport
+// stops sending, so the next Push on a connected outbox returns mustSchedule again.
 func (o *Outbox) Pop() (frame []byte, ok bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -14,8 +14,8 @@ type Outbound interface {
 	// Start begins the first attempt.
 	Start()
 	// RetryNow skips the backoff and connects at once. It is called when the peer has just
-	// connected to this node, and so is up. Until the connection exists the peer receives no frame
-	// from this node, and if a quorum needed that peer, it would have to fetch every entry.
+	// connected to this node, and so is up. Waiting would be costly: until the connection exists,
+	// the peer receives no frame from this node, and has to fetch the entries that it misses.
 	RetryNow()
 	// Schedule asks the transport to send the frames in the link's Outbox. Any goroutine may call
 	// it.
@@ -94,7 +94,8 @@ func (l *Link) Rejected(frame []byte) error {
 	return l.check(&a)
 }
 
-// check returns an error if the answer refuses the hello, or is of another node.
+// check returns an error if the answer refuses the hello, or comes from another node or cluster
+// than the expected one.
 func (l *Link) check(a *Answer) error {
 	kinds := [CodeCount]error{
 		CodeVersion: ErrVersion, CodeCluster: ErrCluster, CodeNode: ErrIdentity,
@@ -118,8 +119,8 @@ func (l *Link) Sent(frame []byte) {
 	l.bytesOut.Add(uint64(len(frame)))
 }
 
-// Down ends an attempt or a connection, drops its frames, and returns the pause before the next
-// attempt.
+// Down records that an attempt has failed or a connection has broken, and returns the pause before
+// the next attempt. It drops the frames that were queued for a broken connection.
 func (l *Link) Down() time.Duration {
 	// Reset the backoff only after a connection that has lasted. Two processes with the same key
 	// replace each other's connections at once, and must not do so at full speed.

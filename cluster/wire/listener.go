@@ -124,7 +124,8 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey) *Session {
 	// Anybody who knows a client's public key can get this far with its guest key. Such a
 	// connection may send only one hello, because each one costs a signature verification and would
-	// postpone the connection's deadline.
+	// postpone the connection's deadline. The same applies if the key was removed from the
+	// allowlist after the handshake.
 	if c.lastHello {
 		l.Gate.end(c)
 		return nil
@@ -132,7 +133,8 @@ func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey
 	c.lastHello = l.allowlist.isGuest(proof) || !l.allowlist.allows(proof)
 	now := time.Now()
 	h, version, err := ParseHello(frame)
-	// A frame that is no hello of any version, or a malformed one, gets no answer.
+	// A frame that is no hello of any version, or a malformed one, gets no answer. A hello of
+	// another version is answered below, so that its sender learns the reason.
 	if version == 0 || (err != nil && version == ProtocolVersion) {
 		l.Gate.refuse(refusedHello, c, refusedGrace)
 		l.LookAt(now.Add(refusedGrace))
@@ -187,6 +189,8 @@ func (l *Listener) check(h *Hello, proof HandshakeKey, now time.Time) (AnswerCod
 // checkLimits returns the reason why a client may not have another connection now, or "" if it may.
 func (l *Listener) checkLimits(key juno.PublicKey, admin bool, now time.Time) string {
 	u := l.uses.of(key, l.cfg.RequestRateMax, now)
+	// At the limit, first remove the sessions whose connections have ended but which the transport
+	// has not removed yet, so that they do not cause a refusal.
 	if u.conns >= ConnsPerClientMax {
 		l.removeEnded(key)
 	}
@@ -314,7 +318,8 @@ func (l *Listener) reauthorizeAll() {
 	}
 }
 
-// dismiss disconnects the clients that lost their authorization long enough ago.
+// dismiss disconnects the clients whose key was removed at least lastAnswers ago, unless the key
+// has been added again.
 func (l *Listener) dismiss(now time.Time) {
 	for len(l.leaving) > 0 && !now.Before(l.leaving[0].until) {
 		if !l.leaving[0].authorized {

@@ -28,9 +28,10 @@ const tlsAlert = 21
 // accepted the connection.
 const signatureTimeout = time.Second
 
-// CheckTransport connects to an address to find out which transport listens there. It returns an
-// error that wraps ErrTransport if that is not the transport ours. It returns nil if it is, or if
-// the probe is inconclusive.
+// CheckTransport connects to an address to find out which transport listens there. The argument
+// ours is the transport of this process. If the other one listens there, CheckTransport returns an
+// error that wraps ErrTransport. It returns nil if the transports match, or if the probe is
+// inconclusive.
 func CheckTransport(ctx context.Context, address string, ours juno.Transport) error {
 	ctx, cancel := context.WithTimeout(ctx, ConnectTimeout)
 	defer cancel()

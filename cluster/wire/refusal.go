@@ -6,10 +6,11 @@ import (
 	"juno"
 )
 
-// Refusals counts the voters that cannot be reached because of a key or the transport. A single
-// voter may be Byzantine, or may not have learned of a change yet. If more than f voters agree, at
-// least one of them is correct. Then the membership or a key has changed, and one side does not
-// know it.
+// Refusals counts the voters that cannot be reached because of a key or the transport. Voters are
+// the nodes whose votes commit entries, and a cluster tolerates f Byzantine ones. A single refusal
+// proves little: that voter may be Byzantine, or may not have learned of a change yet. If more than
+// f voters agree, at least one of them is correct. Then the membership or a key has changed, and
+// one side does not know it.
 type Refusals struct {
 	NotAdmitted int // voters that do not admit our key (ErrNotAdmitted)
 	WrongKey    int // voters with another key than the membership gives them (ErrWrongKey)
@@ -43,5 +44,5 @@ func (r Refusals) MembersChanged() bool { return r.WrongKey > r.faulty }
 // OtherTransport reports whether a correct voter speaks another transport.
 func (r Refusals) OtherTransport() bool { return r.Transport > r.faulty }
 
-// Any reports whether KeyRefused or MembersChanged does.
+// Any reports whether KeyRefused or MembersChanged is true. It ignores OtherTransport.
 func (r Refusals) Any() bool { return r.KeyRefused() || r.MembersChanged() }

@@ -47,6 +47,7 @@ func (s *Session) reply(response []byte) {
 		return
 	}
 	s.mu.Lock()
+	// An empty queue accepts a reply even if that is longer than replyBytesMax.
 	full := s.replies.Len() > 0 && s.replies.Bytes+len(response) > replyBytesMax
 	if s.closed || full || s.replies.Len() >= laneFramesMax {
 		s.mu.Unlock()
@@ -61,8 +62,8 @@ func (s *Session) reply(response []byte) {
 	}
 }
 
-// First returns the first queued reply. If there is none, the session is no longer scheduled, and
-// the next reply calls Line.Schedule again.
+// First returns the first queued reply, without removing it. If there is none, the transport stops
+// sending, so the next reply calls Line.Schedule again.
 func (s *Session) First() (frame []byte, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -26,9 +26,12 @@ const (
 )
 
 const (
-	message  = "\x07MESSAGE"
-	ping     = "\x04PING"
-	pong     = "\x04PONG"
+	// These are the names of the commands after the handshake, each preceded by its length. A
+	// MESSAGE is the encrypted envelope of a frame, a PING or a PONG.
+	message = "\x07MESSAGE"
+	ping    = "\x04PING"
+	pong    = "\x04PONG"
+	// ttlBytes is the size of a PING's time to live, which precedes its context.
 	ttlBytes = 2
 	// contextBytesMax bounds the context of a PING, which the PONG echoes.
 	contextBytesMax = 16
@@ -37,6 +40,7 @@ const (
 	// flags.
 	overheadBytes = len(message) + shortNonce + box.Overhead + 1
 
+	// These are the sizes of the connection's write and read buffers.
 	writeBytes = 16 << 10
 	readBytes  = 4 << 10
 	// keptBytes is the largest buffer that a channel keeps from one frame to the next.
@@ -82,7 +86,8 @@ func newChannel(conn net.Conn, wake stream.Wake, s side) *channel {
 	}
 }
 
-// readHeader returns the flags and the length of the next frame.
+// readHeader returns the flags, without flagLong, and the length of the next ZMTP frame on the
+// wire. Such a frame holds a command of the handshake, or an encrypted message.
 func (c *channel) readHeader() (flags byte, length uint64, err error) {
 	if flags, err = c.in.ReadByte(); err != nil {
 		return 0, 0, err
@@ -210,7 +215,8 @@ func (c *channel) readMessage(most int) ([]byte, error) {
 // heartbeatBytesMax is the length of the longest heartbeat.
 const heartbeatBytesMax = len(ping) + ttlBytes + contextBytesMax
 
-// heartbeat handles a command after the handshake: a heartbeat, or the answer to one.
+// heartbeat handles a command after the handshake. It ignores a PONG. For a PING, it wakes the
+// writing goroutine, whose next Flush sends the PONG. Any other command is an error.
 func (c *channel) heartbeat(b []byte) error {
 	switch {
 	case len(b) >= len(pong) && string(b[:len(pong)]) == pong:
@@ -228,6 +234,7 @@ func (c *channel) heartbeat(b []byte) error {
 // Write implements stream.Channel.
 func (c *channel) Write(frame []byte) error { return c.write(0, frame) }
 
+// write encrypts flags and the concatenated parts as one message, and buffers it until Flush.
 func (c *channel) write(flags byte, parts ...[]byte) error {
 	c.plain = append(c.plain[:0], flags)
 	for _, part := range parts {

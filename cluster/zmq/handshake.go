@@ -91,8 +91,9 @@ func (c *channel) greet(conn net.Conn) (err error) {
 
 var _ optional.LegacyChannel = (*channel)(nil)
 
-// Legacy reports whether the client connected through libzmq. Release 0.1.0 is the only one that
-// does. Nothing else that its clients send distinguishes them from the clients of release 0.2.0.
+// Legacy reports whether the client connected through libzmq. Among Juno's releases, only 0.1.0
+// greets in that way. Nothing else that its clients send distinguishes them from the clients of
+// release 0.2.0.
 func (c *channel) Legacy() bool { return c.legacy }
 
 // These are the names of the handshake commands, each preceded by its length, and the sizes of the
@@ -207,6 +208,7 @@ type handshaker struct {
 	offers         [][2]string // the metadata properties to send in addition to ZeroMQ's own
 }
 
+// own returns this package's handshaker for a local key; see stream.Protocol.Own.
 func own(key juno.PrivateKey) (stream.Handshaker, error) {
 	public, err := curvePublic(key.Public())
 	return &handshaker{public, curveSecret(key), [][2]string{compression}}, err
@@ -263,7 +265,9 @@ func (h *handshaker) Accept(
 	return c, proof, c.writeCommand(commandReady, ready)
 }
 
-// readInitiate reads the command by which a client proves its key, and returns the key.
+// readInitiate reads the command by which a client proves its long-term key, and returns that key.
+// cookie is the one that the WELCOME contained. theirs is the client's transient key, and ours the
+// server's.
 func (c *channel) readInitiate(
 	cookie []byte, theirs *curveKey, h *handshaker, ours *pair,
 ) (proof curveKey, err error) {
@@ -354,7 +358,8 @@ func (h *handshaker) Connect(
 	return c, nil
 }
 
-// initiate returns the command by which a client proves its key.
+// initiate returns the command by which a client proves its key. ours is the client's transient
+// key, theirs the server's transient key, and server the server's long-term key.
 func (h *handshaker) initiate(
 	c *channel, cookie []byte, ours *pair, theirs, server *curveKey,
 ) ([]byte, error) {

@@ -10,12 +10,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// The socket types of the two ends, and those that each may talk to (ZeroMQ RFC 37).
+// These are the socket types of the connecting end and of the listening end.
 const (
 	dealer = "DEALER"
 	router = "ROUTER"
 )
 
+// peerTypes lists the socket types that each of the two may talk to (ZeroMQ RFC 37).
 var peerTypes = map[string][]string{
 	dealer: {"REP", dealer, router},
 	router: {"REQ", dealer, router},

@@ -11,7 +11,7 @@ import (
 	"juno/cluster/wire"
 )
 
-// pong returns a world of two nodes in which the second calls f for every frame.
+// pong returns a world of two nodes in which node 2 calls f for every frame that it receives.
 func pong(b *testing.B, tr Transport, f func(w *world, frame []byte)) *world {
 	var w *world
 	var ready atomic.Pointer[world]
@@ -64,6 +64,9 @@ func benchStream(b *testing.B, tr Transport) {
 		b.Run(fmt.Sprintf("%s/%d", test.lane, test.size), func(b *testing.B) {
 			var arrived atomic.Int64
 			const window = 4096
+			// free holds one token for each frame that may still be sent before another one has
+			// arrived. That keeps the frames in flight within the lane's limit, so that none is
+			// refused or dropped.
 			free := make(chan struct{}, window)
 			w := pong(b, tr, func(*world, []byte) {
 				arrived.Add(1)
@@ -71,6 +74,7 @@ func benchStream(b *testing.B, tr Transport) {
 			})
 			most := max(4, min(window, (16<<20)/test.size))
 			if test.lane == wire.LaneVotes {
+				// The lane of votes is much smaller than the lane of entries.
 				most = min(most, 1024)
 			}
 			for range most {

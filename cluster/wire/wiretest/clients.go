@@ -23,7 +23,8 @@ type caller struct {
 	problems []error // every call of OnChange; nil means that the client has connected
 }
 
-// dial connects a client to a node.
+// dial begins to connect a client to a node. adapt, if not nil, changes the client's configuration
+// first.
 func (w *world) dial(id juno.NodeID, adapt func(*wire.DialConfig)) *caller {
 	t := w.t
 	t.Helper()
@@ -76,12 +77,15 @@ func (c *caller) problem(t testing.TB, kind error) (problem error) {
 	return problem
 }
 
-// echo sends every request back twice.
+// echo sends every request back twice: at once with the prefix "one ", and from another goroutine
+// with the prefix "two ".
 func echo(client juno.PublicKey, request []byte, reply func([]byte)) {
 	reply(append([]byte("one "), request...))
 	go reply(append([]byte("two "), request...))
 }
 
+// A client receives all responses, and those that Serve sends at once arrive in the order of the
+// requests.
 func testClientAsks(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	e := w.nodes[1]
@@ -131,7 +135,9 @@ func testAnEndedKeyGetsItsAnswer(t *testing.T, tr Transport) {
 		t.Fatal(err)
 	}
 	later := w.dial(1, func(c *wire.DialConfig) { c.Key = testKey(clientSeed + 1) })
-	later.Send([]byte("of the new key")) // after its hello the loop knows that the other key ended
+	// Once this request has been served, the executor has also processed the removal of the first
+	// key.
+	later.Send([]byte("of the new key"))
 	<-replies
 	other.Send([]byte("of the ended key"))
 	answer([]byte("it has ended"))
@@ -183,6 +189,7 @@ func testClientGetsTooMuch(t *testing.T, tr Transport) {
 	}
 }
 
+// Each mistake in a client's configuration is reported as the matching error of package wire.
 func testClientIsRefused(t *testing.T, tr Transport) {
 	serve := func(c *wire.Config) { c.Serve = echo }
 	w := newWorld(t, tr, 2, serve)

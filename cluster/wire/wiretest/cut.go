@@ -48,14 +48,15 @@ func cutAfter(t testing.TB, node string, up, down int64) string {
 // runs cut at different bytes.
 func step() int64 { return 1 + rand.Int64N(3) }
 
-// A connection that breaks after any byte of a handshake leaves nothing behind, at either end.
+// A connection that breaks in the middle of a handshake leaves no descriptor and no goroutine
+// behind, at either end.
 func testCutHandshakes(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	e, key := w.nodes[1], testKey(clientSeed)
 	if err := e.SetClients([]juno.PublicKey{key.Public()}); err != nil {
 		t.Fatal(err)
 	}
-	// reaches reports whether a client gets through.
+	// reaches connects a client through cutAfter, and reports whether its hello was accepted.
 	reaches := func(up, down int64) bool {
 		problems := make(chan error, 9)
 		c, err := tr.Dial(wire.DialConfig{
@@ -72,6 +73,8 @@ func testCutHandshakes(t *testing.T, tr Transport) {
 	reaches(math.MaxInt64, math.MaxInt64) // opens descriptors that the runtime keeps
 	settles(t, "clients", 0, func() int { return e.Inbound().Clients })
 	files, goroutines := OpenFiles(t), runtime.NumGoroutine()
+	// Cut later and later, until a client gets through: first in the bytes to the node, and then in
+	// the bytes from it.
 	cut := int64(0)
 	for ; !reaches(cut, math.MaxInt64); cut += step() {
 	}

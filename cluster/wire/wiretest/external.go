@@ -68,7 +68,8 @@ func testExternalKey(t *testing.T, tr Transport) {
 	c.await(t, "a new connection", func() bool { return c.problems[len(c.problems)-1] == nil })
 }
 
-// The handshake refuses an external key that is unknown, or only a peer's. A node cannot have one.
+// The handshake refuses a key of an external signer if the key is unknown, or belongs only to a
+// peer. A node cannot listen with such a key.
 func testExternalKeyIsRefused(t *testing.T, tr Transport) {
 	w, _, _ := mallory(t, tr)
 	for _, n := range []int{clientSeed, 2} {
@@ -94,6 +95,8 @@ func testSignedHellos(t *testing.T, tr Transport) {
 	if err := w.nodes[1].SetClients([]juno.PublicKey{key.Public(), other.Public()}); err != nil {
 		t.Fatal(err)
 	}
+	// hello returns a hello that names the key as. It is signed by the key by, for the given
+	// cluster and for the node with the key to.
 	hello := func(as, by juno.PrivateKey, cluster juno.ClusterID, to juno.PublicKey) wire.Hello {
 		h := wire.Hello{Purpose: wire.PurposeClient, Cluster: testCluster, Key: as.Public()}
 		h.Signature = by.Sign(slices.Concat([]byte("juno hello 1\x00\x03"), cluster[:], to[:],

@@ -23,6 +23,7 @@ func testSilentClient(t *testing.T, tr Transport) {
 	for range many {
 		w.raw(1, key)
 	}
+	// Wait until at most NewcomersPerAddressMax of the connections are left.
 	settles(t, "connections not refused", many-wire.NewcomersPerAddressMax, func() int {
 		return many - int(e.Inbound().Refused())
 	})
@@ -126,6 +127,7 @@ func testFloodOfOneKey(t *testing.T, tr Transport) {
 		return cuts > 1
 	})
 	c.await(t, "up in the end", up)
+	// The rate allows a burst of 8 frames, so at least those are served.
 	if n := served.Load(); n < 8 || n == frames {
 		t.Errorf("%d of %d frames were served, want those of the first second", n, frames)
 	}

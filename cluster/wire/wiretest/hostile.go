@@ -47,7 +47,9 @@ func (r *raw) answer() wire.Answer {
 	return a
 }
 
-// mallory returns a node, a raw connection to it under the key of node 2, and a valid hello.
+// mallory prepares a test in which the caller plays a misbehaving node 2. It returns a world in
+// which only node 1 runs, a raw connection to node 1 under the key of node 2, and a hello that is
+// valid on that connection.
 func mallory(t *testing.T, tr Transport) (*world, *raw, wire.Hello) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	w.peers = append(w.peers, wire.Peer{ID: 2, Address: "127.0.0.1:1", Key: testKey(2).Public()})
@@ -59,6 +61,8 @@ func mallory(t *testing.T, tr Transport) (*world, *raw, wire.Hello) {
 	}
 }
 
+// Each kind of wrong hello is refused with the matching code. A valid hello is still accepted
+// afterwards, on the same connection.
 func testRefusedHellos(t *testing.T, tr Transport) {
 	w, m, good := mallory(t, tr)
 	type hello = wire.Hello
@@ -116,6 +120,7 @@ func testOversizeFrame(t *testing.T, tr Transport) {
 	}
 	w.send(2, 1, wire.LaneEntries, strings.Repeat("x", 1001))
 	t.Log(w.problem(2, 1, wire.ErrLost))
+	// Forget the status, so that the call of connected below waits for a new report.
 	w.mu.Lock()
 	delete(w.reported[2], 1)
 	w.mu.Unlock()
@@ -156,7 +161,8 @@ func testGarbageOnTheWire(t *testing.T, tr Transport) {
 	w.await("the frame", func() bool { return len(w.got[1]) == 1 })
 }
 
-// Another version, a malformed answer and a wrong key have errors of their own.
+// A node reports an answer of another version, a malformed answer, an answer from another node and
+// a later refusal as the matching errors of package wire.
 func testRefusedAnswers(t *testing.T, tr Transport) {
 	accepted := wire.Answer{Cluster: testCluster, From: 2, Software: "other"}
 	newer := wire.AppendAnswer(nil, &accepted)

@@ -16,7 +16,8 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// OpenFiles returns the number of open descriptors of this process, if the system lists them.
+// OpenFiles returns the number of open descriptors of this process. It skips the test if the system
+// does not list them.
 func OpenFiles(t testing.TB) int {
 	all, err := os.ReadDir("/proc/self/fd")
 	if err != nil {
@@ -25,8 +26,9 @@ func OpenFiles(t testing.TB) int {
 	return len(all)
 }
 
-// settles waits until a count is at most a bound: a goroutine that has ended may still be counted
-// for a moment.
+// settles polls until count returns at most the bound most, and fails the test after waitTimeout.
+// Counts fall with a delay: a goroutine that has ended, for example, may still be counted for a
+// moment.
 func settles(t testing.TB, what string, most int, count func() int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
@@ -43,6 +45,8 @@ func settles(t testing.TB, what string, most int, count func() int) {
 
 // Close leaves no descriptor and no goroutine behind, whatever was in progress.
 func testCloseLeavesNothing(t *testing.T, tr Transport) {
+	// life runs a world from its start to its end. It closes node 1 while frames are under way and
+	// two of its peers are unreachable.
 	life := func(name string) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, tr, 3, func(c *wire.Config) { c.Serve = echo })
@@ -100,6 +104,8 @@ func testCloseFreesThePort(t *testing.T, tr Transport) {
 	}
 }
 
+// Listen fails for an address that is in use or invalid. It accepts an empty host, an interface and
+// a host name.
 func testListenErrors(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, nil)
 	taken := w.nodes[1].Address()
@@ -179,6 +185,7 @@ func testPeerChangesItsKey(t *testing.T, tr Transport) {
 	if !old.Send(1, wire.LaneVotes, []byte("as before")) {
 		t.Error("send: refused by the lane of the sender, want accepted")
 	}
+	// Wait for one more refusal. The count is 1 until then, and 0 afterwards.
 	settles(t, "frames not refused", 0, func() int {
 		return int(refused + 1 - min(refused+1, w.nodes[1].Inbound().Refused()))
 	})
@@ -201,6 +208,7 @@ func testPeerLeavesAndReturns(t *testing.T, tr Transport) {
 	}
 	refused := w.nodes[1].Inbound().Refused() // the first handshakes preceded SetPeers
 	w.send(3, 1, wire.LaneVotes, "not heard")
+	// Wait for one more refusal. The count is 1 until then, and 0 afterwards.
 	settles(t, "frames not refused", 0, func() int {
 		return int(refused + 1 - min(refused+1, w.nodes[1].Inbound().Refused()))
 	})
@@ -262,6 +270,7 @@ func testSlowPeer(t *testing.T, tr Transport) {
 	}
 	ahead := 0
 	for _, d := range arrived {
+		// The entries consist of zeros, and the votes of text.
 		if d.frame[0] == 0 {
 			ahead++
 		}

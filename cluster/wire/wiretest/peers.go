@@ -10,6 +10,8 @@ import (
 	"juno/cluster/wire"
 )
 
+// Four nodes all send to each other. The frames of each sender arrive completely and in order, and
+// the status counts them.
 func testNodesExchangeFrames(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 4, nil)
 	const frames = 300
@@ -50,6 +52,7 @@ func testNodesExchangeFrames(t *testing.T, tr Transport) {
 	}
 }
 
+// Two nodes reconnect by themselves each time that one of them restarts.
 func testPeerRestarts(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 2, nil)
 	w.connected(1, 2)
@@ -68,7 +71,7 @@ func testPeerRestarts(t *testing.T, tr Transport) {
 	}
 }
 
-// Each mistake of an operator has an error of its own, which goes away when it is corrected.
+// Each mistake in the list of peers is reported as a different error.
 func testProblemsAreDistinct(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 2, func(c *wire.Config) {
 		if c.ID == 3 {
@@ -92,6 +95,7 @@ func testProblemsAreDistinct(t *testing.T, tr Transport) {
 	} {
 		peers := append(w.peers[:2:2], test.peer)
 		err := w.nodes[1].SetPeers(peers)
+		// SetPeers itself refuses this list, because two peers would have the same key.
 		if test.name == "other node with its key" {
 			if err == nil {
 				t.Errorf("set peers: %s: got no error", test.name)
@@ -101,12 +105,16 @@ func testProblemsAreDistinct(t *testing.T, tr Transport) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		// Node 3 has node 1 among its peers, so the handshake succeeds. It then refuses the hello,
+		// because it belongs to another cluster.
 		if test.want == nil {
 			t.Log(w.problem(1, 3, wire.ErrCluster))
 			continue
 		}
 		t.Log(w.problem(1, 3, test.want))
 	}
+	// Once node 3 has no peers, its handshake refuses the key of node 1. Node 1 removes the peer
+	// and adds it again, to start with new connections.
 	if err := three.SetPeers(nil); err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +129,8 @@ func testProblemsAreDistinct(t *testing.T, tr Transport) {
 	w.connected(1, 2)
 }
 
-// A node whose key is replaced is sent an answer, so that it does not send frames in vain.
+// A node whose key was replaced in a peer's list learns that it is not admitted there, so that it
+// does not send frames in vain. Its other connections stay up.
 func testReplacedKeyIsRejected(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 3, nil)
 	w.connected(1, 2, 3)

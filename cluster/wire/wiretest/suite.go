@@ -9,6 +9,12 @@
 // use unknown or wrong keys, flood the endpoint, abandon handshakes, send frames that are too long,
 // read slowly, or run two processes with one key. Close must leave no descriptor and no goroutine
 // behind. The tests wait for events, and never for a fixed time.
+//
+// A frame is one message, and a lane is a send queue with a priority. After the handshake, the
+// connecting side sends a hello, which the node accepts or refuses in an answer. A newcomer is an
+// inbound connection whose hello has not been accepted yet. A client whose key is in an external
+// signer performs the handshake with a guest key, which anybody can derive, and signs its hello
+// instead. A problem is the error that an endpoint reports for a connection that is down.
 package wiretest
 
 import (

@@ -17,6 +17,7 @@ import (
 // waitTimeout bounds the wait for an event that must happen. A test that passes waits much less.
 const waitTimeout = time.Minute
 
+// testKey returns a fixed key for each number. Node n has testKey(n).
 func testKey(n int) juno.PrivateKey {
 	var seed [juno.SeedBytes]byte
 	binary.BigEndian.PutUint64(seed[:], uint64(n))
@@ -136,7 +137,8 @@ func awaitCond(t testing.TB, cond *sync.Cond, what string, holds func() bool) {
 	}
 }
 
-// connected waits until every open node is connected to every other of ids.
+// connected waits until each of the nodes ids has reported that it is connected to all the others
+// of them.
 func (w *world) connected(ids ...juno.NodeID) {
 	w.t.Helper()
 	for _, a := range ids {
