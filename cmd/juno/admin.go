@@ -57,6 +57,8 @@ The old key need not sign, so this also replaces a key that was lost or stolen.
 	},
 }
 
+// setupAdmin returns the setup of a subcommand of juno admin that changes the administrators or
+// their threshold.
 func setupAdmin(action cosign.Action) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		m := newMembershipCall(set, action)
@@ -78,6 +80,7 @@ func setupAdmin(action cosign.Action) func(*flag.FlagSet) cli.Action {
 				if err := threshold(words[1]); err != nil {
 					return cli.Usagef("%.40q: %v", words[1], err)
 				}
+			// The remaining actions, add and rotate, enrol a new key.
 			case m.member == "":
 				return cli.Usagef("want --member FILE.pub, the request of the new key")
 			}
@@ -86,6 +89,8 @@ func setupAdmin(action cosign.Action) func(*flag.FlagSet) cli.Action {
 	}
 }
 
+// listAdmins implements juno admin list. It marks the administrators whose keys are in the
+// directory.
 func listAdmins(ctx context.Context, c cli.Console, words []string) error {
 	party, err := openUpdated(ctx, c, words[0])
 	if err != nil {

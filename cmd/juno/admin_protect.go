@@ -47,6 +47,8 @@ func setupProtect(set *flag.FlagSet) cli.Action {
 		}
 		asked := &juno.ModeChange{ProtectClients: new(word == "on")}
 		change, err := s.approveMode(ctx, c, party, asked)
+		// There is nothing to submit: approveMode has failed, or has written the change to a file
+		// for the other administrators.
 		if change == nil {
 			return err
 		}
@@ -103,6 +105,7 @@ func protectCluster(
 	for {
 		on, since, err := protection(ctx, k)
 		switch {
+		// The index must have risen, because the setting may have had this value before the change.
 		case err == nil && on == *change.ProtectClients && since > before:
 			return since, nil
 		case submitErr != nil:

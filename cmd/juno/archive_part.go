@@ -19,6 +19,7 @@ func refuseLaterPart(ctx context.Context, path string) error {
 	if n, _ := fmt.Sscanf(filepath.Base(path), "%d-%d.juno", &from, &last); n < 2 || from < 2 {
 		return nil
 	}
+	// Read the beginning of the file, to confirm that its content starts where its name says.
 	_, start, err := relay.Peek(func(to relay.Receiver) error {
 		return salvage.ReadExport(ctx, path, from-1, to)
 	})

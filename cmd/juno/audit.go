@@ -126,6 +126,7 @@ func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Le
 		return err
 	}
 	printWarnings(c, handover.Chain{r}.Warnings())
+	// The package begins after the ledger's first entry, and so omits a part of the history.
 	if r.First > 1 {
 		fmt.Fprintln(c.Err, "note: the package lacks", r.Omission())
 	}

@@ -47,6 +47,7 @@ func setupBackup(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// backup copies the directory words[0] to words[1], and prints what the copy contains.
 func backup(ctx context.Context, c cli.Console, words []string) error {
 	warnOfRemote(c, words[1])
 	progress := phases{console: c}
@@ -64,6 +65,7 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 			keys = "but no node key"
 		}
 	}
+	// The directory is a clients' directory, or its log is empty.
 	if last == 0 {
 		fmt.Fprintf(c.Out, "%s has the keys of ledger %s, and no entries\n", d.Path,
 			d.Genesis.ID().Short())

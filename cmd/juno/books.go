@@ -22,8 +22,10 @@ func booksFlag(set *flag.FlagSet) *string {
 		"gateway --books")
 }
 
-// checkBooksCall reports whether --books is given, and checks the positional arguments. after names
-// the argument that follows DIR, if there is one. excluded are the flags that need a single ledger.
+// checkBooksCall reports whether --books is given, and checks the positional arguments. With the
+// flag, the argument DIR must be left out. after names the argument that follows DIR, such as
+// "COPY", or is empty if there is none. excluded are the flags that need a single ledger, and are
+// refused with --books.
 func checkBooksCall(
 	set *flag.FlagSet, words []string, after string, excluded ...string,
 ) (books bool, _ error) {

@@ -45,6 +45,7 @@ func archiveBooks(
 	return exitWithBooks(c, repeat(ctx, c, o.Repeats, every, func() error { return nil }, a.round))
 }
 
+// round runs one round for every book that is in the root now.
 func (a *booksArchiver) round(ctx context.Context) error {
 	books, err := bookroot.List(a.root, a.warnOnce)
 	if err != nil {
@@ -52,7 +53,8 @@ func (a *booksArchiver) round(ctx context.Context) error {
 	}
 	a.closeExcept(books)
 	return eachBook(ctx, a.c, books, func(c cli.Console, b bookroot.Book) error {
-		// The entries of a copied book must not get into the archive of its original.
+		// Skip a book that cannot be served under its name. It may be a copy of another book, whose
+		// entries must not get into the archive of the original.
 		if b.Problem != nil {
 			return b.Problem
 		}

@@ -70,8 +70,9 @@ func checkBackupRoot(to string) error {
 	return nil
 }
 
-// backupBook copies one book into the root of a backup. The copy gets its name last, so that a
-// crash cannot leave a book that looks complete and lacks its tokens.
+// backupBook copies one book into the root of a backup, and records the time began in the book and
+// in the copy. The copy is made under a hidden name and renamed at the end, so that a crash cannot
+// leave a book that looks complete and lacks its tokens.
 func backupBook(
 	ctx context.Context, c cli.Console, b bookroot.Book, to string, began juno.Millis,
 ) error {
@@ -108,7 +109,9 @@ func backupBook(
 	return nil
 }
 
-// finishBookBackup adds the tokens to the copy of a ledger, and gives the copy its final path.
+// finishBookBackup adds the tokens to the copy of a ledger, and gives the copy its final path. It
+// binds the tokens by a line with the ledger's hash, so that a gateway accepts them for no other
+// ledger.
 func finishBookBackup(b bookroot.Book, partial, path string) (*datadir.Directory, error) {
 	if tokens := b.Tokens; tokens != nil {
 		if b.Problem == nil { // otherwise it is not certain that the tokens belong to this ledger

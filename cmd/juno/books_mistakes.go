@@ -14,8 +14,9 @@ import (
 	"juno/vfs"
 )
 
-// explainingBooks corrects the advice of an action that fails on a root or on an open book. The
-// usual advice is for a single ledger: to create one, or to stop the process that has it open.
+// explainingBooks corrects the advice of an action that fails because it was given a root, or a
+// book that a gateway has open. The usual advice, to create a ledger or to stop the process that
+// has it open, suits only a single ledger.
 func explainingBooks(set *flag.FlagSet, action cli.Action) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		err := action(ctx, c, words)
@@ -51,9 +52,9 @@ func explainOpenBook(err error) error {
 		in("LOCK"))
 }
 
-// warnOfBookName warns if a ledger's directory contradicts the record of book names in the root
-// that it is in. It is not an error, because the directory may be a renamed book, or a copy for a
-// drill.
+// warnOfBookName warns if a ledger's directory is in a root that has recorded another name for that
+// ledger, or another ledger for that name. It is not an error, because the directory may be a
+// renamed book, or a copy for a test of the restore.
 func warnOfBookName(c cli.Console, path string) {
 	dir, err := datadir.Open(path)
 	if err != nil {

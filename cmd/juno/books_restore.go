@@ -45,6 +45,7 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 		return err
 	}
 	names := bookroot.NewNames(root)
+	// If this command is repeated, restoreBook updates the books that were already restored.
 	o.Repeatable = true
 	// withTokens lists the books whose tokens this command has put into the root.
 	var withTokens []bookroot.Book
@@ -127,6 +128,8 @@ func restoreBook(
 		return fmt.Errorf("%s has another ledger, %s, and is left as it is", path,
 			present.Genesis.ID().Short())
 	}
+	// A root records one permanent name for each ledger, so that two copies of it cannot both be
+	// served.
 	if err := bookroot.CheckName(root, b); err != nil {
 		return err
 	}
@@ -235,6 +238,8 @@ func warnOfBooksWithoutBackup(
 	if err != nil {
 		warnTo(c)("cannot check whether the archive has further books: " + err.Error())
 	}
+	// The predecessors of a recovered book have their own files in the archive, and are no further
+	// books.
 	known := map[juno.ClusterID]bool{}
 	for _, b := range books {
 		for g := b.Genesis; g != nil; g = g.Predecessor() {

@@ -106,6 +106,7 @@ func checkBook(
 	if err := log.Close(); err != nil {
 		return last, full, err
 	}
+	// Run juno status for its warnings and its exit code, and discard its table.
 	c.Out = io.Discard
 	if err := statusHere(ctx, c, b.Path, ""); err != nil || b.Closed {
 		return last, full, err
@@ -114,6 +115,8 @@ func checkBook(
 	if _, err := readLogins(path); err != nil {
 		return last, full, fmt.Errorf("%s: %w", path, err)
 	}
+	// A binding is a line with the ledger's hash in the token file. It keeps the gateway from
+	// accepting these tokens for another ledger.
 	if len(bookroot.ReadBinding(b.Tokens)) == 0 {
 		fmt.Fprintf(c.Err, "note: the tokens are not bound to the ledger; to bind them: "+
 			"printf '\\n%%s\\n' %s >> %s\n",

@@ -11,9 +11,10 @@ import (
 	"juno/internal/serve/bookroot"
 )
 
-// bindingLine returns the line that binds a book's token file to its ledger, if standard output is
-// such a file and still lacks the line. A pipe never gets the line, because a program that reads
-// the pipe expects only the token's line.
+// bindingLine returns the line with the ledger's hash that binds a book's token file to that
+// ledger. It returns the line only if standard output is such a file and has no binding yet, and
+// otherwise "". A pipe never gets the line, because a program that reads the pipe expects only the
+// token's line. bindingLine warns if the file is bound to another ledger.
 func (t *tokenFlags) bindingLine(c cli.Console) string {
 	path := bookTokensPath(c.Out, t.file)
 	if path == "" {
@@ -35,8 +36,8 @@ func (t *tokenFlags) bindingLine(c cli.Console) string {
 }
 
 // bookTokensPath returns the path of the file that out writes to, if it has the name of a book's
-// token file, and otherwise "". The path is read from /proc, which only Linux has. Elsewhere it
-// must be given as named, the value of --tokens.
+// token file, and otherwise "". The argument named is the value of --tokens. If that is empty, the
+// path is read from /proc, which only Linux has.
 func bookTokensPath(out io.Writer, named string) string {
 	descriptor := redirection(out)
 	if descriptor == "" {

@@ -20,7 +20,10 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// terms holds the flags of juno shell that concern cosigners, deals and the gas limit.
+// terms holds the flags of juno shell that concern cosigners, deals and the gas limit. Cosigners
+// are the clients who sign a command besides its sender. The sender writes the command to a file
+// with --sign-only, each cosigner signs that file with --with, and the sender submits it with
+// --with.
 type terms struct {
 	cosign.Sender
 	others   string // names or key ids of the cosigners
@@ -60,6 +63,8 @@ func (t *terms) write(
 		return cli.Usagef("--sign-only: %d commands, want one, with -c", len(texts))
 	}
 	text := texts[0]
+	// The ledger signs commands, not SQL. If the text is an INSERT or a CALL, w has the commands
+	// that it stands for, one for each row.
 	w, err := backend.Languages{}.ParseWrite(text, nil)
 	switch {
 	case err != nil:
@@ -153,6 +158,8 @@ func (t *terms) begin(
 			cost.ProgramMax)
 	}
 	t.Cosigners = words(t.others)
+	// signs is true if the flags ask for a command with cosigners, a gas limit or a file. ends is
+	// true if they ask to end a deal.
 	signs := t.Needed() || t.signOnly != "" || t.with != ""
 	ends := t.withdraw != "" || t.cancel != ""
 	switch {

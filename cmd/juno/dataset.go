@@ -160,6 +160,7 @@ func openSource(
 	return backend.NewLocal(ledger), ledger.Close, nil
 }
 
+// run updates the dataset from a ledger, once or, with --follow, repeatedly.
 func (d *datasetCall) run(
 	ctx context.Context, c cli.Console, from backend.Backend, o dataset.Options,
 ) error {
@@ -174,6 +175,8 @@ func (d *datasetCall) run(
 		}
 		o.AsOf = append(o.AsOf, at)
 	}
+	// shown is the last entry that was reported, so that a round without new entries prints
+	// nothing.
 	shown := juno.Index(0)
 	// A cluster needs no refresh, because its queries see the newest entries.
 	refresh := func() error { return nil }

@@ -74,6 +74,8 @@ type moduleText struct {
 // contract.
 func readModules(names []string) ([]moduleText, error) { return readWith(contractText, names) }
 
+// readWith is like readModules, but gets the text of each contract from read. It keeps only the
+// forms (module NAME …), and fails for a contract that has none.
 func readWith(read func(name string) (string, error), names []string) ([]moduleText, error) {
 	var all []moduleText
 	for _, name := range names {
@@ -101,6 +103,7 @@ func readWith(read func(name string) (string, error), names []string) ([]moduleT
 	return all, nil
 }
 
+// contractText returns the text of a .hop file. Any other name is taken for a bundled contract.
 func contractText(name string) (string, error) {
 	if filepath.Ext(name) != ".hop" {
 		text, err := contracts.Text(name)
@@ -164,6 +167,10 @@ func deploy(ctx context.Context, c cli.Console, to shell.Ledger, modules []modul
 	return nil
 }
 
+// deployModule deploys a module, or upgrades it if it exists. An upgrade keeps the module's rows
+// and its vaults, which are the accounts that the module controls. So deployModule refuses to
+// upgrade a module of which another client has deployed a version, unless that client was an
+// operator or --adopt is given.
 func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleText) error {
 	before, err := moduleHistory(ctx, to, m.name)
 	if err != nil {
@@ -216,9 +223,11 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	return reportDeployed(ctx, c, to, m.name, before, outcomes[0].Index)
 }
 
-// reportDeployed prints the version that the entry at index has deployed. It fails if another
-// client deployed the module after deployModule read the versions in before. A pin cannot prevent
-// that, because a module can declare any hash as an accepted earlier version (bless it).
+// reportDeployed prints the version that the entry at index has deployed. before has the versions
+// that deployModule read before it submitted that entry. reportDeployed fails if another client,
+// who is no operator, has deployed a version in between. Pinning the command to a hash cannot
+// prevent that, because the other client's version can declare that it also accepts the pinned
+// hash.
 func reportDeployed(
 	ctx context.Context, c cli.Console, to shell.Ledger, name string, before []moduleVersion,
 	index juno.Index,
@@ -247,6 +256,8 @@ func reportDeployed(
 // warnOfUsers warns of the modules that use a module and no longer load after its upgrade, because
 // they are pinned to another version of it.
 func warnOfUsers(ctx context.Context, c cli.Console, to shell.Ledger, module string) error {
+	// The column uses is a list such as "a, b". The query adds the separators at both ends, so that
+	// only a whole name matches.
 	users, err := firstColumn(ctx, to, "SELECT name FROM modules WHERE current AND "+
 		"', ' || uses || ',' LIKE '%, ' || ? || ',%'", module)
 	if err != nil {

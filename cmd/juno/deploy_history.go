@@ -15,9 +15,10 @@ type moduleVersion struct {
 	number int64
 	index  juno.Index
 	hash   string
-	client string // "" if the entry is not retained
-	// operator reports whether the client was an operator at that entry. In an open ledger every
-	// client counts as one.
+	// client is the client that deployed it, or "" if the ledger does not retain that entry.
+	client string
+	// operator reports whether the client was an operator at that entry. In a ledger that was
+	// created with --open, every client counts as one.
 	operator bool
 }
 
@@ -57,8 +58,9 @@ func foreignVersion(versions []moduleVersion, client string) string {
 		juno.Clean(v.client), v.index)
 }
 
-// hasJournalRules reports whether a ledger runs programs under juno.RulesJournal. It tries a
-// function of those rules, which works with the nodes of every release.
+// hasJournalRules reports whether a ledger has the rules version juno.RulesJournal or a later one.
+// It calls a Hopper function that was added in that version, because this test works with the nodes
+// of every release.
 func hasJournalRules(ctx context.Context, l shell.Ledger) (bool, error) {
 	_, err := firstColumn(ctx, l, "SELECT hopper(?)", `(can-receive? "a" "XXX" 0)`)
 	if _, refused := errors.AsType[*juno.QueryError](err); refused {

@@ -117,6 +117,8 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 			})
 		}
 	} else if write == nil {
+		// The format is parquet. Its decimal columns need the largest scale of the ledger's
+		// currencies.
 		scale, err := backend.FixedScale(ctx, ledger, at)
 		if err != nil {
 			return err
@@ -316,6 +318,8 @@ func writeSQL(w io.Writer, table string, rows juno.Rows) error {
 	return errors.Join(err, rows.Err())
 }
 
+// literal returns a value as an SQL literal. Everything but NULL, an integer or a float is quoted
+// as text.
 func literal(v juno.Value) string {
 	switch v.Kind {
 	case juno.Null:

@@ -41,6 +41,7 @@ func firstBad(f *juno.Finding) string {
 	return fmt.Sprintf("first bad entry %d", f.FirstBad)
 }
 
+// checkedRange describes the entries that a check covers. They are [f.From, f.To).
 func checkedRange(f *juno.Finding) string {
 	if f.To <= f.From {
 		return "no entries"

@@ -61,9 +61,10 @@ func repeat(
 	return nil
 }
 
-// refreshReader makes the new entries of a followed ledger visible to its reader. To an open
-// reader, a directory that was replaced looks corrupt. So if the refresh fails, refreshReader opens
-// the directory again to find out which of the two has happened.
+// refreshReader makes the new entries of a followed ledger visible to its reader. It fails if the
+// directory was removed, or now has another ledger. If the refresh itself fails, the log is either
+// damaged or was replaced, which looks the same to an open reader. refreshReader then opens the
+// directory again to tell the two apart.
 func refreshReader(c cli.Console, ledger *embedded.Ledger) error {
 	dir := ledger.Directory()
 	now, err := datadir.Open(dir.Path)

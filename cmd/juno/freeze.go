@@ -45,8 +45,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			if err != nil {
 				return err
 			}
-			// A single node that is not running cannot be reached over the network, so its
-			// directory is resumed in this process.
+			// juno resume on a single-node ledger that is not running has no node to connect to, so
+			// the directory is resumed in this process.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
 				return resumeDirectory(ctx, c, party, s, change)
 			}
@@ -71,6 +71,7 @@ func changeMode(
 		return err
 	}
 	change, err := s.approveMode(ctx, c, party, asked)
+	// There is nothing to submit: approveMode has failed, or has written the change to a file.
 	if change == nil {
 		return err
 	}

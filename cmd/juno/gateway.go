@@ -206,6 +206,8 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 	return runPorts(ctx, c, ports, "ledger "+b.Genesis().ID().Short())
 }
 
+// runPorts prints the addresses at which subject is served, and tells the service manager that the
+// program is ready. It shuts the ports down when ctx ends or serving fails.
 func runPorts(ctx context.Context, c cli.Console, ports *serve.Server, subject string) error {
 	ports.Announce(c.Out, subject)
 	service.Ready()

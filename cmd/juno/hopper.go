@@ -217,6 +217,7 @@ func setupHopperLayout(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// hopperDoc implements juno hopper doc. Without a word, it lists all built-in functions and forms.
 func hopperDoc(_ context.Context, c cli.Console, words []string) error {
 	found := false
 	show := func(all []hopper.Function, name string) {
@@ -228,7 +229,8 @@ func hopperDoc(_ context.Context, c cli.Console, words []string) error {
 		}
 	}
 	show(append(hopper.Functions(), hopper.Forms()...), strings.Join(words, ""))
-	// The word is no built-in function, so it may name a contract or one of its functions.
+	// The word is no built-in function. It may name a contract, as in hold or my.hop, or one
+	// function of a bundled contract, as MODULE.FUNCTION.
 	if !found {
 		contract, name := words[0], ""
 		if module, _, is := strings.Cut(contract, "."); is && filepath.Ext(contract) != ".hop" {

@@ -25,7 +25,8 @@ limit is 100,000 by default, and at most 5,000,000.
 	Setup: cli.NoFlags(hopperCost),
 }
 
-// costs is the range of gas used by the commands that call the same function.
+// costs is the range of gas used by the commands that call the same function. Gas is the unit in
+// which the ledger counts the work of a command.
 type costs struct {
 	least, most int64
 	runs        int

@@ -39,6 +39,7 @@ func withLineFeeds(text string) (string, error) {
 			i++
 		case c == '"' && !comment:
 			quoted = !quoted
+		// No other character inside a string has a meaning here.
 		case quoted:
 		case c == ';':
 			comment = true
@@ -51,6 +52,7 @@ func withLineFeeds(text string) (string, error) {
 			end := len(text) - len(rest)
 			switch {
 			case strings.HasPrefix(rest, "\n"):
+			// The first line end is a lone CR, so this is a source whose lone CRs are converted.
 			case convert || !decided:
 				copy(out[i:], strings.Repeat("\n", end-i))
 				comment, decided, convert = false, true, true

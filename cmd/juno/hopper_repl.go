@@ -69,6 +69,8 @@ type repl struct {
 	refused int
 }
 
+// hopperRepl implements juno hopper repl. If the input is not a terminal, a refused input makes it
+// fail at the end.
 func hopperRepl(ctx context.Context, c cli.Console, words []string) (err error) {
 	r := &repl{console: c, signs: "(as $alice)", path: strings.Join(words, "")}
 	defer func() { err = errors.Join(err, r.close()) }()
@@ -116,9 +118,13 @@ func (r *repl) begin(ctx context.Context) (err error) {
 		if r.ledger, err = openBooks(r.console, r.path); err != nil {
 			return err
 		}
+		// The session begins at the present time, but not before the ledger's last entry. Hopper
+		// counts time in microseconds.
 		now := max(juno.Millis(time.Now().UnixMilli()), r.ledger.Head().Time)
 		runner.Prelude, runner.Base, runner.Time = "", r.ledger.Contracts(), hopper.Time(now)*1000
 		runner.Signer = func(name string) (hopper.Signer, error) { return r.signer(ctx, name) }
+		// If the directory has exactly one client's key, that client signs. Otherwise nobody does
+		// until the user says who.
 		r.signs = "(as)"
 		if name, err := r.ledger.Directory().Signer(); err == nil {
 			r.signs = "(as $" + name + ")"
@@ -185,6 +191,7 @@ func (r *repl) prompt() string {
 	return who + "> "
 }
 
+// replWords returns the words that the REPL completes.
 func replWords() []string {
 	words := []string{":help", ":source", ":reset", ":save", ":send", ":quit"}
 	for _, f := range append(hopper.Functions(), hopper.Forms()...) {
@@ -228,6 +235,7 @@ func forShell(text string) bool {
 		strings.HasPrefix(word, `\`)
 }
 
+// refuse prints the error of an input, and counts it.
 func (r *repl) refuse(err error) {
 	r.refused++
 	fmt.Fprintln(r.console.Out, explained(err))

@@ -108,6 +108,8 @@ func (r *repl) send(ctx context.Context) error {
 	return errors.Join(failed, r.begin(ctx))
 }
 
+// submit sends one command of the session to the ledger. Its first signer is the sender, and the
+// others cosign, as with juno shell --cosign.
 func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	if len(c.Signers) == 0 {
 		return errors.New("nobody signed it: say (as $NAME) first")

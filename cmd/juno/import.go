@@ -206,6 +206,8 @@ func (i *importCall) read(
 	return file, o, err
 }
 
+// undo implements --undo. It reverses the entries that the import with this id has posted, and
+// removes the links that it has made between a statement's rows and existing entries.
 func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (err error) {
 	o, err := i.options()
 	if err != nil {
@@ -220,6 +222,7 @@ func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (
 	if err != nil {
 		return fmt.Errorf("undo %s: %w", id, err)
 	}
+	// u.Late counts the entries whose dates are in a closed period.
 	if u.Late > 0 {
 		u.Notes = append(u.Notes, "the books are closed for "+counted(u.Late, "entry", "entries")+
 			", whose reversal is dated the first open day; rows of closed days cannot be "+
@@ -247,6 +250,8 @@ func printable(text string) string {
 	}, text)
 }
 
+// run imports a file in three steps. It reads the file, checks all its entries against the ledger,
+// which gives a plan, and applies that plan. A dry run and --plan stop after the check.
 func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
 	// The number of rows is known only after the file is read, so the limit is set twice.
 	defer limitImportHeap(0)()
@@ -295,6 +300,8 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	for _, id := range result.IDs {
 		fmt.Fprintf(c.Out, "import id: %s\n", id)
 	}
+	// plan.Known includes the rows that a decision skips, which are counted as skipped here.
+	// result.Replayed counts the entries that reached the ledger after the check.
 	fmt.Fprintf(c.Out, "%s: %d added, %d known, %d skipped; created %s and %s\n", name,
 		result.Added, plan.Known-plan.Skipped+result.Replayed, file.Skipped+plan.Skipped,
 		counted(len(plan.Accounts), "account", "accounts"),
@@ -359,6 +366,8 @@ func (i *importCall) open(
 	return w, client, w.Close, nil
 }
 
+// printTurnovers prints how much money comes in and goes out. It counts all rows of a bank
+// statement, but only the new postings of any other file.
 func printTurnovers(w io.Writer, file *bookfile.File, plan *importer.Plan) {
 	unit := "new posting"
 	if file.Shape == bookfile.Statement {
@@ -371,6 +380,8 @@ func printTurnovers(w io.Writer, file *bookfile.File, plan *importer.Plan) {
 	}
 }
 
+// printPlan prints the notes and the counts of a plan. In a dry run, it also prints the first
+// commands of each kind, and a summary.
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {
 	if ignored := file.Ignored(); ignored != "" && !dryRun {
 		fmt.Fprintf(w, "note: ignored columns: %s\n", ignored)
@@ -378,6 +389,8 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 	for _, note := range slices.Concat(file.Notes, plan.Notes) {
 		fmt.Fprintf(w, "note: %s\n", note)
 	}
+	// plan.Changed counts the known entries that differ in the ledger, and plan.Moved the known
+	// rows that --recategorize moves to other accounts.
 	if plan.Changed > 0 && plan.Moved == 0 {
 		fmt.Fprintf(w, "note: the ledger has %s with another memo, tag or other account, and "+
 			"keeps its version\n", counted(plan.Changed, "entry", "entries"))

@@ -10,6 +10,7 @@ import (
 // placeFiles is like place, but accepts several files after the directory, and stores them in
 // i.files. name describes all of them for messages, such as "a.csv and 2 more".
 func (i *importCall) placeFiles(words []string, word string) (path, name string, err error) {
+	// fixed is the number of words in a call with one file: DIR FILE, or FILE alone with --connect.
 	fixed := 2
 	if i.connect != "" {
 		fixed = 1

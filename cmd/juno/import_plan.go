@@ -12,6 +12,8 @@ import (
 	"juno/internal/cli"
 )
 
+// readDecisions reads the file of --decisions. That is a plan from --plan, in which the user may
+// have changed the verdicts.
 func readDecisions(path string) (*importer.Decisions, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -21,8 +23,9 @@ func readDecisions(path string) (*importer.Decisions, error) {
 	return importer.ReadDecisions(path, file)
 }
 
-// writePlan implements --plan. It writes the verdict on each row of a file to the path of that
-// flag, or to standard output for "-". It does not overwrite a file that is not a plan.
+// writePlan implements --plan. A plan is a CSV file with the verdict on each row of the input, such
+// as post, skip, or link to an existing entry. writePlan writes it to the path of that flag, or to
+// standard output for "-". It does not overwrite a file that is not a plan.
 func (i *importCall) writePlan(
 	ctx context.Context, c cli.Console, ledger importer.Ledger, file *bookfile.File, client string,
 	o importer.Options,

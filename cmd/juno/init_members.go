@@ -48,6 +48,7 @@ func initMembers(
 	}
 	printWarnings(c, s.Warnings)
 	fmt.Fprintf(c.Out, "ledger %s in %s, which holds no secret\n", s.Ledger, path)
+	// The genesis numbers the nodes in the order of their requests.
 	id := juno.NodeID(0)
 	for _, r := range requests {
 		if r.Role == juno.RoleNode {

@@ -125,7 +125,9 @@ func sayJoined(c cli.Console, path string, g *juno.Genesis, joined []enrol.Joine
 	}
 }
 
-// enrolment returns the subcommand that enrols the key of a node or an administrator.
+// enrolment returns the subcommand that enrols the key of a node or an administrator. j.Next means
+// that the directory also has the key that this one is to replace. j.Replaces is not empty if the
+// membership has another key under the same name or address.
 func enrolment(path string, j *enrol.Joined) string {
 	switch {
 	case j.Role == juno.RoleAdmin && (j.Replaces != "" || j.Next):

@@ -81,6 +81,7 @@ func setupKeyOp(
 // The keys of administrators are never used otherwise.
 func (k *keyOpCall) approved() bool { return *k.s.by+*k.s.signOnly+*k.s.with != "" }
 
+// request reads and checks the key request in the file k.word.
 func (k *keyOpCall) request() (*juno.KeyRequest, error) {
 	r, err := enrol.ReadRequest(k.word)
 	if err != nil {
@@ -92,11 +93,14 @@ func (k *keyOpCall) request() (*juno.KeyRequest, error) {
 	return r, nil
 }
 
+// enrol adds a client with the key in the request. With --with, it continues the change in that
+// file, which has the approvals so far.
 func (k *keyOpCall) enrol(ctx context.Context) error {
 	r, err := k.request()
 	if err != nil {
 		return err
 	}
+	// The zero id says that the change ends no old key.
 	op := juno.NewKeyOp(r, juno.KeyID{})
 	if *k.s.with != "" {
 		if op, err = k.begun(func(o *juno.KeyOp) bool { return sameKeyOp(o, &op) }); err != nil {
@@ -171,7 +175,8 @@ func (k *keyOpCall) revoke(ctx context.Context) error {
 }
 
 // sameKeyOp reports whether two changes agree in the fields that administrators approve, and in the
-// proof of possession of the new key.
+// proof of possession of the new key. The field Ends is the id of the key that a change makes
+// invalid.
 func sameKeyOp(a, b *juno.KeyOp) bool {
 	return a.Action == b.Action && a.Subject == b.Subject && a.Role == b.Role &&
 		a.Public == b.Public && a.Ends == b.Ends && a.Possessed == b.Possessed
@@ -249,6 +254,7 @@ func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool,
 		return false, err
 	case *k.s.signOnly == "" && p.Complete() && sends:
 		return true, nil
+	// The change is complete, but has no sender, and there is no file to write it to.
 	case *k.s.signOnly+*k.s.with == "" && p.Complete():
 		return false, fmt.Errorf("no client's key in %s to submit the change: --sign-only FILE "+
 			"writes it to a file for any client", k.path)

@@ -148,6 +148,8 @@ func (r *logRange) seek(c cli.Console, dir *datadir.Directory, printed entryPrin
 
 type entryPrinter func(*juno.Chained) error
 
+// noteStart prints a note if the range has no --from and the log has dropped the entries up to
+// start.
 func (r logRange) noteStart(c cli.Console, start juno.Index) {
 	if start > 0 && r.from == 0 {
 		fmt.Fprintf(c.Err, "note: entries 1 to %d are not held here\n", start)
@@ -163,6 +165,8 @@ func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrint
 		Visit: func(entries []juno.Chained) error {
 			if !begun && len(entries) > 0 {
 				begun = true
+				// The end of the log is not known yet, so only the beginning of the range is
+				// checked here.
 				if err := r.check(entries[0].Index-1, math.MaxInt64); err != nil {
 					return err
 				}
@@ -180,7 +184,8 @@ func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrint
 	}
 	report, err := wal.Verify(options)
 	if errors.Is(err, wal.ErrCorrupt) && !begun {
-		// The entries before the damage may be the only ones left, so they are salvaged.
+		// Verify has met the damage before it passed on any entry. Salvage passes on the entries
+		// before the damage, which may be the only copies left.
 		err = cmp.Or(wal.Salvage(options), err)
 	}
 	if err == nil {

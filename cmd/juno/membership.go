@@ -54,8 +54,8 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if err != nil {
 		return err
 	}
-	// The change is to be completed in this run, which needs the cluster. Wait for the nodes now,
-	// before a key is generated.
+	// Without --sign-only or --with, the change must be completed in this run, which needs the
+	// cluster. If no node has responded yet, wait for the nodes now, before a key is generated.
 	if !s.shared() && !party.Reached() {
 		if err := m.awaitCluster(ctx, c, party); err != nil {
 			return err
@@ -71,6 +71,7 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if s.shared() || m.member != "" {
 		s.show(c, change.Description)
 	}
+	// The change has already been committed, for example by an earlier run of this command.
 	if change.InForce {
 		return m.say(c, change)
 	}
@@ -88,6 +89,8 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if !s.shared() && len(p.Approved) == 0 && !p.Complete() {
 		return needsSignOnly(cosign.ErrNoAdminKey)
 	}
+	// A party that has no key which the nodes admit cannot submit the change, even if it is
+	// complete.
 	if *s.signOnly != "" || !p.Complete() || !party.CanConnect() {
 		return s.handOn(c, change.Payload(), p, m.command(change))
 	}

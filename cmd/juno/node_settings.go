@@ -11,9 +11,10 @@ import (
 	"juno/internal/health"
 )
 
-// inheritRetention copies the setting archive of the voters to the directory of a new node. Without
-// that archive, the node would lack the entries that its peers have dropped. A different log_kept
-// gives only a warning, because the new node may be meant to keep every entry.
+// inheritRetention copies the setting archive of the voters to the directory of a new node, unless
+// that has its own. Without that archive, the node would lack the entries that its peers have
+// dropped. The setting log_kept, which says when a node drops entries, is not copied. A different
+// value gives only a warning, because the new node may be meant to keep every entry.
 func inheritRetention(
 	c cli.Console, dir *datadir.Directory, members *juno.EpochConfig, peers []client.NodeStatus,
 ) error {

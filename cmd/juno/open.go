@@ -77,7 +77,8 @@ func warnOfBooks(c cli.Console, ledger *embedded.Ledger) (*embedded.Ledger, erro
 	return ledger, nil
 }
 
-// connect connects to the cluster of a client directory.
+// connect connects to the cluster of a clients' directory as the named client. It does not wait for
+// the nodes to respond.
 func connect(ctx context.Context, c cli.Console, path, name string) (*backend.Remote, error) {
 	return backend.Connect(ctx, backendOptions(c), path, name)
 }
@@ -123,7 +124,8 @@ func place(words []string, connect, word string) (path, value string, err error)
 	return all[0], strings.Join(all[1:], ""), nil
 }
 
-// withHistory calls use with a reader of a directory, an export or an archive.
+// withHistory calls use with a reader of a directory, an export or an archive. An export or an
+// archive is first restored into a temporary directory.
 func withHistory(
 	ctx context.Context, c cli.Console, path string, o embedded.ImportOptions,
 	use func(*embedded.Ledger) error,

@@ -165,8 +165,9 @@ func (p *promotion) useArchive(ctx context.Context, address string) error {
 	return archiver.WriteSetting(dir, address)
 }
 
-// run opens the directory twice. The first time it catches up and runs the checks, and the second
-// time the directory takes over. It then stores the promotion record in the archive.
+// run opens the directory twice. The first time, prepare lets it catch up and runs the checks, and
+// no node is started. The second time, the directory takes over. run then stores the promotion
+// record in the archive.
 func (p *promotion) run(ctx context.Context) (err error) {
 	o, change, err := p.prepare(ctx)
 	if err != nil {
@@ -188,17 +189,22 @@ func (p *promotion) run(ctx context.Context) (err error) {
 	o.print(p.c.Out)
 	o.warnOfContracts(p.c.Err, p.hold || o.held)
 	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
+	// The deadlines are held, by this promotion or since earlier.
 	if change != nil || o.held {
 		o.advise(p.c.Out, p.path, true)
 	}
 	return nil
 }
 
+// lastEntry returns the newest committed entry, which may not have been executed yet.
 func lastEntry(ledger *embedded.Ledger) juno.Index {
 	return max(ledger.Head().Index, ledger.Status().Committed.Index)
 }
 
-// open opens the directory. It waits while an update has the lock.
+// open opens the directory with an intent, which says whether it only catches up or also takes
+// over. change, unless nil, is logged before any overdue entry is ended. If another process has the
+// lock, open waits: without a limit for a copy, which is probably being updated, and otherwise for
+// lockGrace.
 func (p *promotion) open(
 	ctx context.Context, intent takeover.Intent, change *juno.ModeChange,
 ) (*embedded.Ledger, error) {
@@ -291,14 +297,17 @@ func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error 
 		found = guard.Check(ctx)
 	}
 	switch {
+	// Another directory has replaced this one as the primary.
 	case found.IsFenced():
 		return errors.New(found.Describe())
+	// The record is in the archive, and names this directory.
 	case found.IsPrimary():
 		if failure != nil {
 			warnTo(p.c)(fmt.Sprintf("the promotion is stored, but the round has failed: %v",
 				failure))
 		}
 		noteAbandoned(ctx, p.c, guard)
+	// The archive is not named, cannot be read, or is empty, which --force accepts.
 	case p.intent.Has(takeover.Force) && !found.HasFiles():
 		warnTo(p.c)("no promotion record is stored, so nobody is fenced: keep the old primary " +
 			"stopped. The first round that reaches the archive stores the record")
@@ -311,6 +320,7 @@ func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error 
 	return nil
 }
 
+// round runs one round of the archiver, without printing its result.
 func (p *promotion) round(ctx context.Context, ledger *embedded.Ledger, address string) error {
 	store, err := objects.Open(address, vfs.OS{})
 	if err != nil {

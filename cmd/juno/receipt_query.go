@@ -47,7 +47,8 @@ func (f *queryFlags) wanted(set *flag.FlagSet) (bool, error) {
 	return given["query"], refuseEmpty(set, "query", "dialect", "timezone")
 }
 
-// receipt returns the text of the query's receipt, from a directory or from its cluster.
+// receipt returns the text of the query's receipt, from a directory or from its cluster. The
+// arguments far and as are the values of --connect and --as.
 func (f *queryFlags) receipt(
 	ctx context.Context, c cli.Console, words []string, far, as string,
 ) ([]byte, error) {
@@ -64,6 +65,8 @@ func (f *queryFlags) receipt(
 	}
 	var r *juno.QueryReceipt
 	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
+		// If the query has warnings, restate.Receipt asks again with them as comments in the SQL
+		// text, so that the nodes sign them too.
 		r, err = restate.Receipt(q, func(q juno.Query) (*juno.QueryReceipt, error) {
 			return ledger.QueryReceipt(ctx, q)
 		})
@@ -73,6 +76,7 @@ func (f *queryFlags) receipt(
 		return nil, err
 	}
 	printWarnings(c, r.Warnings)
+	// The note says if the result can depend on the order of rows that the query leaves open.
 	if note := ties.Note(r); note != "" {
 		fmt.Fprintln(c.Err, "note:", note)
 	}

@@ -88,12 +88,14 @@ Further sources supply what the first lacks.
 	},
 }
 
+// warnTo returns a function that prints a warning on standard error.
 func warnTo(c cli.Console) func(string) {
 	return func(text string) { printWarnings(c, []string{text}) }
 }
 
-// openSources verifies the sources of a recovery. It returns all of them, and best, the one with
-// whose head the ledger would continue. best is nil if there are no paths.
+// openSources verifies the sources of a recovery, each of which may supply the entries that another
+// one lacks. It returns all of them, and best, the one with the highest certified entry, after
+// which the ledger would continue. best is nil if there are no paths.
 func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []string) (
 	all []*successor.Source, best *successor.Source, err error,
 ) {
@@ -135,6 +137,8 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 				return err
 			case g == dir.Genesis:
 				current = append(current, s)
+			// The source has the history of one of this ledger's predecessors. Compare it with the
+			// recovery that ended that predecessor.
 			default:
 				fmt.Fprintf(c.Out, "%s has the superseded ledger %s, which is no source for a "+
 					"recovery of this one\n", s.Source, g.ID().Short())
@@ -153,7 +157,8 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 		}
 		printSources(c, current)
 		printHead(c, dir, best.Head, current)
-		// A copy that was restored to a point in time leaves later entries behind on purpose.
+		// A copy that was restored to a point in time (Rewound) leaves later entries behind on
+		// purpose.
 		if !successor.ModeOf(best, current).Rewound {
 			warnOfArchived(ctx, c, best.Pos.Index, current, words[1:])
 		}
@@ -179,6 +184,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		// A temporary copy that does not fit into TMPDIR is made beside the output file.
 		mode.spare = filepath.Dir(args[1])
 		plan, sources, err := planRecovery(ctx, c, dir.Genesis, from, members, *with, mode)
 		if err != nil {
@@ -204,8 +210,10 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// planRecovery returns a new plan of a recovery, or the plan in the file with if that matches the
-// other arguments. It also returns the verified sources.
+// planRecovery returns the plan of a recovery, which is the successor's genesis with the approvals
+// so far, and the verified sources. The argument with is the value of --with. If it is empty, the
+// plan is a new one. Otherwise it is read from that file, and must match the sources in from and
+// the key requests in members.
 func planRecovery(
 	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
 	mode *recoveryMode,
@@ -308,6 +316,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
+	// r is the recovery by which this ledger has replaced its predecessor.
 	r := recovery.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
 	from, err := openSeed(ctx, c, dir.Genesis.Predecessor(), r.Change.Head.Index, words[1:])
 	if err != nil {
@@ -328,6 +337,8 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	return nil
 }
 
+// setupFence is the setup of juno recover fence. It sends the permanent halt that the successor's
+// genesis contains to the predecessor's nodes, and fails if one of them goes on running.
 func setupFence(set *flag.FlagSet) cli.Action {
 	by := set.String("by", "", "connect as the administrator with this `name`")
 	wait := set.Duration("wait", 5*time.Second, "keep trying for this `duration`")

@@ -27,6 +27,8 @@ docs/BACKUP.md.
 	Setup: setupContinue,
 }
 
+// setupContinue is the setup of juno recover continue. It makes a successor of a single-node ledger
+// from a copy that ends at the point of juno restore --to. Such a copy is called rewound.
 func setupContinue(set *flag.FlagSet) cli.Action {
 	keysPath := set.String("keys", "",
 		"take keys and settings from this `directory`, not from COPY")

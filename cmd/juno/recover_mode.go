@@ -37,6 +37,8 @@ func (m *recoveryMode) choose(
 ) (o overdue, err error) {
 	mode := successor.ModeOf(best, all)
 	mode.HoldDeadlines = mode.HoldDeadlines || m.hold
+	// refusal is set if deadlines are to be held, but the ledger's rules cannot hold them. It is
+	// kept apart from err, which is only a warning below.
 	var refusal error
 	err = best.Inspect(ctx, m.spare, func(l *embedded.Ledger) (err error) {
 		if mode.HoldDeadlines {
@@ -45,6 +47,8 @@ func (m *recoveryMode) choose(
 		o, err = findOverdue(ctx, c, l)
 		return err
 	})
+	// The successor begins halted if the newest halt or resume among the sources is a halt, unless
+	// --resume is given.
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
 	if warning := newest.Warning(); warning != "" {
@@ -103,7 +107,8 @@ func printRecoveryMode(c cli.Console, mode recovery.Mode) {
 }
 
 // warnOfOldClients prints a note if any field of the recovery's mode is set, because releases
-// before 0.5.0 cannot read such a genesis.
+// before 0.5.0 cannot read such a genesis. It names the flags that avoid this, unless the source
+// was restored to a point in time, which no flag changes.
 func warnOfOldClients(c cli.Console, mode recovery.Mode) {
 	if mode == (recovery.Mode{}) {
 		return

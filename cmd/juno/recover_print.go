@@ -41,8 +41,9 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
 		"administrators.")
 	// held is the last entry that any source has, with or without a certificate. damaged is the
-	// last entry after the head that a source has lost to damage. A source that may have lost the
-	// end of its log says as little about the newest entries as a backup does.
+	// last entry after the head that a source has lost to damage. backups names the sources that
+	// may have lost the end of their log, and so say as little about the newest entries as a backup
+	// does.
 	var damaged, held juno.Index
 	backups, otherEngine := "", false
 	for _, s := range all {
@@ -53,15 +54,17 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 		}
 	}
 	known, err := dir.Epochs()
-	// Print the most certain statement about a loss. A single voter acknowledges entries before it
-	// certifies them, so its uncertified entries count too.
+	// Print the most certain statement about a loss.
 	switch {
+	// The directory has the proof of a change of the membership that the head does not include.
 	case err == nil && len(known) > len(h.Epochs):
 		fmt.Fprintf(c.Err, "warning: entries are lost for certain: %s knows that entry %d, a "+
 			"membership change, was committed\n", dir.Path, known[len(known)-1].Entry.Index)
 	case damaged > h.Pos.Index:
 		fmt.Fprintf(c.Out, "DAMAGED: %s may have been acknowledged, and will be lost: look for "+
 			"another source.\n", salvage.Entries(h.Pos.Index+1, damaged))
+	// A single voter acknowledges entries before it certifies them, so its uncertified entries
+	// count too.
 	case held > h.Pos.Index && len(h.Members.Voters) == 1:
 		fmt.Fprintf(c.Out, "UNCERTIFIED: %s may have been acknowledged, and will be lost: list "+
 			"them with juno log SOURCE --from %d.\n", salvage.Entries(h.Pos.Index+1, held),
@@ -153,6 +156,7 @@ func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successo
 		fmt.Fprintf(c.Out, "%s: entries %d to %d are not recovered either; it has no certificate "+
 			"for them, but another node may have\n", s.Source, from, s.Held)
 	}
+	// The source has a lost entry that is newer than the recovery, so the old ledger kept running.
 	if lost.Time > r.Time {
 		fmt.Fprintf(c.Out, "%s: SECOND HISTORY: the old ledger went on until %s, after its "+
 			"recovery at %s\n", s.Source, lost.Time, r.Time)
@@ -160,6 +164,8 @@ func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successo
 	return err
 }
 
+// hasOtherEngine reports whether a source is the directory of a node that used another consensus
+// engine than Juno's own, such as juno-comet.
 func hasOtherEngine(s *successor.Source) bool {
 	return s.Engine != "" && s.Engine != datadir.OwnEngine
 }

@@ -158,8 +158,8 @@ func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, er
 		{"connect", "partial"},
 		{"connect", "trust-state"},
 	} {
-		// A sandbox is made from a temporary copy, to which --to and --hold-deadlines can be
-		// applied.
+		// With --connect and --sandbox, the cluster is first downloaded to a temporary copy. --to
+		// and --hold-deadlines can be applied to that copy, and so are allowed.
 		later := sandbox && pair[0] == "connect" && (pair[1] == "to" || pair[1] == "hold-deadlines")
 		if given[pair[0]] && given[pair[1]] && !later {
 			return nil, cli.Usagef("--%s does not go with --%s: make the copy first, and restore "+
@@ -218,6 +218,7 @@ func restoreAction(
 	}
 }
 
+// runRestore runs one restore or update into path, and prints its result.
 func runRestore(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 	o.Warn = warnTo(c)
 	r, err := restoreOnce(ctx, c, path, o)
@@ -253,7 +254,8 @@ func restoreOnce(
 		}
 		return err
 	}
-	// A sandbox cannot be resumed, because each attempt gives it another identity.
+	// Keep the computed state if the restore is interrupted, so that a repeated command continues
+	// with it. That is impossible for a sandbox, because each attempt gives it another identity.
 	if !o.Sandbox {
 		o.Import.InternalResumable(inside.Key{})
 	}
@@ -324,6 +326,8 @@ type restored struct {
 	isBook bool
 }
 
+// print prints the identity and the last entry of the copy, what it lacks, and the operator's next
+// step.
 func (r *restored) print(c cli.Console) {
 	pinned := ""
 	switch {
@@ -342,6 +346,7 @@ func (r *restored) print(c cli.Console) {
 	if missing := r.Verdict.Missing; missing != nil {
 		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
 	}
+	// The copy begins with the snapshot at the entry r.State.
 	if r.first > 1 {
 		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n"+
 			"for all history, restore an archive, or an export that was made with --whole\n",
@@ -361,7 +366,8 @@ func (r *restored) print(c cli.Console) {
 }
 
 // printNext prints how the operator makes the copy accept writes. r.Rewound is true if the copy
-// ends at the point of --to, and r.CanWrite if it has the node's key.
+// ends at the point of --to, r.CanWrite if it has the node's key, and r.Held if its deadlines are
+// held.
 func (r *restored) printNext(c cli.Console) {
 	const readOnly = "it is read-only, because a write would fork the ledger; to continue it: "
 	switch dir := shellWord(r.path); {

@@ -142,9 +142,12 @@ func (f *follower) step(ctx context.Context) error {
 		return f.checkSetting()
 	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
 		return nil // the caller ends the command
-	// These errors end the command: any error in a directory that has taken over but is not the
-	// primary, and a refusal that is not transient. Before the first success, so does any other
-	// error that is not transient, because it is most likely a mistake in the command.
+	// An error ends the command in three cases:
+	//
+	//   - The directory has taken over, but is not the primary, so it is no standby.
+	//   - The archive's history was refused, for a reason that is not transient.
+	//   - No update has succeeded yet, and the error is not transient. It is then most likely a
+	//     mistake in the command.
 	case f.hasTakenOver(), !f.isTransient(err) && (first || isRefusal(err)):
 		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
 			abandoned.follows = true
@@ -167,6 +170,7 @@ func (f *follower) step(ctx context.Context) error {
 // again. Another process may also hold the standby's lock for a moment.
 func (f *follower) isTransient(err error) bool {
 	if errors.Is(err, known.ErrContradicted) {
+		// A history that contradicts a known entry will go on doing so.
 		return false
 	}
 	passing := []error{
@@ -202,13 +206,17 @@ func (f *follower) hasTakenOver() bool {
 	return err == nil && !backend.IsCopy(f.path)
 }
 
-// isPrimary reports whether an operator has resumed the directory, and no other has replaced it.
-// A former primary is no standby, so the command must not report success for it.
+// isPrimary reports whether an operator has promoted or resumed the directory, and no other
+// directory is known to have replaced it. A former primary is no standby, so the command must not
+// report success for it.
 func (f *follower) isPrimary(ctx context.Context) bool {
+	// The directory records a writer for each takeover, the newest last. Resumed is false if it has
+	// taken over merely because somebody wrote to it.
 	writers := lineage.Read(vfs.OS{}, f.path)
 	if len(writers) == 0 || !writers[len(writers)-1].Resumed {
 		return false
 	}
+	// The takeover has happened while this command ran, so it is recent.
 	if f.wasCopy {
 		return true
 	}

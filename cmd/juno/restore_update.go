@@ -83,6 +83,7 @@ func isRefusal(err error) bool {
 // printUpdate says what was verified, and what was not. r.Kept is the last entry that the copy had
 // before, and r.State is the entry of the snapshot with which it begins, if any.
 func (r *restored) printUpdate(c cli.Console) {
+	// Print the findings only if entries were verified.
 	checked := func(f juno.Finding) bool { return f.Check == audit.CheckChain && f.Items > 0 }
 	if slices.ContainsFunc(r.Verdict.Findings, checked) {
 		printFindings(c.Out, r.Verdict.Findings)

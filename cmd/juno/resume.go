@@ -44,7 +44,8 @@ docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
 // overdueWithin bounds how long the list of overdue entries delays a resume.
 const overdueWithin = 10 * time.Second
 
-// listOverdue prints the overdue entries of a cluster. A failure must not prevent a resume.
+// listOverdue prints the overdue entries of a cluster. holds is true if the resume is to hold
+// deadlines. A failure is only a warning, because it must not prevent a resume.
 func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bool) {
 	ctx, cancel := context.WithTimeout(ctx, overdueWithin)
 	defer cancel()
@@ -87,7 +88,9 @@ func resumeDirectory(
 	} else if err != nil {
 		return err
 	}
-	// A takeover needs only the node's key, and a standby seldom has an administrator's.
+	// approved is true if administrators are to sign the resume: the directory has one of their
+	// keys, or the flags ask for their signatures. They are not required, because a takeover needs
+	// only the node's key, and a standby seldom has an administrator's.
 	admins, _ := party.Dir.AdminNames()
 	approved := party.Members().AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
 	// No mode change is logged if there is no hold to begin or end, no halt to end, and no approval
@@ -113,6 +116,8 @@ func resumeDirectory(
 		o.advise(c.Out, path, true)
 	case change != nil:
 		fmt.Fprintln(c.Out, "resumed; deadlines are no longer held")
+	// The node is halted although this run has logged no resume, so the halt has come from the
+	// archive.
 	case halted:
 		return fmt.Errorf("%s has taken over, and its archive records a halt: start it, and run "+
 			"juno resume with the administrators' directory", path)
@@ -142,8 +147,12 @@ func prepareResume(
 }
 
 // resumeUnopened handles a directory that cannot be opened for writing, because it is in use or has
-// no node key. obstacle is that error, and is returned if the resume would have to write an entry
-// or make a copy take over. Confirming a running primary as the only writer needs neither.
+// no node key. obstacle is that error. It is returned if the resume would have to hold or release
+// deadlines, which takes an entry in the log, or to make a copy take over.
+//
+// Otherwise, a directory that is in use is a running primary. resumeUnopened then records in its
+// files that an operator has confirmed it as the only writer, which needs no lock. A directory
+// without a node key is not changed.
 func resumeUnopened(
 	ctx context.Context, c cli.Console, path string, holds bool, obstacle error,
 ) (err error) {

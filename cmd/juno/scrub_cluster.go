@@ -66,6 +66,8 @@ func scrubCluster(ctx context.Context, c cli.Console, path, name string) error {
 	return printScrubs(c, nodes)
 }
 
+// startNodeScrub asks a node to begin a scrub. If that fails, the result has already ended, with
+// the error.
 func startNodeScrub(ctx context.Context, k *backend.Remote, s *client.NodeStatus) *nodeScrub {
 	n := &nodeScrub{id: s.Node.ID, repaired: s.Report.Storage.Repaired, err: s.Err}
 	if n.err == nil {
@@ -101,6 +103,8 @@ func (n *nodeScrub) doneBytes() int64 {
 	return n.storage.ScrubbedBytes
 }
 
+// printScrubs prints a line for each node, and returns the exit code. Damage takes precedence over
+// a node that was not scrubbed.
 func printScrubs(c cli.Console, nodes []*nodeScrub) error {
 	code := cli.ExitOK
 	for _, n := range nodes {

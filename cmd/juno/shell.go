@@ -117,7 +117,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// run runs the shell in a session.
+// run runs the shell in a session. With --sign-only or --read-deal, it only performs that action.
 func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Session) error {
 	if s.terms.signOnly != "" {
 		return s.terms.write(ctx, c, session, juno.RequestID(s.request), s.texts)
@@ -127,6 +127,7 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 		if err != nil {
 			return err
 		}
+		// The zero id means that the reader's own key is not known.
 		return s.terms.Show(ctx, session, file, juno.KeyID{}, c.Out)
 	}
 	session.Cosign = &s.terms.Sender
@@ -141,7 +142,8 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 	return cli.Exit(code)
 }
 
-// runHere runs the shell on a ledger in this process.
+// runHere runs the shell on a ledger's directory. If byQuorum is true, the directory of a cluster's
+// node is read with the consistency quorum instead of locally.
 func (s *shellCall) runHere(
 	ctx context.Context, c cli.Console, path string, byQuorum bool,
 ) (err error) {

@@ -13,7 +13,8 @@ import (
 const statusPoll = 200 * time.Millisecond
 
 // statusOfCluster prints the status of all nodes, and returns the exit code of the worst problem.
-// For up to the duration wait, it first asks again while there is a problem that can end by itself.
+// While there is a problem that can end by itself, such as a lagging node, it first polls the nodes
+// for up to the duration wait.
 func statusOfCluster(
 	ctx context.Context, c cli.Console, path, name, format string, wait time.Duration,
 ) error {

@@ -39,7 +39,7 @@ func statusRow(n *diagnosis.Node) []string {
 	if r.DiskFreeBytes >= 0 {
 		free = diagnosis.BytesText(r.DiskFreeBytes)
 	}
-	// The report for a limited client has no state hash.
+	// The report for a client that is limited to some accounts has no state hash.
 	state := "-"
 	if r.State != (juno.Hash{}) {
 		state = fmt.Sprintf("%.8s@%d", r.State, r.StateAt)
@@ -70,6 +70,8 @@ func roundTripsText(peers []juno.PeerReport) string {
 	return strings.Join(all, "/")
 }
 
+// millisText formats microseconds as milliseconds, with one decimal place below 10 ms. It returns
+// "-" for a time that is unknown.
 func millisText(micros int64) string {
 	switch {
 	case micros <= 0:
@@ -147,6 +149,7 @@ func printStatusJSON(c cli.Console, s *diagnosis.Cluster) error {
 	all := statusJSON{
 		Ledger: s.Ledger.String(), Epoch: s.Config.Epoch, Voters: len(s.Config.Voters),
 		Quorum: s.Config.Quorum(), Code: int(s.Code()),
+		// Copy the lists into empty slices, so that JSON has [] and not null if there is nothing.
 		Problems: append([]diagnosis.Problem{}, s.Problems...),
 		Notes:    append([]diagnosis.Problem{}, s.Notes...),
 	}

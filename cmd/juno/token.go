@@ -75,6 +75,9 @@ type tokenFlags struct {
 	monitor             bool
 }
 
+// create generates a token, and prints it on standard error. On standard output it prints the line
+// for the token file. That has the name, the token's SHA-256 hash, any optional fields, the role,
+// and the verifier for the PostgreSQL port.
 func (t *tokenFlags) create(c cli.Console, name, role string) error {
 	if role != "read" && role != "submit" {
 		return cli.Usagef("%.40q: want read or submit", role)
@@ -187,6 +190,7 @@ func redirection(out io.Writer) string {
 	return fmt.Sprint("/proc/self/fd/", file.Fd())
 }
 
+// readLogins parses a token file, and returns the logins in it.
 func readLogins(path string) ([]gateway.Login, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -201,7 +205,8 @@ func readLogins(path string) ([]gateway.Login, error) {
 	return valid, nil
 }
 
-// limitOf returns the scope that the flags of a token name.
+// limitOf returns the scope that --accounts and --client give a token: the accounts that it may
+// see, and the client that it acts as. Without these flags the scope is unlimited.
 func limitOf(role string, prefixes []string, client string) (s scope.Scope, err error) {
 	switch {
 	case prefixes == nil && client == "":

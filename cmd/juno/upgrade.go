@@ -85,6 +85,7 @@ func upgradeDirectory(
 	}
 	if report.Rules >= int(change.Rules) {
 		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", report.Rules)
+		// An earlier run may have been interrupted before the last step of the upgrade.
 		return finishUpgrade(ctx, ledger, *change)
 	}
 	index, err := proposeUpgrade(ctx, ledger, *change)
@@ -135,8 +136,9 @@ func proposeUpgrade(
 	return o.Index, err
 }
 
-// finishUpgrade submits the change repeatedly until the upgrade is complete, because each entry
-// performs one step of it. In a ledger that is in use, the ordinary writes perform these steps.
+// finishUpgrade submits the change repeatedly, each time with a higher number, until the upgrade is
+// complete. An upgrade may take several steps, and each entry performs one. In a ledger that is in
+// use, the ordinary writes perform these steps.
 func finishUpgrade(ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange) error {
 	for {
 		rows, err := ledger.Query(ctx,
@@ -167,6 +169,7 @@ func upgradeCluster(
 	within, cancel := context.WithTimeout(ctx, upgradeStatusWithin)
 	nodes := k.Client.Status(within)
 	cancel()
+	// Only a voter can block the upgrade. An observer that is not ready gives a warning.
 	var obstacles []error
 	// done stays true if every voter reports that the ledger already has the new rules.
 	done := true

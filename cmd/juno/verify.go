@@ -122,6 +122,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// run verifies the paths. With --against, it first verifies that other ledger, and looks up the
+// known entries there.
 func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) error {
 	if err := checkPackages(paths); err != nil {
 		return err
@@ -145,9 +147,10 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return v.check(ctx, c, kind, paths, want)
 	}
 	pinned := want.pinned
-	// A receipt may belong to a predecessor of the other ledger, so the pin is not applied to that
-	// ledger. The receipt's chain hash covers its own ledger anyway. An archive can have both
-	// ledgers, so there the pin is kept to choose one.
+	// A receipt may belong to a predecessor of the ledger of --against, so the hash of --ledger is
+	// not required of that ledger. This loses nothing: that ledger must have the receipt's
+	// position, whose hash also covers the receipt's ledger. The exception is an archive, which can
+	// hold both ledgers, and needs the hash to choose one.
 	if kind == kindReceipt && salvage.KindOf(v.against) != salvage.Archive {
 		pinned = juno.ClusterID{}
 	}
@@ -160,6 +163,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	})
 }
 
+// requirements parses the flags that put conditions on the path, except for --against.
 func (v *verifyCall) requirements() (want requirements, err error) {
 	if want.pinned, err = parsePin(*v.ledger); err != nil {
 		return want, err
@@ -225,6 +229,8 @@ func (v *verifyCall) verdict(
 	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
 	verdict, err := verifyPath(ctx, c, kind, path, o)
 	bar.stop()
+	// These errors mean that the input is invalid or is not the expected one, which is a failed
+	// verification. An error that merely prevents reading it has another exit code.
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
 		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) ||
@@ -332,6 +338,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if isReceipt(f) {
 		return kindReceipt, nil
 	}
+	// Any other file is passed on as an export, and verifyPath explains why it is none.
 	return kindExport, nil
 }
 
@@ -344,7 +351,8 @@ func hasLog(path string) bool {
 	return err == nil
 }
 
-// kindOfURL determines whether a bucket holds a dataset or an archive.
+// kindOfURL determines whether a bucket holds a dataset or an archive. It is a dataset if it has a
+// manifest, even a malformed one, which verifyDataset then reports.
 func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, error) {
 	at, err := objects.Open(path, vfs.OS{})
 	if err != nil {
@@ -360,6 +368,7 @@ func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, erro
 	return kindDataset, nil
 }
 
+// verifyPath runs the verifier for a directory, an archive, a snapshot or an export.
 func verifyPath(
 	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
@@ -419,6 +428,8 @@ func report(
 					"certified the state. %s\n", unprovenExportAdvice)
 			}
 			fmt.Fprint(c.Out, v.Recoveries)
+			// The verdict rests on an assumption unless the history contains a known entry. The
+			// hint names the flag that removes it.
 			if assumed := v.Assumed(); assumed != "" {
 				if v.Witnessed == nil {
 					assumed += " (--known)"

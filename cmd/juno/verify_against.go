@@ -30,9 +30,9 @@ type requirements struct {
 	against *otherLedger
 }
 
-// checkKnown returns the worst result for a receipt or an audit package. shared is the result of
-// its comparison with the other ledger, and own checks it against one known entry. A contradiction
-// is worse than an undecided check.
+// checkKnown returns the worst result of the comparisons of a receipt or an audit package with
+// other histories. shared is the result of its comparison with the ledger of --against. own is
+// called to check it against each known entry. A contradiction is worse than an undecided check.
 func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first error) {
 	outcomes := []error{shared}
 	for _, k := range r.known {
@@ -47,9 +47,10 @@ func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first 
 	return first
 }
 
-// otherLedger is the verified ledger that --against names, such as an auditor's own copy. If it has
-// the position of a receipt, a package or a log, then that evidence belongs to the same history as
-// all its entries.
+// otherLedger is the verified ledger that --against names, such as an auditor's own copy. A
+// position is the index and the hash of an entry, and identifies the whole history up to there. So
+// if this ledger has the position of a receipt, a package or a log, both have the same history up
+// to that entry.
 type otherLedger struct {
 	path   string
 	ledger *embedded.Ledger
@@ -133,6 +134,7 @@ func (o *otherLedger) extend(v *verify.Verdict) error {
 		outcome := known.Log(o.start, head.Index, o.hashAt).Check(at)
 		v.Findings = append(v.Findings,
 			known.Finding(at, fmt.Sprint("entries up to ", head.Index), outcome))
+		// The log counts as containing a known entry only if none of the findings has failed.
 		v.Known = v.Verified()
 	}
 	return nil
@@ -154,6 +156,7 @@ func (v *verifyCall) withAgainst(
 	ctx context.Context, c cli.Console, pinned juno.ClusterID, use func(*otherLedger) error,
 ) error {
 	path := v.against
+	// A cluster is first downloaded, which sets v.against to the temporary copy.
 	if backend.IsClientDirectory(path) {
 		return withDownload(ctx, c, "", &v.against, func() error {
 			return v.withAgainst(ctx, c, pinned, use)

@@ -19,6 +19,8 @@ func checkPackages(paths []string) error {
 	return nil
 }
 
+// verifyAudit verifies audit packages that continue each other, oldest first, and prints the
+// report.
 func (v *verifyCall) verifyAudit(
 	ctx context.Context, c cli.Console, paths []string, want requirements,
 ) error {
@@ -36,8 +38,10 @@ func (v *verifyCall) verifyAudit(
 		return err
 	}
 	last := chain[len(chain)-1]
-	// The comparison of rows may have used the other ledger's archive. A known entry of that ledger
-	// counts for the packages only if its verified log also has their head.
+	// A known entry that was found in the ledger of --against says something about the packages
+	// only if both have the same history. So the verified log of that ledger must then have the
+	// head of the last package. Equal rows do not prove that, because they may have been read from
+	// its archive.
 	var shared error
 	if want.against != nil && len(want.against.known) > 0 {
 		shared = want.against.shares(last.Proof.Head.Pos)

@@ -22,6 +22,7 @@ func checkCoverage(ctx context.Context, c cli.Console, path string) error {
 	}
 	defer log.Close()
 	tracker := log.Internal(inside.Key{}).Coverage()
+	// The limit 0 lists the whole archive, however many files it has.
 	if err := tracker.Ask(ctx, log.Dropped(), 0); err != nil {
 		warnTo(c)("the archive was not checked: " + err.Error())
 	}

@@ -30,6 +30,8 @@ type provenReceipt struct {
 	query *juno.QueryReceipt // nil in the receipt of an entry
 }
 
+// verifyReceipt verifies the receipt in a file, then applies the conditions of the flags one after
+// the other, and prints the report. It stops at the first that fails.
 func (v *verifyCall) verifyReceipt(
 	ctx context.Context, c cli.Console, path string, want requirements,
 ) error {
@@ -50,8 +52,9 @@ func (v *verifyCall) verifyReceipt(
 		}
 		successor = published.Genesis
 	}
-	// With a successor, --ledger names either of the two ledgers. If it names the successor, the
-	// receipt itself is verified without a pin, and must then be in the successor's history.
+	// With --genesis, the receipt must be in the history that this successor has inherited.
+	// --ledger may then name either of the two ledgers. If it names the successor, the receipt
+	// itself is verified without a pin.
 	pinned, pinnedSuccessor := want.pinned, juno.ClusterID{}
 	if successor != nil && successor.ID() == pinned {
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
@@ -108,7 +111,8 @@ func proveReceipt(text []byte, pinned juno.ClusterID) (*provenReceipt, error) {
 	return &provenReceipt{report, report.Pos, nil}, nil
 }
 
-// printReceiptReport prints a report. Its text ends with the lines in compared.
+// printReceiptReport prints a report. Its text ends with the lines in compared. It returns
+// cli.ExitVerify for the receipt of an entry that includes a result which is not proven.
 func printReceiptReport(c cli.Console, proven receiptReport, compared, format string) (err error) {
 	entry, ofEntry := proven.(*verify.Report)
 	switch {

@@ -15,8 +15,9 @@ import (
 	"juno/verify"
 )
 
-// This file compares a receipt with the ledger of --against. A chain hash covers neither results
-// nor rows, so the receipt's result or rows are compared with what that ledger returns.
+// This file compares a receipt with the ledger of --against. The hash of an entry covers neither
+// the results of commands nor the rows of queries, so the receipt's result or rows are compared
+// with what that ledger returns.
 
 // checkLineage gives a precise error for a receipt whose position the ledger lacks, if the genesis
 // shows the reason: the receipt belongs to another ledger, or a recovery has lost its entry. Such a
@@ -53,10 +54,11 @@ func (o *otherLedger) compareReceipt(
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}
-	// The entry is a command, and the receipt has its result.
+	// The entry has a request number, so a client has sent it, and the receipt has its result.
 	case entry.Result != nil && entry.Request != 0:
 		what = "result"
 		same, err = o.sameResult(ctx, r.at.Index, entry.Result)
+	// The receipt has no result to compare. The caller has already compared its position.
 	default:
 		return proven + "\n" + o.describeKnown(), nil
 	}
@@ -75,7 +77,8 @@ func (o *otherLedger) compareReceipt(
 }
 
 // compareRows runs the query of a receipt on the ledger, at the receipt's entry and with its
-// settings, and compares the rows.
+// settings, and compares the rows. The verdict is ties.Equivalent if they differ only in an order
+// or a choice of rows that the query leaves open.
 func (o *otherLedger) compareRows(
 	ctx context.Context, c cli.Console, r *juno.QueryReceipt,
 ) (ties.Verdict, error) {
@@ -92,6 +95,7 @@ func (o *otherLedger) compareRows(
 		}
 		return warningKeeper{query.Wrap(rows), &warnings}, nil
 	}
+	// Whole refuses a result that lacks dropped entries, and Shared one that depends on the node.
 	verdict, err := ties.Compare(run, juno.Query{
 		Text: text, Args: r.Args, At: r.At, Whole: true, Shared: true,
 	}, r.Rows)

@@ -156,6 +156,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		// Limit the number of open connections.
 		bounded := serve.Limit(listener)
 		server := &http.Server{
 			Handler:           w.Handler(service.EventLog(c)),

@@ -20,9 +20,11 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 		if err == nil || errors.As(err, new(cli.ExitCode)) {
 			return err
 		}
-		// Advice is given only for an argument that cannot be such a file. That is any argument of
-		// a subcommand that imports books, or a first argument that must be a ledger's directory. A
-		// restore reads archives and exports, and so gets advice only for a snapshot.
+		// The advice applies only to an argument that must not be such a file:
+		//
+		//   - any argument of juno import and juno reconcile, which read statements and journals;
+		//   - a first argument that must be a ledger's directory;
+		//   - the source of a restore, if it is a snapshot. A restore does read archives and exports.
 		restores := command == "juno restore" || command == "juno snapshot import"
 		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&
 			command != "juno init" && command != "juno verify"
