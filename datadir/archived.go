@@ -10,9 +10,10 @@ import (
 	"juno/vfs"
 )
 
-// Archived records which entries of the ledger were read back from an archive: the entries after
-// After, up to and including the entry at To. With log_kept = archived, the node drops only such
-// entries from its log.
+// Archived records which entries of the ledger were written to an archive and then read back from
+// it as a check: the entries after After, up to and including the entry at To. With the setting
+// log_kept = archived, the node drops only such entries from its log. The record is in the file
+// "archived".
 type Archived struct {
 	After juno.Index
 	To    juno.Pos

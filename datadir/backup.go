@@ -56,7 +56,7 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 	// Mark the copy as a backup, so that it is not started as if it were the original: a voter that
 	// runs from a copy has forgotten its later votes. The exceptions are a clients' directory, and
 	// a cluster's node whose log is empty. The copy of such a node has forgotten no vote, and may
-	// run.
+	// run. The new mark keeps the notes of the source's mark, if the source is a copy too.
 	_, errLog := fsys.Stat(d.LogPath())
 	singleNode := errLog == nil && recovery.Alone(d.Genesis)
 	if err == nil && (last > 0 || singleNode) {
@@ -178,11 +178,14 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 	if err != nil {
 		return fmt.Errorf("list keys: %w", err)
 	}
-	// A next key is listed before the key that it replaces, so a concurrent rename cannot hide it.
+	// The files are sorted, so NAME-next.key is read before NAME.key. A next key that replaces
+	// NAME.key meanwhile is therefore seen under at least one of the two names.
 	for _, file := range files {
 		name, isKey := strings.CutSuffix(file, keySuffix)
 		from := filepath.Join(source.Path, keysName, file)
 		info, err := source.fsys.Stat(from)
+		// Skip a file that was removed meanwhile, or that cannot be the key of a client or of the
+		// node.
 		if errors.Is(err, fs.ErrNotExist) || !isKey || info.Bytes > keyfile.BytesMax || info.IsDir {
 			continue
 		}

@@ -129,6 +129,8 @@ func (d *Directory) ClientPublic(name string) (juno.PublicKey, error) {
 	return f.Public, nil
 }
 
+// clientFile reads the key file of a client. It fails if the genesis gives that key to another
+// client.
 func (d *Directory) clientFile(name string) (*keyfile.File, error) {
 	if err := CheckClientName(name); err != nil {
 		return nil, err
@@ -202,8 +204,9 @@ func (d *Directory) DrawKey(name string) (key juno.PrivateKey, fresh bool, err e
 	return d.DrawKeyFor(name, name)
 }
 
-// DrawKeyFor is like DrawKey, on behalf of the client sponsor. The first key of a new client is
-// encrypted, with a new passphrase, if the sponsor's key is encrypted or in an agent.
+// DrawKeyFor is like DrawKey, for a key that the client sponsor creates, as when an operator adds a
+// client. The first key of a new client is encrypted, with a new passphrase, if the sponsor's key
+// is encrypted or in an agent.
 func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh bool, err error) {
 	if err := cmp.Or(CheckClientName(name), CheckClientName(sponsor)); err != nil {
 		return key, false, err
@@ -269,6 +272,7 @@ func (d *Directory) AdoptKey(name string) error {
 	return d.adopt(name)
 }
 
+// adopt renames the next key of a name to its current key, and syncs the folder.
 func (d *Directory) adopt(name string) error {
 	folder := filepath.Join(d.Path, keysName)
 	err := d.fsys.Rename(filepath.Join(folder, name+nextSuffix+keySuffix),
@@ -338,7 +342,9 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	}
 	id, err := from.NodeID()
 	if only := d.onlyVoterByKey(); errors.Is(err, ErrNoNodeFile) && only != 0 {
-		// A directory of saved keys lacks the memberships that name a rotated key, but d has them.
+		// The source lacks the file "node", as a directory of saved keys does. If the only voter
+		// has rotated its key, the source cannot derive the id either, because it lacks the later
+		// memberships. The directory d has them.
 		id, err = only, nil
 	}
 	if err == nil {

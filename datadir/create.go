@@ -34,8 +34,9 @@ type Options struct {
 	// Admins and a copy of the genesis. It must not hold a ledger yet. Without it, those keys are
 	// in the first node's directory.
 	Home string
-	// CheckpointEvery is the number of entries between two checkpoints, at which nodes take
-	// automatic snapshots; 0 means DefaultCheckpointEvery.
+	// CheckpointEvery is the number of entries between two checkpoints. A checkpoint is an entry at
+	// which the nodes sign the hash of the state, and may take an automatic snapshot. 0 means
+	// DefaultCheckpointEvery.
 	CheckpointEvery uint64
 	// Transport is written into the settings of every directory. If it is empty, the default
 	// applies.
@@ -111,7 +112,8 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 			err = errors.Join(err, m.abandon())
 		}
 	}()
-	// A directory inside another one needs no mark of its own, and is removed with it.
+	// A directory inside another one needs no file UNFINISHED of its own, and is removed with the
+	// outer one.
 	for _, path := range outermost(c.paths()) {
 		m, err := makeAt(fsys, path)
 		if err != nil {

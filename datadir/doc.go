@@ -35,6 +35,11 @@
 // the time between two changes of the membership. An archive is a copy of the log in a folder or a
 // bucket. A log is shortened once it has dropped its oldest entries.
 //
+// A voter is a node whose votes commit entries, and an observer only replicates them. A client
+// signs commands, and gives each a request number, which the ledger executes at most once. The
+// file NAME.requests keeps the programs that share a client's key from choosing the same numbers.
+// Administrators approve changes of the membership.
+//
 // While a directory is being made, it is unfinished: it has the file UNFINISHED, and [Open] refuses
 // it. The next [Create] or [Begin] clears a directory that a crash has left unfinished.
 //
@@ -57,5 +62,6 @@
 // # What it does not do
 //
 // It does not decide which key is valid: the log does. [Directory.Lock] excludes other processes,
-// but a method needs that lock only if its comment says so.
+// but a method needs that lock only if its comment says so. Functions that take an inside.Key are
+// only for Juno's own programs.
 package datadir

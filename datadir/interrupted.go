@@ -11,7 +11,9 @@ import (
 )
 
 // InternalBeginImport is like Begin, but keeps the state that an interrupted import has computed.
-// That state may belong to any history, so the caller must compare it with the log.
+// An import, such as a restore, fills a new directory from a copy of the history, and replays that
+// to compute the state. The kept state may belong to any history, so the caller must compare it
+// with the log.
 func InternalBeginImport(_ inside.Key, path string, genesis *juno.Genesis) (*Directory, error) {
 	return beginOn(vfs.OS{}, path, genesis, interim.WholeName)
 }

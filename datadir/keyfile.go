@@ -14,7 +14,7 @@ import (
 
 // The name of a key file is a name and a suffix. Administrators' keys have their own suffix,
 // because no command is ever signed with one. In the name of a next key, nextSuffix comes before
-// keySuffix.
+// the suffix, as in alice-next.key.
 const (
 	nodeKeyName = "node"
 	keySuffix   = ".key"

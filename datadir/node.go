@@ -32,7 +32,8 @@ func writeNodeFile(fsys vfs.FS, path string, id juno.NodeID) error {
 	return vfs.WriteFile(fsys, filepath.Join(path, nodeFileName), []byte(text))
 }
 
-// NodeID returns which member of its cluster the directory belongs to.
+// NodeID returns which member of its cluster the directory belongs to. It returns [ErrNoNodeFile]
+// if the file "node" is missing and the id is not certain without it.
 func (d *Directory) NodeID() (juno.NodeID, error) {
 	file := filepath.Join(d.Path, nodeFileName)
 	b, err := vfs.ReadFile(d.fsys, file, nodeFileBytesMax)

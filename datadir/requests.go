@@ -102,6 +102,7 @@ func (r *Reservations) Take(
 	return first, nil
 }
 
+// recent reports whether the file was seen to have the number r.end within the last takenFor.
 func (r *Reservations) recent() bool { return time.Since(r.taken) <= takenFor }
 
 // current reports whether no other program has taken numbers since this one, so that its extra
@@ -122,7 +123,8 @@ func (r *Reservations) current() bool {
 }
 
 // ahead returns how many extra numbers to take besides the count that is needed now. The numbers
-// that a program has left when it exits stay unused, so a program that sends little takes few.
+// that a program has left when it exits stay unused, so a program that sends little takes few. A
+// program counts as busy, and takes takenAhead, if it needs the file again within takenFor.
 func (r *Reservations) ahead(count int) int {
 	switch {
 	case count == 0:
@@ -236,6 +238,7 @@ func (d *Directory) lockRequests(ctx context.Context, name string) (vfs.File, er
 	}
 }
 
+// noteRequests atomically creates or replaces the file of a client, with the given end.
 func (d *Directory) noteRequests(name string, end juno.RequestID) error {
 	return vfs.WriteFile(d.fsys, keyPath(d.Path, name, requestsSuffix), requestsText(end))
 }
@@ -258,6 +261,8 @@ func (d *Directory) takenRequests(name string) (juno.RequestID, error) {
 	return readRequests(f)
 }
 
+// readRequests returns the end in a file. The error wraps errDamagedRequests if the file has
+// another format.
 func readRequests(f vfs.File) (juno.RequestID, error) {
 	var b [requestsFileBytes + 1]byte
 	n, err := f.ReadAt(b[:], 0)

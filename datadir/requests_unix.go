@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// watchesMax limits the files that watches keep open. It leaves nearly all descriptors of the
-// process to connections and the store.
+// watchesMax limits the files of request numbers that are kept open between reads; see watch. It
+// leaves nearly all descriptors of the process to connections and the store.
 var watchesMax = sync.OnceValue(func() int64 {
 	const share, ceiling = 16, 1 << 14
 	var limit syscall.Rlimit

@@ -68,7 +68,8 @@ type LogKept string
 // These are the values of the setting log_kept.
 const (
 	KeepAll LogKept = "all"
-	// KeepUncertified drops the entries that a certified snapshot has made unnecessary.
+	// KeepUncertified drops the entries that a certified snapshot, which is one whose state a
+	// quorum has signed, has made unnecessary.
 	KeepUncertified LogKept = "certified"
 	// KeepUnarchived drops such entries only once they have been read back from an archive; see
 	// [Archived].
@@ -173,9 +174,11 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 	if err != nil {
 		return s, err
 	}
+	// The setting names a folder, and not a bucket.
 	if s.Archive != "" && !strings.Contains(s.Archive, "://") {
 		s.Archive = d.archiveFolder(s.Archive)
 	}
+	// If cache_bytes is not set, the cache gets a share of the node's memory.
 	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
 	s.CacheBytes = shares.Cache
 	return s, err

@@ -52,10 +52,14 @@ func (d *Directory) archiveFolder(value string) string {
 	if len(folders) == 1 {
 		return folders[0]
 	}
-	// If no folder has the archive, it may just not be mounted. Prefer the folder that the
-	// directory has used before, known.Archive. Under another name the directory would forget its
-	// fence: the record that another directory has replaced it as the writer.
-	known, _ := lineage.ReadKnown(d.fsys, d.Path) // a damaged file fences under every name
+	// Choose the first folder that may hold the archive. If there is none, the archive may just not
+	// be mounted. Then prefer the folder that the directory has used before, known.Archive. The
+	// directory records under that name whether it is fenced, which means that another directory
+	// has replaced it as the writer. Under another name, it would forget that.
+	//
+	// The error is ignored, because a damaged record keeps the directory from writing under any
+	// name.
+	known, _ := lineage.ReadKnown(d.fsys, d.Path)
 	chosen := folders[0]
 	for _, folder := range folders {
 		full, _ := filepath.Abs(folder)

@@ -27,8 +27,8 @@ var (
 	encoder = network.Shared(func() *zstd.Encoder {
 		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest),
 			zstd.WithWindowSize(256<<10), zstd.WithSingleSegment(true), zstd.WithEncoderCRC(false))
-		// The encoder creates its channels at its first use. That must happen here, because
-		// network.Shared runs this function outside any synctest bubble of a test.
+		// The encoder creates its channels at its first use. That must happen here, where
+		// network.Shared lets tests create them outside any synctest bubble.
 		e.EncodeAll([]byte{0}, nil)
 		return e
 	})

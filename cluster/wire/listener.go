@@ -28,7 +28,7 @@ type Listener struct {
 	peers     map[juno.NodeID]*peer
 	sessions  map[*Session]bool
 	uses      keyUses
-	leaving   []*Session // clients whose key was removed, in the order of Session.until
+	leaving   []*Session // clients whose key was removed, in the order of their removal
 	tickAt    time.Time  // the next deadline of a newcomer or a leaving client, or zero
 }
 
