@@ -24,7 +24,7 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 		//
 		//   - any argument of juno import and juno reconcile, which read statements and journals;
 		//   - a first argument that must be a ledger's directory;
-		//   - the source of a restore, if it is a snapshot. A restore does read archives and exports.
+		//   - the source of a restore, if it is a snapshot and not an archive or an export.
 		restores := command == "juno restore" || command == "juno snapshot import"
 		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&
 			command != "juno init" && command != "juno verify"
