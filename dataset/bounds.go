@@ -28,7 +28,7 @@ func plain(c *format.ColumnChunk) bool {
 		(c.MetaData.Type != format.FixedLenByteArray || s.MinValue == nil && s.MaxValue == nil)
 }
 
-// bounds are the statistics of one column in a row group.
+// bounds are the statistics that the footer declares for one column in a row group.
 type bounds struct {
 	least, greatest []byte // nil if the file has none
 	nulls           int64  // the declared NULLs that have not been read yet

@@ -25,9 +25,10 @@
 //
 // # Guarantees
 //
-// A dataset goes up to an entry that a certificate proves, never further. Whoever reads all files
-// of a table finds each row once, also while Update runs and after it was killed: the newest file
-// is replaced by a longer one under the same name. Update goes on where the manifest ends.
+// A dataset ends at or before the newest entry that a certificate, the signed votes of a quorum,
+// proves. Whoever reads all files of a table finds each row once, also while Update runs and after
+// it was killed: the newest file is replaced by a longer one under the same name. Update goes on
+// where the manifest ends.
 //
 // # What is proven
 //
@@ -37,8 +38,16 @@
 // a node or a client in the genesis. [Checks.Against] compares every row with a ledger that the
 // caller has verified; then a complete dataset needs no signature.
 //
-// In the source, "the library" is the Parquet package that writes the files, and the "bounds" of a
-// column are the minimum and maximum in a row group's statistics. An atomic batch is a run of
-// entries that apply all or not at all. The rules version selects the behavior of a ledger, and a
-// release cannot run a ledger whose rules version is newer than its own.
+// # Terms in the source
+//
+// "The library" is the Parquet package that writes the files. A Parquet file consists of row
+// groups, which store each column as a series of pages, and of a footer with the metadata in
+// Thrift's encoding. The "bounds" of a column are the minimum and maximum in a row group's
+// statistics.
+//
+// An atomic batch is a run of entries that apply all or not at all. The rules version selects the
+// behavior of a ledger, and a release cannot run a ledger whose rules version is newer than its
+// own. The genesis is the file that lists the first nodes and clients of a ledger with their keys.
+// A ledger that "begins with a snapshot" has the state after some entry, but not the entries up to
+// there.
 package dataset

@@ -36,8 +36,9 @@ const (
 	indexColumn = "log_index"
 )
 
-// grouping is the number of entries whose rows share a row group: with 256, entries 1 to 256 are
-// range 0. With 0 there is one range.
+// grouping is the number of entries in a range, whose rows share no row group with another range.
+// With 256, entries 1 to 256 are range 0, and entries 257 to 512 are range 1. With 0 there is one
+// range.
 type grouping int64
 
 func (g grouping) rangeOf(index int64) int64 {
@@ -52,7 +53,7 @@ func (g grouping) rangeOf(index int64) int64 {
 func (f *File) appendOnly() bool { return f.From > 0 && slices.Contains(Tables, f.Table) }
 
 // groupingOf returns the grouping of a file. It is 0 for a file that is never extended: a full one,
-// or one that is not append-only. The file is full if f.To begins the next file.
+// or one that is not append-only. The file is full if f.To is the first entry of the next file.
 func (m *Manifest) groupingOf(f *File) grouping {
 	if full := m.fileOf(f.To) == f.To; full || !f.appendOnly() {
 		return 0
@@ -76,6 +77,8 @@ func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 		return nil, nil
 	}
 	listed := &u.manifest.Files[at]
+	// The old rows may have the form of release 0.3.0, which must not be mixed with the current
+	// form (see compareWithTransit).
 	if transit, err := mayHaveTransit(ctx, u.Ledger, listed); transit || err != nil {
 		return nil, err
 	}
@@ -123,8 +126,9 @@ func (e *earlier) entriesOf(g *format.RowGroup) (first, last int64, ok bool) {
 		int64(binary.LittleEndian.Uint64(s.MaxValue)), true
 }
 
-// extend writes a file that begins with the rows of old, which may be nil, and returns the number
-// of all rows. cut is true if the file may end inside an atomic batch (see rowsOf).
+// extend writes a file that begins with the rows of old, and returns the number of all rows. If old
+// is nil, all rows are queried. cut is true if the file may end inside an atomic batch (see
+// rowsOf).
 func (u *updater) extend(
 	ctx context.Context, to io.Writer, f *File, old *earlier, cut bool,
 ) (int64, error) {
@@ -141,7 +145,10 @@ func (u *updater) extend(
 	w := newTableWriter(to, t, rows, u.manifest.groupingOf(f))
 	switch {
 	case old == nil:
-	case old.schema != columnsOf(w.out.Schema()): // the nodes run another release now
+		// There are no earlier rows to reuse.
+	case old.schema != columnsOf(w.out.Schema()):
+		// The ledger now runs a release whose table has other columns, so start again without the
+		// old rows.
 		rows.Close()
 		return u.extend(ctx, to, f, nil, cut)
 	default:
@@ -152,7 +159,8 @@ func (u *updater) extend(
 	return w.finish(rows)
 }
 
-// beginWith writes the rows of an earlier version of the file.
+// beginWith writes the rows of an earlier version of the file. It copies the row groups of the
+// complete ranges as bytes, and decodes the remaining rows so that they are encoded again.
 func (w *tableWriter) beginWith(old *earlier) error {
 	groups, content := old.takeComplete(w.grouping)
 	if err := w.file.beginWith(groups, content); err != nil {

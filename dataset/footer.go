@@ -34,7 +34,9 @@ type footerWriter struct {
 	skip   int               // bytes of the library's magic that are still to be left out
 }
 
-// beginWith writes the start of another file, up to the end of some row groups.
+// beginWith makes the output begin with row groups from another file. content is that file from its
+// first byte to the end of these groups. It includes the magic, so the magic that the library
+// writes is left out.
 func (f *footerWriter) beginWith(groups []format.RowGroup, content []byte) error {
 	if len(groups) == 0 {
 		return nil
@@ -52,6 +54,7 @@ func (f *footerWriter) Write(b []byte) (int, error) {
 	return f.forward(b)
 }
 
+// forward writes b to the destination, without the first f.skip bytes.
 func (f *footerWriter) forward(b []byte) (int, error) {
 	skipped := min(f.skip, len(b))
 	n, err := f.to.Write(b[skipped:])

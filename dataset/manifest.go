@@ -171,7 +171,7 @@ func (m *Manifest) tables() []string {
 	return slices.Sorted(maps.Keys(has))
 }
 
-// known returns the manifest of a dataset, nil if there is none yet.
+// known returns the manifest of a dataset, or nil if there is none yet.
 func known(ctx context.Context, from objects.Store) (*Manifest, error) {
 	m, err := Read(ctx, from)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -30,7 +30,7 @@ type manifestParser struct {
 	manifest Manifest
 }
 
-// Read implements io.Reader for the decoder.
+// Read implements io.Reader for the decoder. It fails at the limit that allow has set.
 func (p *manifestParser) Read(b []byte) (int, error) {
 	if p.at >= p.end {
 		return 0, errors.New("an item is too long")
@@ -45,6 +45,8 @@ func (p *manifestParser) Read(b []byte) (int, error) {
 // allow limits the next item to the given number of bytes.
 func (p *manifestParser) allow(bytes int64) { p.end = p.decoder.InputOffset() + bytes }
 
+// parseManifest reads a manifest, and checks its form. It verifies neither the signature nor the
+// receipt. The error for malformed text wraps ErrManifest.
 func parseManifest(in io.Reader) (*Manifest, error) {
 	p := &manifestParser{in: in}
 	p.decoder = json.NewDecoder(p)
@@ -123,6 +125,7 @@ func (p *manifestParser) delimiter(want json.Delim) error {
 	return err
 }
 
+// files reads the JSON array of files into p.manifest.
 func (p *manifestParser) files() error {
 	if err := p.delimiter('['); err != nil {
 		return err

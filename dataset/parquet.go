@@ -45,7 +45,7 @@ type parquetField struct {
 // compress them.
 var compression = &zstd.Codec{Level: zstd.SpeedBetterCompression}
 
-// Table says what the rows of a Parquet file are.
+// Table describes the table that a Parquet file holds.
 type Table struct {
 	Name   string
 	Ledger juno.ClusterID

@@ -30,7 +30,8 @@ type parquetFile struct {
 	record   parquet.Row
 }
 
-// open opens a file of the dataset, which anyone may have made.
+// open opens a file of the dataset, which anyone may have made. It checks that the file's metadata
+// names the same ledger, table and last entry as the manifest.
 func (v *verifier) open(r io.ReaderAt, f *File) (*parquetFile, error) {
 	in, err := openParquet(r, f.Bytes)
 	if err != nil {
@@ -49,6 +50,8 @@ func (v *verifier) open(r io.ReaderAt, f *File) (*parquetFile, error) {
 	return in, nil
 }
 
+// openParquet checks the footer and the column types of a file with size bytes, and returns a
+// reader that is positioned before the first row.
 func openParquet(r io.ReaderAt, size int64) (f *parquetFile, err error) {
 	defer unreadable(&err)
 	if err := checkFooter(r, size); err != nil {
@@ -232,7 +235,8 @@ func (v *verifier) follow(in *parquetFile, f *File) error {
 	return nil
 }
 
-// link is a row of the table log.
+// link is a row of the table log. It has the fields from which the chain hash of an entry is
+// computed, and the hashes that the row claims for the previous entry and for its own.
 type link struct {
 	index      juno.Index
 	header     juno.EntryHeader

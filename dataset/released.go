@@ -93,8 +93,8 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
-// beforeAtomic has the queries of release 0.3.0, the last one before juno.RulesAtomic, for the
-// tables that have gained columns since.
+// beforeAtomic has the queries of release 0.3.0, the last one without atomic batches
+// (juno.RulesAtomic), for the tables that have gained columns since.
 var beforeAtomic = map[string]string{
 	"transfers": transfersWithoutIDs,
 	"accounts": `SELECT name, currency, balance, balance_minor, owner_key, floor, guard, status,

@@ -98,6 +98,7 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	}
 	u.AsOf = slices.Compact(slices.Sorted(slices.Values(u.AsOf)))
 	first := u.manifest.Head.Index + 1
+	// Check the existing manifest only if a new one will be signed.
 	if first <= certified || len(u.moments()) > 0 {
 		if err := u.adopt(ctx); err != nil {
 			return nil, err
@@ -188,8 +189,8 @@ func (u *updater) begin(ctx context.Context, certified juno.Index) error {
 	return u.continues(ctx)
 }
 
-// continues checks that the ledger has the entry that the dataset ends with. A ledger that was
-// restored from an older copy and then written to has another history.
+// continues checks that the ledger has the entry that the dataset ends with, with the same hash. A
+// ledger that was restored from an older copy and then written to has another history.
 func (u *updater) continues(ctx context.Context) error {
 	head := u.manifest.Head
 	hash, err := hashAt(ctx, u.Ledger, head.Index)
@@ -315,7 +316,8 @@ func (u *updater) entries(from, to juno.Index, state []string) (all []File) {
 	return all
 }
 
-// moments returns the files of balances that Options.AsOf asks for and the dataset lacks.
+// moments returns the files with balances at chosen entries that Options.AsOf asks for and the
+// dataset lacks.
 func (u *updater) moments() (all []File) {
 	for _, at := range u.AsOf {
 		f := File{Table: "accounts", To: at + 1}

@@ -60,6 +60,7 @@ func (r *Report) Summary() string {
 		pinned = " (not pinned)"
 	}
 	by := fmt.Sprintf("%d of %d voters", len(r.Receipt.Attested), r.Receipt.Voters)
+	// The entry that records a recovery of the ledger is proven without the signatures of voters.
 	if len(r.Receipt.Attested) == 0 {
 		by = "the recovery and not by voters"
 	}
@@ -149,6 +150,8 @@ func (v *verifier) run(ctx context.Context) error {
 	}
 	v.report = &Report{Manifest: m}
 	v.check("head", m.Head.Index, 1, v.head())
+	// An unsigned manifest passes this check with no item checked. vouched decides at the end
+	// whether that is acceptable, and may still fail this finding.
 	signatures := uint64(1)
 	if m.Key == (juno.PublicKey{}) {
 		signatures = 0
@@ -308,6 +311,7 @@ func (v *verifier) coverage(names []string) error {
 			return fmt.Errorf("%s has table %.40q of entries %d to %d: want that in %s", f.Path,
 				f.Table, f.From, f.To-1, m.pathOf(f))
 		case f.From == 0:
+			// The file of a state table covers no range of entries.
 			continue
 		}
 		want, ok := next[f.Table]

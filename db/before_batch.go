@@ -10,8 +10,9 @@ import (
 // and Rules do not wait for a large batch, but answer from the state before it.
 const largeBatchCommands = gatherEntries
 
-// beforeBatch is the state before a large atomic batch. The projector has no state hash inside such
-// a batch, and a probe that waited for its end would time out on all nodes at once.
+// beforeBatch is the position and the state hash before a large atomic batch. The projector reports
+// no state hash inside such a batch. If the status of a node had to wait for the batch's end, the
+// health checks of a load balancer would time out on all nodes at once.
 type beforeBatch struct {
 	pos  juno.Pos
 	hash juno.Hash

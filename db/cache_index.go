@@ -143,6 +143,8 @@ func (c *cache) touch(hashes []uint64) {
 		i, _ := c.home(hash)
 		sum += c.buckets[i].tags[0]
 	}
+	// Find the record that each hash probably belongs to. Without a matching tag, some other record
+	// is loaded, which is harmless.
 	for n, hash := range hashes {
 		i, tag := c.home(hash)
 		b := &c.buckets[i]

@@ -15,7 +15,8 @@ import (
 const columnsFreeBytesMin = store.FreeBytesMin + 64<<20
 
 // columnBlocks builds the column blocks of a ledger in its own goroutine, which follows the
-// projector. No failure here stops the ledger: queries read the log instead of a missing block.
+// projector. No failure here stops the ledger: queries read the log instead of a missing block. In
+// a ledger without column blocks the pointer is nil, and projected, publish and stop do nothing.
 type columnBlocks struct {
 	*columns.Store
 	l    *Ledger
@@ -70,6 +71,7 @@ func (c *columnBlocks) projected(head juno.Index) {
 	}
 }
 
+// run is the goroutine. At each wake-up it builds the blocks for the entries that are projected.
 func (c *columnBlocks) run(ctx context.Context) {
 	defer close(c.done)
 	for failing := false; ; {

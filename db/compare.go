@@ -30,9 +30,11 @@ const compareCacheBytes = 32 << 20
 //
 // The store may have versions whose entries the log no longer has. They cannot be compared, and the
 // finding's range then begins later than entry 1. If the finding is OK, its Detail names anything
-// else that could not be confirmed. An error means that the comparison could not be carried out.
-// ErrBehind is harmless for queries: they never read such a store, because opening the ledger
-// rebuilds it.
+// else that could not be confirmed.
+//
+// An error means that the comparison could not be carried out. ErrBehind means that the log no
+// longer continues the store. No query can read such a store, because Open refuses it until it is
+// rebuilt.
 func CompareWithReplay(
 	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
 ) (f juno.Finding, err error) {
@@ -45,6 +47,7 @@ func CompareWithReplay(
 	if err != nil {
 		return f, err
 	}
+	// The ledgers of the comparison need neither regular sync points nor their own column blocks.
 	o.PointEvery, o.noColumns, o.compared = math.MaxInt, true, true
 	replay := filepath.Join(scratch, "replay")
 	c := &compare.Options{
@@ -62,8 +65,8 @@ func CompareWithReplay(
 			return comparedLedger{l}, nil
 		},
 	}
-	// Such a log asks for the state hashes of the replay at some entries, so that its owner need
-	// not execute the log a second time.
+	// A caller that passes a WatchedLog wants the state hashes of the replay at some entries, so
+	// that it need not execute the log a second time.
 	if w, ok := o.Log.(optional.WatchedLog); ok {
 		c.Stops, c.Reached = w.Stops(), func(p store.Point) { w.Reached(p.Pos, p.StateHash) }
 		c.Executed = w.Executed

@@ -22,9 +22,9 @@ type Base struct {
 	Elements iter.Seq2[state.Element, error]
 }
 
-// fence raises the version of the store to match the ledger's rules version, so that releases that
-// do not know these rules refuse the store. Otherwise they would consider it damaged and delete it,
-// together with the history that a shortened log cannot rebuild.
+// fence raises the format version of the store to match the ledger's rules version, so that
+// releases that do not know these rules refuse the store. Otherwise they would consider it damaged
+// and delete it, together with the history that a shortened log cannot rebuild.
 func (l *Ledger) fence() error {
 	rules, err := state.Rules((*liveView)(l))
 	if err != nil || rules < juno.RulesAtomic {

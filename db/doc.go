@@ -13,16 +13,35 @@
 // rebuilt by replaying the log.
 //
 // The state is a set of elements, which are keys with values (package state). Applying an entry
-// changes some of them. Session elements are the progress and the request windows of clients. They
-// change with every entry or command, so they are stored only at sync points. References are the
-// elements that record which payment references and idempotency keys a client has used. The base is
-// the oldest index whose state is stored: 0, or the index of an imported snapshot.
+// changes some of them. The store keeps the value that each entry gave to an element as a version
+// of that element, so the state after any retained entry can be read. The base is the oldest index
+// whose state is stored: 0, or the index of an imported snapshot.
 //
-// Package internal/store keeps every version of every element, and documents the format. It uses
-// the key-value store badger, and sorted files for references, pending entries, daily sums and the
-// index of tags. Package internal/views makes the rows of SQL from the store and the log. Long
-// scans read column blocks, which are files with the transfers and postings of a range of entries
-// (columns.go). Package internal/compare compares a store with a replay.
+// Two kinds of elements are handled specially. Session elements are the progress, which says how
+// much of the log the state includes, and the request windows, which say which request ids each
+// client has used. They change with every entry or command, so they are stored only at sync points
+// (see below). References are the elements that record which payment references and idempotency
+// keys a client has used.
+//
+// The state hash is a set hash (state.SetHash): a sum over all elements, which can be updated for
+// one changed element, and computed in parts that are added up. Its lanes are the vector of numbers
+// that holds this sum.
+//
+// Package internal/store documents the format of the store. Most records are in the key-value store
+// badger. Balances are in the history of balances (package internal/history), whose images each
+// have the values of all balances at one entry. Four sets of sorted files (store.FileSet) hold the
+// references, the pending entries, the daily sums with similar elements, and the index of tags.
+//
+// Package internal/views makes the rows of SQL from the store and the log. A view is such access to
+// the state after one entry. Package internal/compare compares a store with a replay. These further
+// structures only speed up queries:
+//
+//   - Column blocks are files with the transfers and postings of a long range of entries, which
+//     long scans read (columns.go).
+//   - The indexes of dates and tags find journal entries by accounting date and by tag. Like the
+//     commit times, they are stored for blocks of 256 entries (store.BlockOf, index.go).
+//   - The secondary indexes find pending entries, reversed entries, changes of accounts and
+//     cosigned commands (secondary.go).
 //
 // Applying an entry and projecting it are separate steps. [Ledger.Apply] executes entries in memory
 // and returns their results. One goroutine, the projector, writes their effects to the store
@@ -41,26 +60,34 @@
 // apply (tentative.go). Views have their own cache of balances.
 //
 // A sync point ([Point]) is an index whose whole state is durable. To make one, the projector
-// writes the session elements and the lanes of the state hash (its internal state, see
-// state.SetHash), saves the history of balances, syncs every file of badger, and then writes a
-// record that names the point. Open begins at the newest sync point, and [Ledger.Replay] applies
-// the log from there, through the same code as Apply.
+// writes the session elements and the lanes of the state hash, saves the history of balances, syncs
+// every file of badger, and then writes a record that names the point. Open begins at the newest
+// sync point, and [Ledger.Replay] applies the log from there, through the same code as Apply.
 //
 // An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
 // a SQL transaction read through one; nothing of it is written or cached.
 //
-// The comments use these further terms. An image has the values of all balances at one entry
-// (package internal/history). A pending entry is a journal entry that reserves money until its
-// deadline, and a capture pays that money. A daily sum is an element with the net change of one
-// balance on one accounting date. Moves are the journal entries of an executed command, in the
-// encoding of decoded.Records. A limited client or reader may see only the accounts in its scope. A
-// reader's store is the temporary store of a program that reads a directory without writing to it
-// (reader_state.go).
+// # Further terms
 //
-// The progress says how much of the log the state includes. A request window says which request ids
-// a client has used. The rules version selects the behavior of the state machine, and an upgrade
-// raises it. The mode says whether the ledger is halted, protects its clients' keys, or holds the
-// deadlines of pending entries. Gas is the measure of the work that a command has caused.
+// A command is written in the journal language (Post, Capture and other statements), or is a
+// built-in command such as a transfer, which the source also calls a verb, or is a program. A
+// journal entry is a set of postings whose debits equal their credits. It is not an entry of the
+// log, which can hold several journal entries. Moves are the journal entries of an executed
+// command, in the encoding of decoded.Records. Gas is the measure of the work that a command has
+// caused.
+//
+// A pending entry is a journal entry that reserves money until its deadline, and a capture pays
+// that money. A daily sum is an element with the net change of one balance on one accounting date.
+// A limited client or reader may see only the accounts in its scope. The rules version selects the
+// behavior of the state machine, and an upgrade raises it. The mode says whether the ledger is
+// halted, protects its clients' keys, or holds the deadlines of pending entries, so that none ends
+// at its deadline.
+//
+// A reader's store is the temporary store of a program that reads a directory without writing to it
+// (reader_state.go). A temporary ledger executes entries for an audit, and answers no queries
+// (temporary.go). A scrub rereads the files of a running ledger to find damage (scrub.go). A log is
+// shortened if it has dropped its oldest entries. Functions whose names begin with Internal are
+// exported only for Juno's own packages: no other module can make their argument inside.Key.
 //
 // # What a crash leaves
 //

@@ -9,15 +9,19 @@ import (
 )
 
 // anchor adds a request anchor to the batch when a client's highest request id enters a new range
-// of store.AnchorRequests ids. w is the write to the client's window, and s is that session
-// element. The anchor records the index of the entry, and Find searches the log from there. A lower
-// id that the client uses later gets no anchor: it is found after the next higher one.
+// of store.AnchorRequests ids. The anchor is a record with the index of the entry, and Find
+// searches the log from there, so that no record is needed for each request. A lower id that the
+// client uses later gets no anchor: it is found after the next higher one.
+//
+// w is the write to the client's request window, and s is that session element.
 func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 	after, err := state.ParseWindow(w.After)
 	if err != nil {
 		return err
 	}
 	highest := s.highest
+	// The window has not been decoded since it was loaded, so take the highest id from its old
+	// value.
 	if highest == 0 && w.Before != nil {
 		before, err := state.ParseWindow(w.Before)
 		if err != nil {
@@ -27,6 +31,7 @@ func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 	}
 	s.highest = after.Highest()
 	if w.Before == nil || highest/store.AnchorRequests != s.highest/store.AnchorRequests {
+		// The key of a window is one byte for its kind, followed by the client's name.
 		client := string(w.Key[1:])
 		key := store.AppendRequestKey(nil, client, uint64(after.Highest())/store.AnchorRequests)
 		value := juno.AppendUvarint(nil, uint64(index))

@@ -38,7 +38,8 @@ type classes struct {
 	numbers map[string]uint16
 	// accounts has each decoded class, by number.
 	accounts []*state.Account
-	// daily is true, by number, if the first posting of each day reads the element of the account.
+	// daily says for each class, by number, whether its accounts have daily sums. The first posting
+	// of each day then reads the element of the account.
 	daily []bool
 	// currencies are the currencies in which there may be slots.
 	currencies []string
@@ -100,7 +101,9 @@ func (r record) isSlot() bool { return r.class() != classUnknown && r.class() !=
 
 var _ decoded.Slots[state.Account] = (*liveView)(nil)
 
-// Slot implements decoded.Slots.
+// Slot implements decoded.Slots. It returns the class of the account and the encoded balance for
+// the key of a balance. The class is nil if the balance has no slot, and the caller must then read
+// the elements itself.
 func (v *liveView) Slot(key []byte) (class *state.Account, balance []byte, err error) {
 	r := v.cache.find(key)
 	if r.class() == classUnknown {
@@ -138,6 +141,7 @@ func (v *liveView) loadSlot(key []byte) error {
 func (l *Ledger) fillSlot(key, account, balance []byte) {
 	class := uint16(classNone)
 	if len(account) > 0 {
+		// The key of a balance ends with a zero byte and the currency.
 		class = l.classes.number(account, key[bytes.IndexByte(key, 0)+1:])
 		l.cache.fill(key, balance)
 		if r := l.cache.find(key); r != nil {

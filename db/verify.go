@@ -132,8 +132,9 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 		o.Balances, o.Results = l.balancesAt(r.To-1), l.store.Results
 	case sql.VerifyAll:
 		o.Signatures, o.Proofs, o.Replay, o.Balances = true, true, true, l.balancesAt(r.To-1)
-		// If the caller executes the log itself and compares the stored results, this audit takes
-		// the postings from those results.
+		// The caller may have said, with executor.Elsewhere, that it executes the log itself and
+		// compares the stored results. This audit then need not replay, and takes the postings from
+		// those results.
 		if executor.IsElsewhere(ctx) {
 			o.Replay, o.Results = false, l.store.Results
 		}
@@ -398,6 +399,7 @@ func (l *Ledger) auditSnapshot(
 	if l.options.Tables.Snapshot == nil {
 		return nil, fmt.Errorf("db: this ledger has no snapshots")
 	}
+	// The finding is a failure until the end of this function.
 	finding := juno.Finding{Check: "snapshot", From: index, To: index + 1, FirstBad: index}
 	record, err := l.options.Tables.Snapshot(ctx, index)
 	if err != nil {

@@ -27,6 +27,7 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 		return func() {}, nil
 	}
 	if !budget.Scarce() {
+		// With a negative argument, SetMemoryLimit only returns the current limit.
 		o.Workers, o.StateBytesMax = views.WorkersOf(ctx), debug.SetMemoryLimit(-1)/4
 		select {
 		case auditing <- struct{}{}:
@@ -45,6 +46,8 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 		return cmp.Or(ctx.Err(), err)
 	}
 	release = func() { account.Drop(taken.Load()) }
+	// Reserve at once the memory for one running program, and for the chunks of entries that are
+	// being read and executed.
 	return release, o.Reserve(views.ProgramBytes + 4*views.ChunkBytesMax)
 }
 

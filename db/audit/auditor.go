@@ -23,8 +23,9 @@ type Options struct {
 	// Members holds the memberships that are proven so far. The check Proofs needs them, and
 	// extends them.
 	Members *verify.Memberships
-	// State is the state at StateAt, which the caller has proven or reports as a claim. If the log
-	// begins with entry 1, State may be nil, which stands for the genesis.
+	// State is the state at StateAt. The audit trusts it, so the caller must either have proven it
+	// or report it as an unverified claim. If the log begins with entry 1, State may be nil, which
+	// stands for the genesis.
 	State state.View
 	// StateAt is the log position of State; zero stands for Start. For the entries up to there,
 	// only the chain and the certificates are verified.
@@ -46,7 +47,8 @@ type Options struct {
 	Results func(from, to juno.Index) (map[juno.Index]juno.Result, error)
 
 	// Known lists positions that the chain must go through. Each is compared when its entry is
-	// given, so a position beyond the last entry is not a fault; To reports missing entries.
+	// given, so a position beyond the last entry is not a fault. To have missing entries reported,
+	// set To.
 	Known    []juno.Pos
 	Recorded []RecordedState // state hashes that the replay must meet
 	Workers  int             // goroutines that verify signatures; 0: one per core
@@ -196,6 +198,7 @@ func (a *Auditor) Entries(entries []juno.Chained) {
 		a.valid.forget()
 	}
 	if a.replay != nil {
+		// Execute only the entries after the starting state and before To.
 		from, to := 0, len(entries)
 		for from < to && entries[from].Index <= o.StateAt.Index {
 			from++
@@ -302,6 +305,8 @@ func (a *Auditor) Damage(index juno.Index, err error) {
 // Finish ends the auditor and returns one finding per check. An error means that a check could not
 // be carried out; the findings so far are returned all the same.
 func (a *Auditor) Finish() ([]juno.Finding, error) {
+	// end is the index after the last entry that the findings cover. If the entries have stopped
+	// before To, the first missing one is a fault.
 	end := a.at.Index + 1
 	if to := a.options.To; to != 0 && end >= to {
 		end = to

@@ -35,7 +35,7 @@ func newBooks(below state.View, o *Options) *books {
 	}
 }
 
-// entry posts the movements of an entry.
+// entry adds the postings of an executed entry, whose result is r, to the sums.
 func (b *books) entry(e *juno.Entry, r *juno.Result) error {
 	var command *juno.Command
 	if e.Type == juno.EntryCommand {

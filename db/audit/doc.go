@@ -9,9 +9,14 @@
 //
 // A position is the index of a log entry with its chain hash, which covers all entries up to it. An
 // epoch is a period with one membership, a fixed set of voting nodes; a Config entry ends it. A
-// commit certificate is the votes of a quorum for a position. The state is what executing the log
-// gives: a set of elements, each a key and a value. An atomic batch is a head entry followed by
-// commands that are all applied or all refused.
+// commit certificate is the votes of a quorum for a position. A membership is proven if it is in
+// the genesis, the file with which a ledger begins, or if a quorum of the previous, proven
+// membership has committed the Config entry that names it.
+//
+// The state is what executing the log gives: a set of elements, each a key and a value. A
+// checkpoint is a state hash that the voters have signed. A posting is one debit or one credit of
+// an account. A client's batch is a head entry, which carries the signature, followed by commands.
+// In an atomic batch these commands are all applied or all refused.
 //
 // A [Finding] is the outcome of one check over a range of entries: how many items were checked,
 // and, if something is wrong, the first wrong entry, what was expected there and what was found.

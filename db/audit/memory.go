@@ -24,8 +24,8 @@ type Memory struct {
 	blocks [][]byte // the last one is being filled
 	table  []uint64 // a hash table of references, 0 if free; its length is a power of two
 	count  int      // the number of elements
-	// orders is indexed by the first byte of the key, which is the element's kind. Most elements
-	// are of kinds that are never scanned, and so never sorted.
+	// orders has the sorted keys for scans. It is indexed by the first byte of the key, which is
+	// the element's kind. Most elements are of kinds that are never scanned, and so never sorted.
 	orders [256]keyOrder
 	// used is the number of bytes counted so far, and bytesMax its limit; 0 means no limit.
 	used, bytesMax int64
@@ -91,11 +91,13 @@ func (m *Memory) record(ref uint64) []byte {
 	return m.blocks[ref>>memoryBlockBits][ref&(1<<memoryBlockBits-1)-1:]
 }
 
+// keyOf returns the key of the record r.
 func keyOf(r []byte) []byte {
 	n := int(binary.LittleEndian.Uint16(r))
 	return r[memoryHeadBytes : memoryHeadBytes+n : memoryHeadBytes+n]
 }
 
+// valueOf returns the value of the record r.
 func valueOf(r []byte) []byte {
 	start := memoryHeadBytes + int(binary.LittleEndian.Uint16(r))
 	end := start + int(binary.LittleEndian.Uint32(r[2:]))
@@ -161,7 +163,7 @@ func (m *Memory) Put(key, value []byte) error {
 	return nil
 }
 
-// add writes a record.
+// add writes a new record, and returns its reference.
 func (m *Memory) add(key, value []byte) (uint64, error) {
 	size := memoryHeadBytes + len(key) + len(value) + memorySlackBytes
 	n := len(m.blocks) - 1

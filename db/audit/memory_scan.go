@@ -5,9 +5,11 @@ import (
 	"slices"
 )
 
-// keyOrder sorts the keys of a Memory as a log-structured merge tree does, so that scans between
-// insertions copy each key only a logarithmic number of times. For example, 13 keys may be in runs
-// of 9, 3 and 1. It refers to the first record of each key, whose value may be outdated.
+// keyOrder keeps the references to a Memory's records sorted by key, as a log-structured merge tree
+// does, so that scans between insertions copy each reference only a logarithmic number of times.
+// For example, 13 keys may be in runs of 9, 3 and 1. Each reference is to the record that was first
+// written for its key. The value may have moved to a newer record since, so only the key may be
+// read through it.
 type keyOrder struct {
 	runs  [][]uint64 // each is sorted, immutable, and more than twice as long as the next
 	fresh []uint64   // added since the last scan

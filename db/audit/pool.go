@@ -25,8 +25,8 @@ type pool struct {
 type job struct {
 	items    []item
 	messages []byte
-	// If attestations is not empty, the job consists only of these certificates to prove, and
-	// proofs receives the outcome.
+	// An attestation is a certificate of which only the signatures remain to be checked. If
+	// attestations is not empty, the job consists only of them, and proofs receives the outcome.
 	attestations []*verify.Attestation
 	proofs       *proofs
 }
@@ -50,6 +50,7 @@ func newPool(workers int) *pool {
 	return p
 }
 
+// work is the goroutine of one worker. It verifies jobs until the pool stops.
 func (p *pool) work() {
 	defer p.group.Done()
 	batch := juno.NewBatchVerifier(0)

@@ -14,8 +14,9 @@ import (
 const CheckProofs = "proofs"
 
 const (
-	// windowEntries is how far behind the newest entry a certificate may refer to entries: twice as
-	// many as can be in flight. The window takes 81 bytes for each.
+	// windowEntries is how far behind the newest entry a certificate may refer to entries. It is
+	// twice the number of uncommitted entries that consensus allows by default. The window
+	// (window.go) takes 81 bytes for each.
 	windowEntries = 128 << 10
 	// waitingMax bounds the votes and headers, of some 200 bytes each, in the certificates that
 	// wait for entries or for a membership. An honest node has only a few such certificates, but a
@@ -122,7 +123,8 @@ func (p *proofs) ready(c *juno.QuorumCertificate) bool {
 	return furthest(c) <= p.window.last && p.members.Of(c.Term.Epoch()) != nil
 }
 
-// furthest returns the newest entry that a certificate refers to.
+// furthest returns the newest entry that a certificate refers to. Besides the certificate's
+// position, each vote may name a position that its node has prepared.
 func furthest(c *juno.QuorumCertificate) juno.Index {
 	most := c.Pos.Index
 	for i := range c.Votes {
@@ -159,9 +161,11 @@ func (p *proofs) epoch(e *juno.EpochChange) {
 // nothing is wrong with it.
 func (p *proofs) check(c *juno.QuorumCertificate) {
 	const expected = "a valid commit certificate"
+	// The window no longer has the entry, so the certificate cannot be compared with the chain.
+	// That is no fault, because newer certificates also prove the entries before them.
 	if _, held := p.window.HashAt(c.Pos.Index); !held &&
 		c.Pos.Index+windowEntries <= p.window.last {
-		return // too old to compare; newer certificates prove the entries before them
+		return
 	}
 	a, err := p.members.Attest(c, p.window)
 	if err != nil {

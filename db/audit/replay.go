@@ -16,7 +16,7 @@ import (
 const CheckState = "state"
 
 const (
-	// chunksAhead bounds the entries that wait for the replay.
+	// chunksAhead bounds the chunks of entries that wait for the replay's goroutine.
 	chunksAhead = 4
 	// runEntries and runBytes bound the entries that the executor gets at a time, unless an atomic
 	// batch is larger.
@@ -33,9 +33,9 @@ type replay struct {
 	recorded    []RecordedState // the recorded states that are still to be compared, in order
 	books       *books          // nil if the balances are not asked for
 
-	// waiting holds the entries that are not executed yet, with size bytes of payload. The entries
-	// from position whole on belong to an incomplete atomic batch, which ends at the log index
-	// atomicEnd.
+	// waiting holds the entries that are not executed yet, and size is the length of their
+	// payloads. waiting[:whole] can be executed. Any entries after those belong to an incomplete
+	// atomic batch, which ends at the log index atomicEnd.
 	waiting     []juno.Entry
 	whole, size int
 	atomicEnd   juno.Index
@@ -121,6 +121,7 @@ func (r *replay) stop() error {
 
 func (r *replay) running() bool { return !r.broken && r.failed == nil }
 
+// run is the goroutine. After a failure it keeps receiving chunks, so that give does not block.
 func (r *replay) run() {
 	defer close(r.done)
 	for c := range r.chunks {
@@ -190,9 +191,9 @@ func (r *replay) computeHash() bool {
 }
 
 // meet compares the state after the entry at with the recorded states up to that entry, and passes
-// its hash to the checkpoints. It executes the waiting entries only if one of them needs the hash.
-// An atomic batch has no state before its end, so a record from inside a batch counts as a
-// difference.
+// its hash to the checkpoints. It executes the waiting entries only if a recorded state or a
+// checkpoint needs the hash. An atomic batch has no state before its end, so a state that was
+// recorded inside a batch counts as a difference.
 func (r *replay) meet(at juno.Pos) {
 	due := func() bool { return len(r.recorded) > 0 && r.recorded[0].Index <= at.Index }
 	if !due() && !r.checkpoints.Wants(at.Index) || !r.computeHash() {
