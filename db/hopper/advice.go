@@ -31,8 +31,8 @@ func (m *machine) advise(e *Error) {
 			return
 		}
 		if e.Code == CodeUnbound {
-			// An unknown name that is an argument, and resembles no function, may be a text without
-			// its quotes.
+			// Try three explanations in turn: the name belongs to test scripts, it is a misspelled
+			// function, or it is an argument that was meant as a text and lacks its quotes.
 			called := around == nil || around.List[0] == at
 			if e.Advice = forTests(at.Name); e.Advice != "" {
 				return
@@ -47,6 +47,8 @@ func (m *machine) advise(e *Error) {
 		if around == nil || e.Code == CodeArity && len(at.List) > 0 {
 			around = at
 		}
+		// A special form gets its description only for a wrong number of arguments, or if it is
+		// "=".
 		if e.Code == CodeArity || around.head() == "=" || !isForm(around.head()) {
 			e.Advice = m.usage(around.head(), forms)
 		}
@@ -111,6 +113,8 @@ func (m *machine) usage(name string, text []*Form) string {
 	} else {
 		function = name
 	}
+	// Look for the declaration (defpub NAME (PARAMETERS) RESULT BODY…), or its defun, in each
+	// module.
 	for _, f := range text {
 		for _, d := range f.List {
 			if (d.head() == "defpub" || d.head() == "defun") && len(d.List) > 4 &&

@@ -26,7 +26,8 @@ type checker struct {
 // variablesFew is the number of variables up to which a name is found by linear search.
 const variablesFew = 32
 
-// scope is a function or a lambda, each of which has its own frame when it runs.
+// scope is a function or a lambda, each of which has its own frame when it runs. It is unrelated to
+// the scope that confines a command to some accounts.
 type scope struct {
 	level int // the number of lambdas around the code
 	slots int // the number of frame slots assigned so far
@@ -105,6 +106,7 @@ func (c *checker) leave(n int, body *typ) {
 	}
 }
 
+// variable returns the innermost variable with a name, or nil.
 func (c *checker) variable(name string) *variable {
 	if c.byName != nil {
 		return c.byName[name]
@@ -191,6 +193,7 @@ func (c *checker) expr(f *Form, want *typ) (code, *typ) {
 	return run, t
 }
 
+// form is expr without the limit on the size of the type.
 func (c *checker) form(f *Form, want *typ) (code, *typ) {
 	switch f.Kind {
 	case FormLiteral:
@@ -280,6 +283,7 @@ func (c *checker) name(f *Form, want *typ) (code, *typ) {
 	if v == nil {
 		return c.global(f, want)
 	}
+	// Reading a field only borrows the variable, so a resource is not consumed.
 	run, t := c.use(f.Pos, v, path != "")
 	index := v.index
 	for path != "" {
@@ -290,7 +294,7 @@ func (c *checker) name(f *Form, want *typ) (code, *typ) {
 	return run, t
 }
 
-// use compiles a read of a variable. The read consumes a linear variable unless borrow is set.
+// use compiles a read of a variable. The read consumes a linear variable unless borrow is true.
 func (c *checker) use(pos Pos, v *variable, borrow bool) (code, *typ) {
 	if v.typ.linear() {
 		switch {

@@ -4,7 +4,8 @@ import "slices"
 
 // fork tracks the linear variables across branches of which exactly one runs. Each branch begins
 // with the variables as they were before the fork, and all branches that return must use the same
-// ones.
+// ones. For example, if one branch of an if deposits an asset, the other one must use that asset
+// too, unless it always fails.
 type fork struct {
 	c        *checker
 	start    int         // len(c.used) at the fork
@@ -86,6 +87,8 @@ type choice struct {
 func (c *checker) conditional(f *Form, want *typ) (code, *typ) {
 	k := c.fork()
 	var all []choice
+	// add compiles one branch. A nil test stands for else, and a nil body for the missing else of a
+	// when, which gives unit.
 	add := func(test *Form, pos Pos, body []*Form) {
 		one := choice{pos: pos, typ: typeUnit, run: func(*frame) Value { return Unit{} }}
 		if test != nil {
@@ -97,6 +100,7 @@ func (c *checker) conditional(f *Form, want *typ) (code, *typ) {
 			one.run, one.typ = c.body(pos, body, want)
 		}
 		k.end(pos, one.typ)
+		// Undo the uses of this branch before the next condition is compiled.
 		k.branch()
 		all = append(all, one)
 	}
@@ -176,6 +180,7 @@ func (c *checker) logic(f *Form, _ *typ) (code, *typ) {
 		}
 		k.end(e.Pos, typeBool)
 	}
+	// stop is the value that decides the result at once: true for or, and false for and.
 	pos, stop := f.Pos, Bool(f.head() == "or")
 	return func(f *frame) Value {
 		f.m.charge(pos, 1)

@@ -262,7 +262,8 @@ func (t *typ) open() bool {
 }
 
 // arguments compiles the arguments of a call. Arguments that are functions are compiled last,
-// because the types of their parameters are inferred from the other arguments.
+// because the types of their parameters are inferred from the other arguments. In (map (lambda (x)
+// …) xs), for example, the type of x comes from xs.
 func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 	places := fn.places
 	least, most := len(places), len(places)

@@ -49,6 +49,8 @@ func (c *checker) arithmetic(f *Form, want *typ) (code, *typ) {
 	return intArithmetic(f.Pos, op, runs), result
 }
 
+// intArithmetic returns the code that applies the operator op to the Int values of runs, from left
+// to right.
 func intArithmetic(pos Pos, op string, runs []code) code {
 	return func(f *frame) Value {
 		a := runs[0](f).(Int)
@@ -68,6 +70,7 @@ func intArithmetic(pos Pos, op string, runs []code) code {
 	}
 }
 
+// ratArithmetic is intArithmetic for Rat values.
 func ratArithmetic(pos Pos, op string, runs []code) code {
 	return func(f *frame) Value {
 		a := runs[0](f).(Rat)
@@ -120,7 +123,8 @@ func (m *machine) checkNumber(pos Pos, v interface {
 	}
 }
 
-// sign types (abs x) and (neg x), which keep Int and Rat.
+// sign types (abs x) and (neg x). The result has the type of x, except that the negation of a Nat
+// is an Int.
 func (c *checker) sign(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 1, 1)
 	run, t := c.expr(f.List[1], want)

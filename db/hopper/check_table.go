@@ -225,6 +225,7 @@ func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 		c.fail(f.List[3].Pos, CodeUnbound, "%s has no field %s", t.name, f.List[3])
 	}
 	pos, module := f.Pos, c.module.name
+	// The row is no variable, so a field type that depends on another field gets a fresh index.
 	return func(f *frame) Value {
 		f.m.charge(pos, 5)
 		r := f.m.row(pos, f.m.item(pos, module, t.name, key(f)), len(fields))
@@ -232,7 +233,6 @@ func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 			return Option{}
 		}
 		return Option{Some: r.Fields[place]}
-		// The row is no variable, so a field type that depends on another field gets a fresh index.
 	}, optionOf(fields[place].of(fields, c.fresh()))
 }
 

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// compile checks and compiles a module, which the command either deploys or loads from the state.
+// compile checks and compiles the module that the form f declares, and whose source is text.
+// deploys is true if the command deploys the module, and false if it loads it from the state.
 // Compiling itself costs no gas: the deployment pays for the text once, and a module that is cached
 // from an earlier command must not make a later command cheaper.
 func (m *machine) compile(f *Form, version int, text string, deploys bool) *module {
@@ -18,6 +19,7 @@ func (m *machine) compile(f *Form, version int, text string, deploys bool) *modu
 	}
 	c := &checker{loader: m.loader, machine: m, module: mod, deploys: deploys, ids: new(int)}
 	var later []func()
+	// The form is (module NAME GUARD DECLARATION…).
 	for _, d := range f.List[3:] {
 		later = append(later, c.declaration(d)...)
 	}
@@ -215,7 +217,8 @@ func (c *checker) fields(all []*Form) []field {
 	return fields
 }
 
-// speaksOfField reports whether t depends on any of the fields, and marks those fields as spoken.
+// speaksOfField reports whether t depends on any of the fields, and sets the flag spoken of each
+// field that it depends on.
 func (t *typ) speaksOfField(fields []field) bool {
 	head, _, _ := strings.Cut(t.index, ".")
 	place, is := strings.CutPrefix(head, "@")

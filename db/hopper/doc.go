@@ -11,9 +11,12 @@
 // form is either an expression or the declaration of a module, which is a contract with its own
 // types, tables and functions.
 //
-// Money at rest is in accounts. Money in motion is a value of a type such as (Asset "USD"). Such a
-// value is linear: a program must use it exactly once, and the type checker refuses programs that
-// copy or lose it. A resource is a record that a module declares to be linear.
+// Money is stored in accounts. While a program moves it, it is a value of a type such as (Asset
+// "USD"). Such a value is linear: a program must use it exactly once, and the type checker refuses
+// programs that copy or lose it. A module can declare records, sums (types with several variants)
+// and resources, which are linear records. It can also declare invariants, which are conditions
+// that must hold after each command that changes the module. A built-in function is also called a
+// native.
 //
 // A type may depend on a value, such as the currency of an asset or the key that signed something.
 // That value is called the index of the type, and the code says that the type "speaks of" it. The
@@ -24,7 +27,8 @@
 // modules that it calls. The code of a module satisfies no condition on the signers. It has
 // authority over its vaults, which are the accounts that the module owns, over anything whose guard
 // names the module, and over what it is passed: an asset, or the evidence (Auth k) that key k
-// signed.
+// signed. A value of the type context, usually a parameter named in, says whose code is running.
+// The zero context stands for the command.
 //
 // The state consists of items ([Item]): accounts, balances, currencies, named guards, modules and
 // the rows of their tables. An account with a floor must not fall below zero, or below a limit that
@@ -32,10 +36,11 @@
 // modules. An account outside the scope is hidden: the command can only pay into it.
 //
 // A ledger has a rules version, and a command must give the same outcome under it for ever. Version
-// 3 (juno.RulesJournal) adds reserved names and the terms of accounts, such as a status and a
-// ceiling on the balance. Version 4 (juno.RulesAtomic) adds the rules that all payments share. The
-// State supplies them through optional interfaces (policy.go, payment.go), so a test such as
-// m.payments != nil asks for the rules version.
+// 3 (juno.RulesJournal) adds reserved names, which only certain signers may give to new items, and
+// the terms of accounts, such as a status and a ceiling on the balance. Version 4
+// (juno.RulesAtomic) adds the rules that all payments share, and pending entries, which reserve
+// money without moving it. The State supplies these rules through optional interfaces (policy.go,
+// payment.go), so a test such as m.payments != nil asks for the rules version.
 //
 // # Passes
 //
@@ -47,16 +52,19 @@
 // A comment such as "let types (let …)" means that the method checks the types of that form and
 // compiles it. It returns a closure of the type code, which takes the frame that holds the current
 // variables, and the type of the closure's result. Its parameter want is the expected type, or nil.
-// The checker and the machine report an error by panicking in a method named fail, so code after
-// such a call does not run; the interpreter recovers the panic.
+// It usually begins with a call such as c.arity(f, 2, -1), which checks the least and the greatest
+// number of arguments; -1 means no limit. The checker and the machine report an error by panicking
+// in a method named fail, so code after such a call does not run; the interpreter recovers the
+// panic.
 //
 // # Cost
 //
 // Gas is the unit of cost. An operation whose work can grow is charged by the size of its operands,
-// usually before it runs. The same command costs the same gas on every node, whatever an
-// interpreter has cached. The numbers that are passed to charge are gas, and the numbers that are
-// passed to allocate and hold are bytes, with 16 for a reference to a value. They are part of the
-// language: changing one would change the outcome of commands in existing logs.
+// usually before it runs. The size of a number is counted in limbs, which are words of 64 bits. The
+// same command costs the same gas on every node, whatever an interpreter has cached. The numbers
+// that are passed to charge are gas, and the numbers that are passed to allocate and hold are
+// bytes, with 16 for a reference to a value. They are part of the language: changing one would
+// change the outcome of commands in existing logs.
 //
 // # Guarantees
 //

@@ -54,6 +54,7 @@ func appendItem(b []byte, i Item) []byte {
 	return appendText(appendText(appendText(append(b, byte(i.Kind)), i.Name), i.Part), i.Key)
 }
 
+// appendMaybe appends an optional value. v is nil if there is none.
 func appendMaybe(b []byte, v Value) []byte {
 	if v == nil {
 		return append(b, tagNone)

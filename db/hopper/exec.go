@@ -42,7 +42,8 @@ func (x *Interpreter) Exec(state State, env *Env, text string) (*Outcome, error)
 
 // ExecHoplite is Exec for a program in Hoplite, the language of Juno's 2016 prototype, which
 // package hoplite implements. All its transfers are in the given currency. It uses one gas for each
-// step, and at least one.
+// step, and at least one. If the ledger refuses a transfer, the gas is instead what the transfers
+// have cost up to then.
 func (x *Interpreter) ExecHoplite(
 	state State, env *Env, text, currency string,
 ) (*Outcome, error) {
@@ -170,7 +171,9 @@ func (m *machine) command(text string) (value Value) {
 // hoplite runs a program in the language of the prototype. Its transfers follow the same rules as
 // all other transfers.
 func (m *machine) hoplite(text, currency string) Value {
-	m.limit = GasMax // hoplite limits its own steps, which replace the gas below
+	// Package hoplite limits the steps itself, and their number replaces m.gas below. So the
+	// command's own limit must not stop the transfers.
+	m.limit = GasMax
 	steps, err := hoplite.Run(text, func(t hoplite.Transfer) error {
 		amount, in := ratOf(t.Amount), context{}
 		// Before juno.RulesAtomic both accounts must exist, and that is checked before anything

@@ -23,7 +23,8 @@ func Layout(source, text string) (string, error) {
 
 const layoutColumns = 100
 
-// node is a form as it is written, or a comment.
+// node is a form as it is written, or a comment. Layout has its own tree, because a Form keeps
+// neither comments nor the spelling of literals.
 type node struct {
 	text    string // of an atom, a text in quotes or a comment
 	open    byte   // ( or { of a list
@@ -33,6 +34,8 @@ type node struct {
 	space   bool // an empty line stands before it
 }
 
+// layoutReader splits a text into nodes. It checks nothing, because ReadScript has accepted the
+// text. at is its byte offset.
 type layoutReader struct {
 	text string
 	at   int

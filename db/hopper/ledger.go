@@ -18,9 +18,11 @@ const systemPrefix = "sys:"
 // for computed numbers, because a balance is stored permanently.
 const balanceBitsMax = 512
 
-// currency returns the currency with the given code, or fails. Here and below, a ledger under
-// juno.RulesAtomic has m.payments set, and then fails with the refusal that package payment has for
-// all kinds of commands.
+// currency returns the currency with the given code, or fails.
+//
+// Several functions of this file have two messages for one fault. Under juno.RulesAtomic, where
+// m.payments is set, they use the refusal from package payment, which all kinds of commands share.
+// Under earlier rules they keep their own message.
 func (m *machine) currency(pos Pos, code string) *Currency {
 	c, ok := m.read(pos, Item{Kind: ItemCurrency, Name: code}).(*Currency)
 	if !ok {
@@ -75,6 +77,8 @@ func (m *machine) checkAmount(pos Pos, code string, c *Currency, amount Rat) {
 		m.fail(pos, CodeScale, "%s %s: the currency has %d decimal places", amount.decimal(), code,
 			c.Scale)
 	}
+	// Amount.Movable limits the size of an amount that one payment may move. Old ledgers lack that
+	// rule (see Env.AnyAmount).
 	refusal, message := movable(amount)
 	if refusal != "" && !m.env.AnyAmount { // rule: amount-movable
 		if a, err := amount.Amount(); err == nil && m.payments != nil {
@@ -233,6 +237,7 @@ func (m *machine) defineGuard(pos Pos, in context, name string, g *Guard) {
 // scaleMax bounds the decimal places of a currency.
 const scaleMax = juno.MinorScaleMax
 
+// defineCurrency creates a currency with scale decimal places, which those who satisfy g may issue.
 func (m *machine) defineCurrency(pos Pos, in context, code string, scale Int, g *Guard) {
 	places, ok := scale.Int64()
 	if !ok || places > scaleMax {

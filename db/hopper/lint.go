@@ -78,9 +78,9 @@ func lintVaults(declarations []*Form) string {
 			functions[d.List[1].Name] = d
 		}
 	}
-	// ways counts the public functions that pay money out, and keys those among them that take an
-	// (Auth k). If all of them do, the money depends on particular keys, which clients may replace.
-	// holds is set if the module names a vault at all.
+	// holds is true if the module names a vault at all. ways counts the public functions that pay
+	// money out, and keys counts how many of them take an (Auth k). If they all do, the money
+	// depends on particular keys, which clients may replace.
 	ways, keys := 0, 0
 	for _, d := range declarations {
 		if d.head() == "defpub" && pays(d, functions, map[string]bool{}) {

@@ -24,7 +24,7 @@ type Env struct {
 	Time    Time     // the time of the log entry
 	Index   juno.Index
 	Hash    juno.Hash // the hash of the command
-	Data    string    // the part of the command before ##CODE
+	Data    string    // the memo: the part of the command before the mark ##CODE
 	Args    map[string]Value
 	Gas     int64 // the limit; 0 is GasDefault
 	// AnyAmount also allows amounts that are not juno.Amount.Movable. It is set for ledgers that
@@ -32,7 +32,8 @@ type Env struct {
 	AnyAmount bool
 	// Rules is the rules version of the ledger, and Limited says that the command has a scope,
 	// which restricts the accounts that it may use. Exec returns an error if the State lacks the
-	// methods that enforce them, as a wrapper may. If Rules is 0, the methods of the State decide.
+	// methods that enforce them, which can happen when one State wraps another. If Rules is 0, the
+	// methods of the State decide which rules apply.
 	Rules   uint8
 	Limited bool
 }

@@ -170,8 +170,8 @@ func (c *checker) foreign(pos Pos, name string) *module {
 func hashOf(f *Form) juno.Hash { return sha256.Sum256(appendForm([]byte("hopper/1\x00"), f)) }
 
 // deploy creates or upgrades the module that the form f declares. text is the source of that form.
-// An upgrade must satisfy the guard of the previous version. The module's init or migrate block
-// runs last.
+// An upgrade must satisfy the guard of the previous version. The module's init block, or for an
+// upgrade its migrate block, runs last.
 func (m *machine) deploy(f *Form, text string) {
 	if len(f.List) < 3 || f.List[1].Kind != FormName {
 		m.fail(f.Pos, CodeSyntax, "want (module NAME GUARD …)")

@@ -46,6 +46,8 @@ func Functions() []Function {
 	return functionsOf(append(append(builtIns(), paymentFunctions...), pendingFunctions...))
 }
 
+// functionsOf returns the documentation of built-in functions. It removes the words that set flags
+// from their signatures.
 func functionsOf(natives []builtIn) []Function {
 	var all []Function
 	for _, b := range natives {

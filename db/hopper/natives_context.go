@@ -7,6 +7,7 @@ import (
 	"juno"
 )
 
+// second is one second as a Time, which counts microseconds.
 const second = Time(1_000_000)
 
 // timeFunctions are the built-in functions on times.

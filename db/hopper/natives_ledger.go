@@ -66,6 +66,7 @@ var guardFunctions = []builtIn{
 	},
 }
 
+// keysGuard returns the guard that n of the keys in list satisfy, or fails.
 func (m *machine) keysGuard(pos Pos, n int, list List) Value {
 	m.charge(pos, 5*int64(len(list)))
 	keys := make([]Key, len(list))
@@ -79,6 +80,7 @@ func (m *machine) keysGuard(pos Pos, n int, list List) Value {
 	return g
 }
 
+// namedGuard returns a guard that refers by name to a defined guard, a module or a client.
 func (m *machine) namedGuard(pos Pos, kind GuardKind, name string) Value {
 	if err := juno.CheckName(name); err != nil {
 		m.fail(pos, CodeGuard, "%v", err)
@@ -262,6 +264,8 @@ var ledgerFunctions = []builtIn{
 	},
 }
 
+// splitNative implements split. It returns an asset with the requested amount, and one with the
+// rest.
 func splitNative(m *machine, pos Pos, _ context, args []Value) Value {
 	a, first := args[0].(*asset), args[1].(Rat)
 	m.chargeRat(pos, a.amount, first)

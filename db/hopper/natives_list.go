@@ -135,6 +135,7 @@ func within(xs List, n Value) int {
 	return len(xs)
 }
 
+// rangeNative implements range.
 func rangeNative(m *machine, pos Pos, _ context, args []Value) Value {
 	from, to := args[0].(Int), args[1].(Int)
 	if to.cmp(from) <= 0 {
@@ -153,6 +154,7 @@ func rangeNative(m *machine, pos Pos, _ context, args []Value) Value {
 	return all
 }
 
+// sortBy implements sort-by. It calls the function once for each element.
 func sortBy(m *machine, pos Pos, _ context, args []Value) Value {
 	type keyed struct{ key, value Value }
 	xs := args[1].(List)

@@ -98,6 +98,7 @@ func (m *machine) checkText(pos Pos, n int) {
 	m.allocate(pos, int64(n))
 }
 
+// substr implements the built-in function of that name. It counts characters, not bytes.
 func substr(m *machine, pos Pos, _ context, args []Value) Value {
 	s := string(args[0].(Text))
 	m.charge(pos, int64(len(s))/16)
@@ -134,6 +135,7 @@ func (m *machine) mapASCII(pos Pos, s Text, from, to byte) Value {
 	return Text(b)
 }
 
+// toText implements to-text.
 func toText(m *machine, pos Pos, _ context, args []Value) Value {
 	n := size(args[0])
 	m.charge(pos, n*n/512) // decimal digits cost the square of their number

@@ -23,6 +23,7 @@ type Int struct {
 // NewInt returns n as an Int.
 func NewInt(n int64) Int { return Int{small: n} }
 
+// intOf returns b as an Int. It may keep b, which the caller must not modify afterwards.
 func intOf(b *big.Int) Int {
 	if b.IsInt64() {
 		return Int{small: b.Int64()}

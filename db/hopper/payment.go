@@ -48,8 +48,8 @@ func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount 
 	}
 	m.checkAmount(pos, currency, m.currency(pos, currency), amount)
 	a := m.party(pos, in, name)
-	// The code of a module fails as for any other guard. The signers of a command get the refusal
-	// that the State words.
+	// If the guard is not satisfied, the code of a module gets the usual error for a guard. The
+	// signers of a command get the refusal of the State, as they would for any other payment.
 	if in.module != "" {
 		m.demand(pos, a.Guard, in, "debit account "+name)
 	} else if !m.satisfied(pos, a.Guard, in, 0) {

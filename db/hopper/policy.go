@@ -10,13 +10,15 @@ import (
 // policy is an additional interface that the State of a ledger under juno.RulesJournal implements.
 type policy interface {
 	// Reserved returns the guard of those who may create an item, and a description of the item for
-	// messages. The guard is nil if anybody may.
+	// messages. The guard is nil if anybody may. For example, only operators may create a currency
+	// with an ISO 4217 code, and the account "shop" may reserve names such as "shop:cash".
 	Reserved(Item) (g *Guard, why string, err error)
 	// MayOverdraw reports whether the floor of an account allows the negative balance left.
 	MayOverdraw(account, currency string, left juno.Amount) (bool, error)
 }
 
-// accountTerms is the second interface that such a State implements. It also enables the
+// accountTerms is the second interface that such a State implements. The terms of an account are
+// its settings beyond the guard, such as its status and its ceiling. The interface also enables the
 // paymentFunctions.
 type accountTerms interface {
 	// IsOpen reports whether an account is neither frozen nor closed.
@@ -46,10 +48,15 @@ func (m *machine) bind() error {
 	return nil
 }
 
-// The gas for work that a policy does outside the machine.
+// The gas for work that the State does on behalf of the machine.
 const (
-	claimGas     = 40    // for each colon in a name
-	overdraftGas = 4_000 // for testing the guard of a currency that operators do not issue
+	// claimGas is charged for each colon in a new name, because the State may look up the account
+	// before each colon to see whether it reserves the name.
+	claimGas = 40
+	// overdraftGas is charged for a debit that leaves an account with a floor below zero, unless
+	// operators issue the currency. The State may then have to test the guard of the currency,
+	// because the setting "floor none" counts only if its author may issue that currency.
+	overdraftGas = 4_000
 )
 
 // must returns v. If err, an error of the State, is not nil, it ends the command without an

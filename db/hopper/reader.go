@@ -163,8 +163,8 @@ func (r *reader) any(depth int) (*Form, error) {
 	pos := r.pos()
 	switch c := r.text[r.at]; c {
 	case '(', '{':
-		// A lenient reader still needs a bound on its recursion. No command of ordinary size can be
-		// nested more deeply than it has bytes.
+		// A lenient reader still needs a bound on its recursion. It uses CommandBytesMax, because a
+		// command of that many bytes cannot be nested more deeply.
 		if depth == nestingMax && !r.lenient || depth == CommandBytesMax {
 			return nil, r.fail(CodeNest, "more than %d forms within each other", nestingMax)
 		}

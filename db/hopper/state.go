@@ -180,9 +180,10 @@ func (m *machine) write(pos Pos, i Item, v Value, bytes int64) {
 	e.After = v
 }
 
-// replace counts the size of a row that a write replaces, under juno.RulesAtomic. The effects of
-// the command contain the old row. Without this early check, a cheap loop could load thousands of
-// large rows before the size of the effects is measured.
+// replace counts the size of a row that a write overwrites or deletes, under juno.RulesAtomic. The
+// effects of the command contain the old row, and may have at most EffectsBytesMax bytes. Without
+// this early check, a cheap loop could load thousands of large rows before the size of the effects
+// is measured.
 func (m *machine) replace(pos Pos, before Value) {
 	row, ok := before.(*Record)
 	if !ok || m.payments == nil {
@@ -254,6 +255,7 @@ func (m *machine) rows(pos Pos, module, table, from string, limit int) []Row {
 	return all
 }
 
+// stored returns rows as the State has them, without the command's own writes.
 func (m *machine) stored(module, table, from string, limit int) []Row {
 	rows, err := m.state.Rows(module, table, from, limit)
 	if err != nil {

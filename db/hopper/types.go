@@ -137,6 +137,8 @@ type ctor struct {
 	fields []field
 }
 
+// field is a field of a constructor. In (defrecord Order (key Key) (proof (Signed Text key))), the
+// type of proof speaks of the field key.
 type field struct {
 	name   string
 	typ    *typ

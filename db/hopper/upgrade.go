@@ -47,9 +47,11 @@ func alike(t, u *typ) bool {
 }
 
 // grown returns the reason why the type old of the module before cannot be replaced by its next
-// version, or "" if it can. next is nil if the type was removed. Only a type that is not public may
-// grow. A sum may gain variants at its end. A record or a resource that is no field of another type
-// may gain optional fields at its end, which are none in old rows.
+// version, or "" if it can. next is nil if the type was removed.
+//
+// A public type (see share) must stay as it is. Any other type may grow in two ways. A sum may gain
+// variants at its end. A record or a resource that is no field of another type may gain optional
+// fields at its end, which are none in old rows.
 func grown(before *module, old, next *data) string {
 	if next == nil || next.sum != old.sum || next.resource != old.resource {
 		return "the type has to stay what it is"
@@ -105,6 +107,7 @@ func (t *typ) collect(all map[*data]bool) {
 	}
 }
 
+// collectParts is collect for the types of all fields of d.
 func (d *data) collectParts(all map[*data]bool) {
 	for _, k := range d.ctors {
 		for i := range k.fields {

@@ -3,10 +3,13 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// A program is one form, such as (#transfer "a" "b" (% 5 2) "label"), optionally with let, lambda
-// and the primitives #+ and #- around it. A program may take 10,000 steps. A step is one look at a
-// value: reading a variable takes one, a call takes one for the function and one for each argument,
-// and a primitive takes two for each argument. So 1,249 transfers fit into one program.
+// A program is one form, such as (#transfer "a" "b" (% 5 2) "label"), which pays 5/2 from the
+// account a to b. It may have let, lambda and the primitives #+ and #- around it. A primitive is a
+// built-in operation, whose name begins with #.
+//
+// A program may take 10,000 steps. A step is one look at a value: reading a variable takes one, a
+// call takes one for the function and one for each argument, and a primitive takes two for each
+// argument. So 1,249 transfers fit into one program.
 //
 // The package differs from the prototype in these ways:
 //   - Text is UTF-8; the prototype read it as Latin-1.
@@ -272,6 +275,7 @@ func (m *machine) primitive(name string, args []*value) (*value, error) {
 	return v, m.step(0)
 }
 
+// transfer runs (#transfer FROM TO AMOUNT LABEL).
 func (m *machine) transfer(args []*value) (*value, error) {
 	if err := m.look(args...); err != nil {
 		return nil, err

@@ -67,6 +67,7 @@ func (s *session) meet(name string) error {
 	return nil
 }
 
+// withKeys replaces each $name in text with its key. meet must have been called for these names.
 func (s *session) withKeys(text string) string {
 	return keyName.ReplaceAllStringFunc(text, func(name string) string {
 		return s.keys[name[1:]].String()

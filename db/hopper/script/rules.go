@@ -32,8 +32,8 @@ type policyOverlay struct {
 }
 
 // testLedger is the state of a script that has no Runner.Base. It has the built-in functions and
-// the account terms of rules version 3. It is no policy, so it reserves no names, and scripts that
-// were written for earlier rules still pass.
+// the account terms (status and ceiling) of rules version 3. It does not implement the interface
+// policy, so it reserves no names, and scripts that were written for earlier rules still pass.
 type testLedger struct{ Memory }
 
 // statusItem and ceilingItem are the items under which a testLedger keeps the terms that setTerms
@@ -92,7 +92,7 @@ func (strictLedger) Reserved(i hopper.Item) (g *hopper.Guard, why string, err er
 	return nil, "", nil
 }
 
-// MayOverdraw is false: a script sets no floors.
+// MayOverdraw always reports false, because a script cannot allow an account a negative balance.
 func (strictLedger) MayOverdraw(string, string, juno.Amount) (bool, error) { return false, nil }
 
 // ledger returns the state that the commands of the session run against.

@@ -100,7 +100,7 @@ func (r *Runner) Run(name, text string) ([]Failure, error) {
 	return s.failures, err
 }
 
-// begin prepares the ledger.
+// begin starts a session, and runs the prelude in it.
 func (r *Runner) begin() (*session, error) {
 	if r.interpreter == nil {
 		r.interpreter = hopper.New()
@@ -306,6 +306,7 @@ func (s *session) set(head string, f *hopper.Form, args []*hopper.Form) error {
 	return nil
 }
 
+// load runs the form f, which is (load name), in the same session.
 func (s *session) load(f, name *hopper.Form) error {
 	t, ok := name.Value.(hopper.Text)
 	if !ok || s.Load == nil || s.depth == loadsMax {
@@ -401,6 +402,7 @@ func (s *session) expect(f *hopper.Form, args []*hopper.Form) error {
 	return nil
 }
 
+// expectError runs (expect-error CODE e…). The forms after the code run as one command.
 func (s *session) expectError(f *hopper.Form, args []*hopper.Form) error {
 	want := juno.Code(args[0].Name)
 	out, err := s.run(args[1].Pos, s.text[args[1].From:args[len(args)-1].To])
@@ -415,6 +417,7 @@ func (s *session) expectError(f *hopper.Form, args []*hopper.Form) error {
 	return nil
 }
 
+// expectDiff runs (expect-diff e item…). The items must be listed in the order of Outcome.Diff.
 func (s *session) expectDiff(f *hopper.Form, args []*hopper.Form) error {
 	out, err := s.well(f, args[0])
 	if out == nil {
@@ -437,6 +440,7 @@ func (s *session) expectDiff(f *hopper.Form, args []*hopper.Form) error {
 	return nil
 }
 
+// expectGas runs (expect-gas-below n e).
 func (s *session) expectGas(f *hopper.Form, args []*hopper.Form) error {
 	n, ok := args[0].Value.(hopper.Int)
 	most, fits := n.Int64()

@@ -25,8 +25,8 @@ const (
 )
 
 // datedStatement computes the table function account_statement. It reads the balances before and
-// after the period and the postings within it separately, and fails with a *MismatchError if they
-// disagree.
+// after the period, and separately the postings within it. It fails with a *MismatchError if the
+// postings do not lead from the opening to the closing balances.
 type datedStatement struct {
 	*Reader
 	root     string
@@ -46,7 +46,7 @@ func (c *datedStatement) covers(account string) bool {
 }
 
 // AccountStatement returns the statement of the account root and its subaccounts. Either date may
-// be 0, for an open end. held counts the memory of the lines.
+// be 0, for an open end. The memory of the lines is counted in the buffer held.
 func (r *Reader) AccountStatement(
 	root string, from, to journal.Date, held Buffer,
 ) (_ Cursor[StatementLine], err error) {

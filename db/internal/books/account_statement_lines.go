@@ -26,7 +26,8 @@ const (
 	// sliceEntries is the least number of log entries in a slice. Slices divide the postings of one
 	// date, so that a busy day can be read in several parts.
 	sliceEntries = 256
-	// lineBytes is about what a line takes in a slice that grows, without its texts.
+	// lineBytes is about what a line takes in memory without its texts, allowing for the spare
+	// capacity of the Go slice that holds it.
 	lineBytes = 2 * reportRowBytes
 	// heldStepBytes is the step in which the memory of lines is counted.
 	heldStepBytes = 64 << 10
@@ -139,7 +140,7 @@ func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 
 // surveyRows reads the postings one by one. It returns errOtherWay if there are more than limit.
 func (l *statementLines) surveyRows(limit int) error {
-	// Slices grow with the log, so that there are never many more than sliceEntries of them.
+	// A longer log gets longer slices, so that there are never many more than sliceEntries slices.
 	if err := l.beginSurvey(max(sliceEntries, l.At/sliceEntries)); err != nil {
 		return err
 	}
@@ -200,8 +201,8 @@ func addPosting(sum *juno.Amount, p *Posting) (err error) {
 	return err
 }
 
-// planParts groups consecutive places into parts. The first part is small, since many readers want
-// only one page.
+// planParts groups consecutive places into parts. The first part is smaller than the others, since
+// many readers want only the first lines.
 func (l *statementLines) planParts() {
 	const firstShare = 16
 	sizes, bytesMax := l.sizes, l.partBytesMax()/firstShare

@@ -5,6 +5,9 @@ import (
 	"juno/internal/command/journal"
 )
 
+// This file has rows that package db supplies to the accounting tables of SQL, and the scans by
+// which a query asks for them. A field whose name begins with No lets the source skip work.
+
 // EntryScan selects journal entries, and names the fields that the caller does not need. A field
 // with its zero value selects everything.
 type EntryScan struct {
@@ -32,7 +35,7 @@ type EntryScan struct {
 	NoReverses, NoCaptures bool
 }
 
-// ChangeScan describes what a reader of the history of balances does not need.
+// ChangeScan describes what a query of the table accounts_history does not need.
 type ChangeScan struct {
 	Names Keys // other accounts may be left out
 	// With NoDetails, the caller reads only an account's name, currency, balance and version. With
@@ -85,7 +88,7 @@ type Entry struct {
 	ReversesEntry int
 }
 
-// Tagging says who gave a tag its value, and when.
+// Tagging says who gave a tag its value after the entry was posted, and when.
 type Tagging struct {
 	Key, Actor string
 	LogIndex   juno.Index

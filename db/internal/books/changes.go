@@ -2,7 +2,8 @@ package books
 
 import "juno"
 
-// FieldChange is one change of one setting of an account.
+// FieldChange is one change of one setting of an account, such as its status from "open" to
+// "frozen".
 type FieldChange struct {
 	Account, Field string
 	Old, New       string // empty: the field has no value

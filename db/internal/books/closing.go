@@ -11,8 +11,9 @@ import (
 // closingEntry is a journal entry that income statements leave out: one that counts as a closing
 // entry, or one that reverses another closingEntry.
 //
-// A reversal of a whole group may take back ordinary entries too. It then has one closingEntry for
-// each closing entry of the group, with only the movements that take back that entry.
+// A reversal of a whole group may take back ordinary entries too. It is then represented by one
+// closingEntry for each closing entry of the group. Such a closingEntry, called a part of the
+// reversal, has only the movements that take back that entry.
 type closingEntry struct {
 	Position
 	movements []Movement
@@ -99,7 +100,8 @@ func (s *closingSearch) find() error {
 	}
 	inOrder := func(a, b *closingEntry) int { return a.Compare(b.Position) }
 	slices.SortFunc(s.all, inOrder)
-	// Go backwards, because the part of an entry that is not reversed yet depends on later entries.
+	// Go backwards. A part takes back what is left of an entry after its reversals, and that
+	// depends on the parts which have taken back those reversals in turn.
 	for _, c := range slices.Backward(s.all) {
 		if err == nil {
 			err = s.addGroupReversals(c)
@@ -118,6 +120,8 @@ func (s *closingSearch) addTagged() error {
 	if err != nil {
 		return err
 	}
+	// closing first collects the entries that have the tag now, and then takes the answers in
+	// counted, which override them.
 	closing := map[Position]bool{}
 	tagged, err := s.Source.Journal(Range{From: 1, To: s.At + 1},
 		EntryScan{TagKey: ClosingTag, Tagged: true, NoReversedBy: true})
@@ -169,6 +173,7 @@ func (s *closingSearch) addReversals(c *closingEntry) error {
 		return err
 	}
 	for _, e := range s.reversals[c.LogIndex] {
+		// ReversesEntry is the position of the reversed entry plus 1, or 0 for a whole group.
 		if e.ReversesEntry != int(c.Entry)+1 {
 			continue
 		}
@@ -205,13 +210,13 @@ func (s *closingSearch) readReversals(index juno.Index) error {
 // reversal are ordinary.
 func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	if c.reversed != nil && c.reversed.LogIndex == c.LogIndex {
-		// c reverses an entry of its own group. left includes c when it is called for that entry,
-		// so c needs no part of its own.
+		// c reverses an entry of its own group. When this function is called for that entry, the
+		// method left includes c, so c needs no part of its own.
 		return nil
 	}
 	for _, e := range s.reversals[c.LogIndex] {
 		// addReversals has handled the reversals of single entries. A reversal that is a closing
-		// entry itself is left out whole already.
+		// entry itself is already left out of income statements as a whole.
 		if e.ReversesEntry != 0 || s.entryAt(e.Position()) != nil {
 			continue
 		}
@@ -238,8 +243,9 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	return nil
 }
 
-// left adds to sums the net effect of c just before a position: its movements, plus the net effect
-// of each of its reversals before that position.
+// left adds to sums what is left of c just before a position: the movements of c, plus what is left
+// of each of its reversals before that position. For example, 70 is left of an entry of 100 after a
+// reversal of 30.
 func (c *closingEntry) left(
 	sums []Movement, before Position,
 ) (_ []Movement, err error) {

@@ -20,7 +20,8 @@ func IsConversion(b Balance) bool {
 // isCapital reports whether a balance belongs to an equity account that is no conversion account.
 func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversion(b) }
 
-// ConversionRow is a row of the table conversions.
+// ConversionRow is a row of the table function conversions, which shows how a converted report has
+// paired the sides of exchanges.
 type ConversionRow struct {
 	conversion.Row
 	Exchange int    // the number of its exchange, from 1; 0 unless it is paired
@@ -94,8 +95,9 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 }
 
 // UnmarkedConversions finds equity accounts that seem to be used as conversion accounts without
-// being named so. The sign is that the account's net movements in its currencies nearly, but not
-// exactly, cancel each other in the period (see isMargin). The reporter must have rates.
+// being named so. It recognizes such an account by its net movements in the period: their values in
+// its different currencies nearly, but not exactly, cancel each other (see isMargin). The reporter
+// must have rates.
 func (r *Reporter) UnmarkedConversions(p Period) ([]ConversionRow, error) {
 	movements, err := r.movements(p, isCapital)
 	values := map[string]map[string]*big.Rat{} // by account and currency

@@ -25,6 +25,7 @@ type conversionSearch struct {
 	others []string
 }
 
+// conversionKey identifies the movements that endEntry sums into one.
 type conversionKey struct {
 	account, currency string
 	date              journal.Date
@@ -69,6 +70,8 @@ func (l *reportLedger) Conversions() ([]Conversion, error) {
 	return s.all, err
 }
 
+// scan calls use for the postings in the log entries r, up to the report's last day. The account ""
+// stands for all accounts.
 func (s *conversionSearch) scan(r Range, account string, use func(*Posting) error) error {
 	postings, err := s.Source.Postings(PostingScan{
 		Range: r, Account: account, DateTo: DateText(s.span.To),

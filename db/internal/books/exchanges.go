@@ -55,11 +55,11 @@ func (s *side) isOpenOn(day journal.Date) bool {
 type pairing struct {
 	all, open []*side
 	// transit is the total value of the open sides, and margin is the total value of all other
-	// conversions.
+	// movements of conversion accounts: the gain or loss that has not been written off or closed.
 	transit, margin big.Rat
-	// exchanges is set once a second currency has appeared. Until then, sides are not paired by
-	// similar value: accounts that have only ever had one currency may be named like conversion
-	// accounts for another reason.
+	// firstCurrency is the currency of the first conversion, and exchanges is set once a second
+	// currency has appeared. Until then, sides are not paired by similar value: accounts that have
+	// only ever had one currency may be named like conversion accounts for another reason.
 	firstCurrency string
 	exchanges     bool
 }
@@ -112,6 +112,7 @@ func (p *pairing) otherSides(s *side) (from, to int) {
 		return 0, len(p.open)
 	}
 	size := new(big.Rat).Abs(s.value)
+	// least is the smallest remainder so far. It begins at the limit, half the value of s.
 	least := new(big.Rat).Quo(size, big.NewRat(2, 1))
 	first := max(len(p.open)-SidesMax, 0)
 	for i := first; i < len(p.open); i++ {

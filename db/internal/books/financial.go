@@ -31,6 +31,7 @@ func (r *Reader) BalanceSheet(start, date journal.Date, rates *Rates) ([]Line, e
 // rates may be nil. See [Reporter.IncomeStatement].
 func (r *Reader) IncomeStatement(p Period, rates *Rates) ([]Line, error) {
 	reporter := r.reporter(p, rates)
+	// The argument false selects the warnings of an income statement, and not of a balance sheet.
 	if err := r.warnOfColumns(reporter, []Column{{Period: p}}, false); err != nil {
 		return nil, err
 	}

@@ -8,7 +8,8 @@ import (
 	"juno/internal/books/imports"
 )
 
-// ImportRecord is a record that juno import has left in the state.
+// ImportRecord is a record that juno import has left in the state. One import may write several,
+// which share its id.
 type ImportRecord struct {
 	imports.Record
 	Signer      string

@@ -15,6 +15,7 @@ type reportLedger struct {
 	currency string // the reporting currency
 	span     Period // covers all postings that the report may ask for
 
+	// byDate caches balances, and byDateBytes is the memory that they take.
 	byDate      map[balancesKey][]Balance
 	byDateBytes int64
 	kinds       map[string]journal.Kind
@@ -27,6 +28,8 @@ type reportLedger struct {
 	warned      []*closingEntry // the closing entries that a warning has named
 }
 
+// balancesKey names a cached list: the balances at the end of a date, of all accounts or only of
+// income and expenses.
 type balancesKey struct {
 	date        journal.Date
 	onlyResults bool
@@ -226,7 +229,8 @@ func (l *reportLedger) readForeign() (all []Movement, _ error) {
 	return all, err
 }
 
-// exchangeAccounts are the accounts whose postings a converted report reads.
+// exchangeAccounts are the accounts whose postings a converted report reads: the accounts with
+// other currencies than the reporting currency, and the conversion accounts.
 type exchangeAccounts struct {
 	// foreign lists the accounts that have had postings in other currencies. If there are more than
 	// accountScansMax, it is the single name "", which stands for all accounts.
@@ -234,6 +238,7 @@ type exchangeAccounts struct {
 	conversion map[string]bool
 }
 
+// exchangeAccounts scans all accounts on its first call, and caches the result.
 func (l *reportLedger) exchangeAccounts() (*exchangeAccounts, error) {
 	if l.exchanging != nil {
 		return l.exchanging, nil

@@ -36,8 +36,8 @@ type clearing struct {
 	rows      []OpenItem
 }
 
-// importBatch describes the log entries that an import wrote: those after its record at the index
-// record, up to last.
+// importBatch describes the log entries that an import wrote after one of its records. record is
+// the log index of that record, and the entries follow it up to the index last.
 type importBatch struct {
 	record, last juno.Index
 	signer       string
@@ -65,6 +65,7 @@ func (r *Reader) OpenItems(account string, date journal.Date) ([]OpenItem, error
 // readAccount makes an empty book for each currency of the account.
 func (c *clearing) readAccount() error {
 	c.byCode, c.present = map[string]*imports.Book{}, map[string]juno.Amount{}
+	// The space is the lowest printable character, so the range leaves out longer names.
 	rows, err := c.Source.Accounts(AccountScan{
 		NameFrom: c.account, NameTo: c.account + " ",
 	})
@@ -85,6 +86,8 @@ func (c *clearing) readAccount() error {
 func (c *clearing) readImports() error {
 	records, err := c.Source.ImportRecords()
 	err = ForEach(ImportRuns(records), err, func(run *ImportRun) error {
+		// The first record has the account and the statements. kept counts the records and the
+		// links, for the memory limit.
 		head, kept := &(*run)[0], len(*run)
 		o := imports.Origin{
 			Index: int64(head.LogIndex), Account: head.Account, Undone: run.UndoneBy() != 0,
@@ -93,9 +96,12 @@ func (c *clearing) readImports() error {
 			b.AddImport(o, head.Statements)
 		}
 		for _, r := range *run {
+			// A record announces how many commands of the import follow it.
 			if n := juno.Index(r.Commands); n > 0 {
 				c.batches = append(c.batches, importBatch{r.LogIndex, r.LogIndex + n, r.Signer, o})
 			}
+			// A link says that a row of the statement stands for an entry that the books already
+			// had.
 			for _, l := range r.Links {
 				if b := c.byCode[l.Currency]; b != nil && r.Account == c.account && !o.Undone {
 					l.By, kept = o.Index, kept+1
@@ -111,7 +117,8 @@ func (c *clearing) readImports() error {
 	return err
 }
 
-// originOf returns the import that wrote a posting, or the zero Origin if none did.
+// originOf returns the import that wrote a posting, or the zero Origin if none did. The posting
+// must lie in one of the import's batches, and come from the same signer.
 func (c *clearing) originOf(p *Posting) imports.Origin {
 	n := sort.Search(len(c.batches), func(i int) bool { return c.batches[i].record >= p.LogIndex })
 	if n == 0 || c.batches[n-1].last < p.LogIndex || c.batches[n-1].signer != p.Actor {
@@ -171,8 +178,9 @@ func (c *clearing) settle(b *imports.Book) error {
 	openOn := b.OpenOn(c.date)
 	err := c.eachItem(b, func(it *imports.Item, o imports.Origin) error {
 		b.Add(it, o)
-		// The statuses from Posted on mean that a row of a statement accounts for the item. If the
-		// bank has all of it by c.date, it need not be kept in memory.
+		// The statuses from imports.Posted on are final, and mean that a row of a statement
+		// accounts for the item. If the bank has all of it by c.date, it need not be kept in
+		// memory.
 		if it.Status >= imports.Posted && openOn(it).Sign() == 0 {
 			return nil
 		}

@@ -18,7 +18,7 @@ type PendingScan struct {
 	Open    bool
 	// Placed, unless it is zero, is the range of log entries that placed the wanted entries.
 	Placed Range
-	// Page, if not nil, allows another order.
+	// Page, if not nil, allows another order than by reference.
 	Page *PendingPage
 }
 
@@ -55,8 +55,8 @@ func (p *Pending) Posting(i int) PendingPosting {
 }
 
 // Payment returns the only debit and the only credit of an entry. If a side has several postings,
-// the result for that side is zero. Before juno.RulesHold both results are zero then, as they were
-// in the releases with those rules.
+// the result for that side is zero. Under the rules versions before juno.RulesHold, both results
+// are zero in that case, as they were in the releases with those rules.
 func (p *Pending) Payment() (debit, credit PendingPosting) {
 	if p.Rules < juno.RulesHold && len(p.Postings) != 2 {
 		return debit, credit
@@ -64,6 +64,8 @@ func (p *Pending) Payment() (debit, credit PendingPosting) {
 	return p.only(true), p.only(false)
 }
 
+// only returns the entry's single debit if debit is true, and otherwise its single credit. The
+// result is zero unless that side has exactly one posting.
 func (p *Pending) only(debit bool) PendingPosting {
 	onSide := func(l journal.Posting) bool { return l.Debit == debit }
 	i := slices.IndexFunc(p.Postings, onSide)
@@ -73,7 +75,8 @@ func (p *Pending) only(debit bool) PendingPosting {
 	return p.Posting(i)
 }
 
-// Hide leaves only the side of the i-th posting.
+// Hide erases the i-th posting, except for whether it is a debit, for a reader who may not see its
+// account.
 func (p *Pending) Hide(i int) {
 	p.Postings[i], p.Captured[i] = journal.Posting{Debit: p.Postings[i].Debit}, juno.Amount{}
 }

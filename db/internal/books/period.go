@@ -65,6 +65,8 @@ func (p Period) Divide(unit string) (all []Column) {
 	}
 	months := map[string]int{"month": 1, "quarter": 3, "year": 12}[unit]
 	for from := p.From; months > 0 && from <= p.To; {
+		// number is the position of the column's month or quarter in its year, from 1. next is the
+		// first day after that month, quarter or year.
 		year, number := from.Time().Year(), (int(from.Time().Month())-1)/months+1
 		next := time.Date(year, time.Month(number*months+1), 1, 0, 0, 0, 0, time.UTC)
 		c := Column{Period{from, min(journal.DateOfTime(next.AddDate(0, 0, -1)), p.To)}, ""}

@@ -54,9 +54,9 @@ func (e *MissingRateError) Error() string {
 	return fmt.Sprintf("no price of %s in %s on or before %s", e.Currency, e.Quote, e.Date)
 }
 
-// value returns the exact value of an amount on a day. It uses the latest price, in whichever
-// direction that is quoted. If both directions have a price on that same day, it uses the one
-// quoted in the reporting currency.
+// value returns the exact value of an amount on a day. It uses the latest price up to that day, in
+// whichever direction that is quoted. If the latest prices of both directions have the same date,
+// it uses the one quoted in the reporting currency.
 func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.Rat, error) {
 	if currency == r.currency || amount.Sign() == 0 {
 		return amount, nil
@@ -71,6 +71,7 @@ func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.
 	return nil, &MissingRateError{currency, r.currency, day}
 }
 
+// latest returns the last price on or before a day, or nil.
 func latest(prices []journal.Price, day journal.Date) *journal.Price {
 	n := sort.Search(len(prices), func(i int) bool { return prices[i].Date > day })
 	if n == 0 {

@@ -52,6 +52,7 @@ func (r *Reader) balances(date journal.Date, prefix string) (all []Balance, err 
 
 func anyKind(journal.Kind) bool { return true }
 
+// readBalances returns the balances of a scan whose kind is wanted, and counts their memory.
 func (r *Reader) readBalances(
 	scan BalanceScan, wanted func(journal.Kind) bool,
 ) (all []Balance, _ error) {
@@ -65,6 +66,8 @@ func (r *Reader) readBalances(
 	return all, err
 }
 
+// eachBalance calls use for each balance of a scan. The date 0 is before all postings, so it has no
+// balances.
 func (r *Reader) eachBalance(scan BalanceScan, use func(*Balance) error) error {
 	if scan.Date == 0 {
 		return nil

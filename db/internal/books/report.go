@@ -129,8 +129,9 @@ func compareLines(a, b *Line) int {
 }
 
 // sum appends a line for each currency in which the accounts of the given kinds have a balance,
-// with their credits less debits. own is set if no other line shows these accounts, so that the
-// line has an amount of its own.
+// with their credits less debits. own is true if no other line shows these accounts, as for the
+// retained earnings; the line then has an Amount besides its Total. It is false for a total of
+// other lines, such as the net income.
 func (r *report) sum(section string, own bool, kinds ...journal.Kind) {
 	sums := make(map[string]juno.Amount)
 	for _, b := range r.balances {

@@ -45,6 +45,8 @@ func (r *Reporter) BalanceSheet(year Period) ([]Line, error) {
 	t.section(journal.Asset)
 	t.section(journal.Liability)
 	t.section(journal.Equity)
+	// The second argument of sum is true for a line with an amount that no section lists, and false
+	// for a total of other lines.
 	t.sum(retainedEarnings, true, journal.Income, journal.Expense)
 	t.sum(yearEarnings, true, kindYear)
 	t.sum(exchangeDifference, true, kindExchange)

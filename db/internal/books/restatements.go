@@ -53,7 +53,9 @@ const (
 	ChangePrice   = "price"
 )
 
-// Restatement is a change that alters reports of days that were closed when it was made.
+// Restatement is a change that alters reports of days that were closed when it was made. There are
+// three kinds: the tag "closing" of an entry is set or removed, an account gets another kind, or a
+// price is set.
 type Restatement struct {
 	Subject
 	Old, New    string // empty: none

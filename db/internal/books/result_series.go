@@ -41,8 +41,8 @@ func compareBalances(a, b Balance) int {
 }
 
 // readSeries makes Results answer for the ends of some periods from a resultSeries. It does nothing
-// for one or two periods or a short log, if entries are not held, or if the series would take too
-// much memory. Results then reads each date by itself.
+// for one or two periods, for a short log, if some entries are not held, or if the series would
+// take too much memory. Results then reads each date by itself.
 func (l *reportLedger) readSeries(periods []Column) error {
 	if len(periods) <= 2 || l.First > 1 || l.At < l.EntriesMin {
 		return nil
@@ -59,6 +59,8 @@ func (l *reportLedger) readSeries(periods []Column) error {
 		l.giveBack(l.taken - before)
 		return err
 	}
+	// Read the balances before the first period, for the range of names that has all accounts of
+	// income and expenses.
 	scan := BalanceScan{Date: DayBefore(l.span.From)}
 	if names := slices.Sorted(maps.Keys(kinds)); len(names) > 0 {
 		scan.From, scan.To = names[0], Only(names[len(names)-1]).To

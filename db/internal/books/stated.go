@@ -5,17 +5,19 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Price is the newest price that was stated for one pair of currencies and one day.
+// Price is the newest price that a command has stated for one pair of currencies and one day.
 type Price struct {
 	journal.Price
 	Actor    string
 	LogIndex juno.Index
 }
 
-// Assertion is the newest assertion that was made for one balance and one day.
+// Assertion is the newest assertion that was made for one balance and one day. An assertion is a
+// command's claim of what the balance was at the end of that day, as on a bank statement.
 type Assertion struct {
 	journal.BalanceDay
-	// Both have the sign of the account's kind.
+	// Asserted is the claimed amount, and Actual is the amount in the books. Both have the sign of
+	// the account's kind.
 	Asserted, Actual juno.Amount
 	Actor            string
 	LogIndex         juno.Index

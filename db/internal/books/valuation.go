@@ -17,6 +17,7 @@ type valuation struct {
 	err    error
 }
 
+// valued is the kind of an account, and the sum of its values so far.
 type valued struct {
 	kind  journal.Kind
 	value big.Rat
@@ -67,10 +68,10 @@ func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error)
 	return v.rounded()
 }
 
-// AtClosingRate reports whether accounts of a kind are valued at the rate of the report's last day,
-// as assets, liabilities and accounts without a kind are. All others are valued at the rate of each
-// posting's day. The value of a conversion account is therefore the gain or loss from exchanges
-// that were made at other rates.
+// AtClosingRate reports whether accounts of a kind are valued at the closing rate, which is the
+// price on the report's last day. That is so for assets, liabilities and accounts without a kind.
+// All others are valued at the price of each posting's day. The value of a conversion account is
+// therefore the gain or loss from exchanges that were made at other rates.
 func AtClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
 
 // IsResult reports whether a kind is income or expense.
@@ -196,6 +197,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 		m.Stored = m.Stored.Neg()
 		earned.add(m.Balance, m.Date)
 	}
+	// current is the result of this year without closing entries, and margin is this year's gain
+	// from exchanges.
 	current := r.result(year, isResult)
 	margin, errMargin := r.margin(year)
 	balances, errBalances := r.ledger.Balances(year.To)
