@@ -77,8 +77,8 @@ func (m *machine) checkAmount(pos Pos, code string, c *Currency, amount Rat) {
 		m.fail(pos, CodeScale, "%s %s: the currency has %d decimal places", amount.decimal(), code,
 			c.Scale)
 	}
-	// Amount.Movable limits the size of an amount that one payment may move. Old ledgers lack that
-	// rule (see Env.AnyAmount).
+	// Amount.Movable limits the size and the denominator of an amount that a command may move. Old
+	// ledgers lack that rule (see Env.AnyAmount).
 	refusal, message := movable(amount)
 	if refusal != "" && !m.env.AnyAmount { // rule: amount-movable
 		if a, err := amount.Amount(); err == nil && m.payments != nil {
