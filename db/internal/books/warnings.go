@@ -10,6 +10,9 @@ import (
 	"juno/internal/command/journal"
 )
 
+// This file gives the warnings of reports: that the figures of a closed period were restated, that
+// a converted result depends on a guess, or that a closing entry looks wrong.
+//
 // The signature of a query result covers its rows, but not these warnings. So nodes of different
 // releases still agree on a result if their warnings differ.
 
@@ -21,8 +24,12 @@ func (r *Reader) warnf(format string, args ...any) {
 }
 
 // warnOfRestatements warns if the inputs of a report were changed after one of its periods was
-// closed. The periods are in ascending order. A period without a beginning stands for the balances
-// at its end.
+// closed. The inputs are the values that a report depends on and that later commands can change:
+// the kinds of accounts, the prices, and which entries are closing entries. The function inputs
+// returns them for one period.
+//
+// The periods are in ascending order. A period without a beginning stands for the balances at its
+// end.
 func (r *Reader) warnOfRestatements(
 	inputs func(Period) Inputs, periods ...Period,
 ) error {
@@ -31,6 +38,8 @@ func (r *Reader) warnOfRestatements(
 	if !closed || err != nil {
 		return err
 	}
+	// Read the restatements once for all periods: those that were made after the close of the first
+	// period, and that may concern the inputs of any period.
 	var all []Restatement
 	widest := inputs(periods[0]).Through(inputs(periods[len(periods)-1]))
 	rows, err := r.Source.Restatements(Range{From: first.Index + 1, To: r.At + 1}, widest)
@@ -39,8 +48,8 @@ func (r *Reader) warnOfRestatements(
 		return r.keep(len(row.Name))
 	})
 	// The newest period comes first, because its close also covers all earlier periods. named holds
-	// the restatements found so far, by log index and step. Only the first namedMax get a warning
-	// of their own.
+	// the restatements found so far, by their log index and their number within the command. Only
+	// the first namedMax get a warning of their own.
 	named := map[Position]bool{}
 	for _, p := range slices.Backward(periods) {
 		c, closed := closes.Of(p)
@@ -61,6 +70,7 @@ func (r *Reader) warnOfRestatements(
 	return err
 }
 
+// warnOfRestatement warns of one change that was made after the close c.
 func (r *Reader) warnOfRestatement(change *Restatement, c Close) {
 	by := fmt.Sprint("entry ", change.LogIndex)
 	if r.Host.IsPending(change.LogIndex) {
@@ -69,6 +79,8 @@ func (r *Reader) warnOfRestatement(change *Restatement, c Close) {
 		by += ", signed by " + change.Actor + ","
 	}
 	remedy := ""
+	// The remedy names the log index of the close. That index is 0 if the close lies before the
+	// retained history, and may still change if the close is not committed yet.
 	if c.Index != 0 && !r.Host.IsPending(c.Index) {
 		remedy = fmt.Sprintf("; AS OF %d gives the figures as closed", c.Index)
 	}
@@ -76,7 +88,7 @@ func (r *Reader) warnOfRestatement(change *Restatement, c Close) {
 		c.Through, remedy)
 }
 
-// warnOfInputs is warnOfRestatements for one period.
+// warnOfInputs is warnOfRestatements for one period. It does nothing if the inputs cover no days.
 func (r *Reader) warnOfInputs(p Period, in Inputs) error {
 	if in.Closing.To == 0 && in.Kinds.To == 0 && in.Prices.To == 0 {
 		return nil
@@ -105,7 +117,8 @@ func (r *Reader) kindsUpTo(day journal.Date) Period {
 	return Period{To: day}
 }
 
-// warnOfRestated is warnOfRestatements for a financial statement.
+// warnOfRestated is warnOfRestatements for a financial statement. The function inputs takes a
+// period and the reporting currency.
 func (r *Reader) warnOfRestated(
 	reporter *Reporter, inputs func(Period, string) Inputs,
 	periods ...Period,
@@ -117,7 +130,8 @@ func (r *Reader) warnOfRestated(
 	}
 	return r.warnOfRestatements(func(p Period) Inputs {
 		in := inputs(p, l.currency)
-		// The pairing of sides depends on the prices and closing entries of all earlier days.
+		// If the report pairs the two sides of exchanges, the pairing depends on the prices and
+		// closing entries of all earlier days.
 		if paired {
 			in.Prices.From, in.Closing.From = 0, 0
 		}
@@ -125,13 +139,16 @@ func (r *Reader) warnOfRestated(
 	}, periods...)
 }
 
-// warnOfConversions warns where the converted results of some ascending periods rest on a guess:
-// about which sides belong to one exchange, or which accounts are conversion accounts.
+// warnOfConversions warns where the converted results of some ascending periods depend on a guess:
+// about which sides belong to one exchange, or which accounts are conversion accounts. It does
+// nothing for a report that is not converted, which has no rates.
 func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error {
 	if reporter.Rates == nil {
 		return nil
 	}
 	l, warned := reporter.ledger, 0
+	// unmarked has the equity accounts that seem to be used as conversion accounts without being
+	// named so. They are found once, for all days of the report (l.span).
 	unmarked, err := reporter.UnmarkedConversions(l.span)
 	if err != nil {
 		return err
@@ -149,8 +166,8 @@ func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error 
 			return err
 		}
 		warnings := s.Warnings()
-		// The unmarked accounts concern the whole span, so only the first summary gets them. warned
-		// counts the periods that have a warning.
+		// The unmarked accounts concern the whole report, so only the first summary gets them.
+		// warned counts the periods that have a warning.
 		unmarked, warned = nil, warned+min(len(warnings), 1)
 		if warned > namedMax {
 			r.warnf("earlier periods have open or paired sides too, the last in %s", s.Source)
@@ -167,8 +184,8 @@ func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error 
 }
 
 // warnOfEarlierRules warns if the periods include a gain or loss from exchanges on days that were
-// closed before juno.RulesHold. The reports of that time showed it as equity and not in the result,
-// and they may have been filed.
+// closed under a rules version before juno.RulesHold. The reports of that time showed it as equity
+// and not in the result, and they may have been filed.
 func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error {
 	closes, err := r.Source.Closes()
 	var last Close
@@ -192,11 +209,14 @@ func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error 
 	return r.Host.Err()
 }
 
-// warnOfColumns gives the warnings of a balance sheet or an income statement by periods.
+// warnOfColumns gives the warnings of a report with one column for each period. The report is a
+// balance sheet if sheet is true, and otherwise an income statement.
 func (r *Reader) warnOfColumns(reporter *Reporter, columns []Column, sheet bool) error {
 	var periods, results []Period
 	for _, c := range columns {
 		p, result := c.Period, c.Period
+		// A column of a balance sheet shows the balances at the end of its period, and the result
+		// of the calendar year up to that day.
 		if sheet {
 			p.From, result = 0, YearTo(p.To)
 		}

@@ -6,11 +6,12 @@ import (
 	"juno"
 )
 
-// A block stores three lists: statements, transfers and postings. A statement is a journal entry,
-// or a command of another language, that moved money. It is a row of the table journal, and holds
-// the fields that its transfers and postings share. Usually the postings of a statement are simply
-// the debit and the credit of each transfer, and are derived when the block is read. Only other
-// postings are stored.
+// This file defines the format of a block, and reads and writes its header.
+//
+// A block stores three lists: statements, transfers and postings. A statement is a row of the table
+// journal, and holds the fields that its transfers and postings share. Usually the postings of a
+// statement are simply the debit and the credit of each transfer, and are derived when the block is
+// read. Only other postings are stored.
 
 // section identifies a stored column. Each has a checksum of its own. The order of the constants is
 // the order in a block, and the code relies on its three groups: lists of integers, then the two
@@ -51,14 +52,15 @@ const (
 const (
 	// blockMagic begins a block. Its last byte is the version of the format.
 	blockMagic = "JCB\x02"
-	// staleMagic begins a block of Juno 0.3.0, whose transfers may go through the account
-	// sys:transit. Such a block is not used, but rebuilt.
+	// staleMagic begins a block of Juno 0.3.0, whose transfers may name the placeholder account
+	// sys:transit instead of the real counterparty. Such a block is not used, but rebuilt.
 	staleMagic = "JCB\x01"
 	// directoryAt is the offset in a header of the directory, which has the length and the checksum
 	// of each section. The magic and the header's own length (4 bytes) come before it.
 	directoryAt = len(blockMagic) + 4
-	// fieldsAt is the offset in a header of the fields that appendHeader lists. fieldsBytes is
-	// their length without the two amounts, whose length varies.
+	// fieldsAt is the offset in a header of the fields that follow the directory. fieldsBytes is
+	// their length without the two amounts, whose length varies: two log positions, seven 32-bit
+	// numbers, two single bytes and six 64-bit bounds (see appendHeader).
 	fieldsAt    = directoryAt + 8*int(sections)
 	fieldsBytes = 2*(8+len(juno.Hash{})) + 7*4 + 2 + 6*8
 	// headerBytesMax bounds a header, even if both of its amounts have the greatest length.
@@ -107,6 +109,7 @@ type chain struct{ before, after juno.Hash }
 // section.
 func (b *block) appendHeader(h, directory []byte, c *chain) []byte {
 	start := len(h)
+	// The header's length is not known yet. It is written as 0 here, and set at the end.
 	h = append(little.AppendUint32(append(h, blockMagic...), 0), directory...)
 	h = append(little.AppendUint64(h, uint64(b.from)), c.before[:]...)
 	h = append(little.AppendUint64(h, uint64(b.to)), c.after[:]...)

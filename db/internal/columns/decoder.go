@@ -23,15 +23,17 @@ type decoder struct {
 	file     vfs.File
 	fileName string
 
-	// The number of rows of the table that each statement has, valid if counted is set. If each is
-	// not 0, every statement has that many. Otherwise counts has the number for each statement, and
-	// transfers and stored have its numbers of transfers and of stored postings.
+	// These fields describe how many rows of the table each statement has. They are valid if
+	// counted is set. If each is not 0, every statement has that many rows. Otherwise the three
+	// slices have an item for each statement: counts its number of rows, transfers its number of
+	// transfers, and stored its number of stored postings.
 	counted                   bool
 	each                      int
 	counts, transfers, stored []uint32
-	// statements gives the statement of each row, and sources the row's position among the values
-	// that merge combines. With them, decoding a column needs no branch per statement, which the
-	// processor would mispredict. Each is empty until it is needed.
+	// statements has, for each row, the number of its statement (see statementOfRows). sources has,
+	// for each posting, its position among the values that merge combines (see sourceOfRows). With
+	// them, decoding a column needs no branch per statement, which the CPU would mispredict. Each
+	// is empty until it is needed.
 	statements, sources []uint32
 
 	// The remaining fields are scratch memory that is reused from block to block.
@@ -155,8 +157,8 @@ func (d *decoder) count() {
 	if d.counted {
 		return
 	}
-	// A transfer is one row of Transfers, and two rows of Postings. The values of these two tables
-	// are 0 and 1.
+	// each is the number of rows that one transfer gives: 1 in the table Transfers, and 2 in
+	// Postings. It is computed from the constants of these two tables, which are 0 and 1.
 	b, each := d.block, 1+int(d.table)
 	if d.counted, d.each = true, 0; d.table == Journal {
 		d.each = 1
@@ -175,8 +177,8 @@ func (d *decoder) count() {
 	var allTransfers, allStored, allRows uint64
 	for i, n := range d.transfers {
 		rows := uint64(each) * uint64(n)
-		// Stored postings replace the derived ones. For Transfers the product is 0, which saves a
-		// branch.
+		// In the table Postings, the stored postings of a statement replace its derived ones. In
+		// Transfers, each-1 is 0, so they are ignored without another branch.
 		own := uint64(each-1) * uint64(d.stored[i])
 		if own > 0 {
 			rows = own
@@ -205,6 +207,7 @@ func spread[T integer](d *decoder, dst *[]T, values []T) {
 	}
 }
 
+// gather sets dst[i] to values[places[i]].
 func gather[T integer](dst, values []T, places []uint32) {
 	dst = dst[:len(places)]
 	for i, place := range places {
@@ -260,6 +263,7 @@ func (d *decoder) sourceOfRows() []uint32 {
 	return d.sources
 }
 
+// interleave fills dst with even[0], odd[0], even[1], odd[1] and so on.
 func interleave[T integer](dst, even, odd []T) {
 	odd = odd[:len(even)]
 	for i, v := range even {
@@ -313,7 +317,8 @@ func ofStored[T integer](d *decoder, dst *[]T, s section) []T {
 	return list(d, dst, d.section(s), d.block.storedPostings)
 }
 
-// column decodes one column into d.batch. It ignores a column that the table does not have.
+// column decodes one column into d.batch. A column that the table does not have is left unfilled,
+// unless it is one that all rows of a statement share.
 func (d *decoder) column(c Column) {
 	ints, codes := &d.batch.Ints[c], &d.batch.Codes[c]
 	switch c {
@@ -377,8 +382,9 @@ func (d *decoder) transferColumn(c Column, ints *[]int64, codes *[]uint32) {
 	case ID:
 		d.fail(d.batch.Texts[c].decode(d.section(transferID), d.batch.Rows, &d.runs))
 	case Reference:
-		// A transfer shows the reference of its statement, or else its own label. If the block has
-		// only one of the two, that list is swapped into place without copying.
+		// A transfer shows the reference of its statement, or else its own label, a name that a
+		// program gave it. If the block has only references or only labels, that list is swapped
+		// into place without copying.
 		t, references, labels := &d.batch.Texts[c], &d.texts[1], &d.texts[2]
 		d.statementTexts(references, statementReference)
 		d.fail(labels.decode(d.section(transferLabel), d.batch.Rows, &d.runs))
@@ -490,7 +496,9 @@ func (d *decoder) postingAmounts() {
 	if d.err != nil || len(moved.Exact)+len(stored.Exact) == 0 {
 		return
 	}
-	// The exact amounts of both lists are numbered from 1, and their numbers merged like a column.
+	// The exact amounts must reach the same rows as their units. So they are numbered from 1 across
+	// both lists, and each list gets a column with those numbers, and 0 for its other rows. These
+	// columns are then merged like the units.
 	number := uint32(0)
 	for i := range d.amounts {
 		d.codes[i] = resize(d.codes[i], len(d.amounts[i].Units))

@@ -43,7 +43,8 @@ func (n *Names) Add(text string) uint32 {
 // Bytes returns the memory of the dictionary.
 func (n *Names) Bytes() int { return cap(n.bytes) + 4*(cap(n.ends)+cap(n.slots)) }
 
-// The dictionaries that are the same for all ledgers. The code of a kind is its state.OpKind.
+// These dictionaries are the same for all ledgers: kinds for the column Kind of a transfer, and
+// sides for the column Side of a posting. The code of a kind is its state.OpKind.
 var kinds, sides = newDictionary("transfer", "issue", "redeem"), newDictionary("D", "C")
 
 // Len implements Dictionary.
@@ -198,14 +199,16 @@ type names struct {
 	// the order in the file does not depend on when the batches of account names were looked up.
 	pending [dictionaries][]byte
 	frozen  bool // set in a snapshot, to which no text can be added
-	// added, if not nil, takes the new texts of uncommitted entries, whose codes follow the others.
+	// added, if not nil, takes the new texts of uncommitted entries (uncommitted.go). Their codes
+	// follow the codes in the dictionaries above.
 	added *[dictionaries]Names
 }
 
 // snapshot returns the dictionaries as they are now.
 func (n *names) snapshot() *names { return &names{of: n.of, frozen: true} }
 
-// code returns the code of a text, which it adds if it is new.
+// code returns the code of a text in the dictionary which, such as accountNames. It adds a new
+// text, or returns an error if the dictionaries are frozen or full.
 func (n *names) code(which int, text string) (uint32, error) {
 	if code, ok := n.of[which].Code(text); ok {
 		return code, nil

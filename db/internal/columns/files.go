@@ -15,14 +15,16 @@ import (
 	"juno/vfs"
 )
 
-// Blocks are appended to segment files, and the dictionaries to a file of their own. Nothing is
-// synced: a header has the checksums of its sections and of the dictionaries, so whatever a crash
-// leaves is either found to be whole or made again.
+// This file reads and writes the files of a Store. Blocks are appended to segment files, and the
+// dictionaries to a file of their own. Nothing is synced: a header has the checksums of its
+// sections and of the dictionaries, so whatever a crash leaves is either found to be intact or
+// rebuilt from the log.
 
 const (
 	segmentSuffix = ".col"
 	namesFile     = "COLUMNS.dict"
-	// segmentBlocks is how many blocks a segment file has, which are removed together.
+	// segmentBlocks is the number of blocks in a full segment file. The file is removed when none
+	// of them is needed any more.
 	segmentBlocks = 128
 )
 
@@ -264,8 +266,11 @@ func (s *Store) seal() error {
 
 var errLost = errors.New("columns: a file was removed or cut short")
 
-// write writes data at offset. It returns errLost if the file lacks the bytes before offset. If
-// last is set, the file is truncated so that it ends with data.
+// write writes data at offset. It returns errLost if the file lacks the bytes before offset.
+//
+// If last is true, data is the new end of the file: the file is truncated so that it ends with
+// data, and is created if offset is 0. If last is false, data replaces a part of an existing file,
+// as in a repair.
 func (s *Store) write(name string, offset int64, data []byte, last bool) (err error) {
 	if offset == 0 && last {
 		_ = s.o.FS.Remove(name) // the old file may be one that cannot be opened

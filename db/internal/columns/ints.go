@@ -36,6 +36,7 @@ type integer interface{ int64 | uint32 }
 // resize returns a slice of n elements of any value, in the memory of s if that suffices.
 func resize[T any](s []T, n int) []T { return slices.Grow(s[:0], n)[:n] }
 
+// fill sets all items of s to v, with copies that double in length.
 func fill[T any](s []T, v T) {
 	if len(s) == 0 {
 		return
@@ -46,6 +47,7 @@ func fill[T any](s []T, v T) {
 	}
 }
 
+// bounds returns the least and the greatest value, or zeros if there is none.
 func bounds(values []int64) (lo, hi int64) {
 	if len(values) == 0 {
 		return 0, 0
@@ -71,6 +73,7 @@ type intEncoder struct{ values, lengths []int64 }
 // append appends values in the encoding that it estimates to be the shortest.
 func (e *intEncoder) append(b []byte, values []int64) []byte {
 	lo, hi := bounds(values)
+	// Equal values are packed with a width of 0, so only their minimum is stored.
 	if lo == hi {
 		return appendPacked(append(b, encodingPacked), nil, lo, hi)
 	}

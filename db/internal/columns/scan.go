@@ -5,12 +5,20 @@
 // A block holds the rows of consecutive log entries. It is immutable and checksummed, derived from
 // the log, and rebuilt if it is lost. It consists of a header and one section for each stored
 // column. The names of accounts, currencies and actors are stored as codes, which are their numbers
-// in dictionaries that all blocks share. In this package a statement is one journal entry of a
-// command, that is, one row of the table journal. A batch is the decoded columns of one block.
+// in dictionaries that all blocks share. A batch is the decoded columns of one block.
 //
-// A transfer is a payment from a source account to a target account, and a posting is a debit or a
-// credit of one account. Op is the position of either within its command. The chain hash of a log
-// entry covers all entries up to it, and so ties a block to one log.
+// A log entry holds one command, and its number is the log index. The actor is the client that
+// signed the command. In this package a statement is one row of the table journal: a journal entry
+// of a command, or a whole command in another language that moved money. A transfer is a payment
+// from a source account to a target account, and a posting is a debit or a credit of one account.
+// Op is the position of either within its command. A reference is the unique name that a client
+// gives to a journal entry.
+//
+// An amount is stored in minor units at the scale of its block: 12.50 is 1250 units at the scale 2.
+// An amount that cannot be written so, such as 1/3, is called exact, and is stored as a text.
+//
+// A node may drop the oldest entries of its log, so the log can begin at any entry. The chain hash
+// of a log entry covers all entries up to it, and so ties a block to one log.
 //
 // Package db fills blocks and implements [Source]; package db/sql evaluates queries over a [Scan].
 // A [Store] keeps the full blocks in files (docs/FORMATS.md). The rows after the last full block

@@ -65,7 +65,8 @@ func (s *Store) Scrub(
 	return b.to, err
 }
 
-// ready lists the blocks and reads their dictionaries. It returns the first entry of the log.
+// ready lists the blocks and reads their dictionaries. It returns the first entry of the log. The
+// caller holds s.mu.
 func (s *Store) ready(ctx context.Context) (first juno.Index, err error) {
 	if first, err = s.list(ctx); err == nil && s.open == nil {
 		err = s.readNames(ctx, first)

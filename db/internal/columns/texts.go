@@ -1,6 +1,8 @@
 package columns
 
-// textList collects a column of texts. It is encoded as its marks, followed by its bytes.
+// textList collects a column of texts. It is encoded as the list marks, which has a number for each
+// row, followed by the bytes. For example, the texts "ab", "ab" and "c" have the marks 3, 0 and 2,
+// and the bytes "abc".
 type textList struct {
 	marks []int64 // for each row: 0 if it repeats the previous text, else its length plus 1
 	bytes []byte

@@ -13,7 +13,7 @@ type Blocks interface {
 	// Scan is Store.Scan.
 	Scan(ctx context.Context, t Table, from, to juno.Index, behindMax uint64) (Scan, error)
 	// With returns the blocks up to Uncommitted.From, followed by blocks that hold the uncommitted
-	// entries. They serve one statement, and one goroutine opens their scans.
+	// entries. They serve one SQL statement, and one goroutine opens their scans.
 	With(Uncommitted) Blocks
 }
 
@@ -30,8 +30,9 @@ type Uncommitted struct {
 type extension struct {
 	Uncommitted
 	store *Store
-	// The first scan sets parts and names for good, because the store may later give the codes of
-	// the new names to other names.
+	// The first scan that reaches the uncommitted entries sets parts and names, and later scans
+	// reuse them. They are not updated, because the store may later give the codes of the new names
+	// to other names.
 	parts []part
 	names *names
 }

@@ -63,6 +63,8 @@ func (s *Store) Verify(ctx context.Context) error {
 	}
 	n, d := s.names.snapshot(), decoder{fsys: s.o.FS}
 	defer d.close()
+	// read has the blocks that scans read. A block that begins before the log is not among them,
+	// because it is replaced by Store.oldest.
 	read := slices.DeleteFunc(slices.Clone(s.blocks), func(b *block) bool { return b.from < first })
 	for blocks := range slices.Chunk(read, runtime.GOMAXPROCS(0)) {
 		good, errs := make([]*block, len(blocks)), make([]error, len(blocks))

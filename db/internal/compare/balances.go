@@ -9,13 +9,16 @@ import (
 )
 
 // comparedEntries is the number of log entries whose changes of balances are compared at a time. It
-// bounds the number of open segments.
+// bounds the number of segments of the history that are open at once.
 const comparedEntries = 1 << 19
 
 // balances compares the history of balances in a stored ledger with the replay's history, from the
-// later of their bases on. Package history stores the changes of balances in segments, and the log
-// does not determine where those end. So balances compares the state at that base and the changes
-// after it, and then has the stored history check its own structure against its changes.
+// later of their bases on.
+//
+// Package history stores the changes of balances in segments, each for a range of log entries. The
+// log does not determine where segments end, so their records cannot be compared directly. Instead,
+// balances compares the state at that base and the changes after it. Then it lets the stored
+// history check that its records encode exactly those changes.
 func (c *comparison) balances(l Ledger) error {
 	want, got := c.replay.Store().Balances, l.Store().Balances
 	cut := max(l.Base(), c.replay.Base())

@@ -7,8 +7,8 @@ import (
 	"juno/vfs"
 )
 
-// listBlocks opens the column blocks in dir in place and read-only, with the log of l. It extends
-// the comparison to the end of the last block.
+// listBlocks opens the column blocks in dir in place and read-only, with the log of l. It raises
+// c.to to the last entry of the last block, so that the replay covers all blocks.
 func (c *comparison) listBlocks(l Ledger, dir string) (*columns.Store, error) {
 	blocks := columns.NewStore(columns.Options{
 		FS: vfs.OS{}, Dir: dir, Log: l.Rows(),

@@ -29,8 +29,8 @@ type Ledger interface {
 	Replay(ctx context.Context, to juno.Index, progress func(done, total juno.Index)) error
 	// Flush waits until the store has everything that was applied.
 	Flush(ctx context.Context) error
-	// Standing waits until the store has the entries up to upto, and returns what a sync point
-	// would record for its state.
+	// Standing waits until the store has the entries up to upto. It returns the record that a sync
+	// point would have for the current state: the log position, the time and the state hash.
 	Standing(ctx context.Context, upto juno.Index) (store.Point, error)
 	// State returns the state after the newest applied entry.
 	State() state.View
@@ -44,8 +44,10 @@ type Ledger interface {
 
 // Options describes what is compared.
 type Options struct {
-	Dir    string     // the store's directory, whose column blocks are read in place
-	Copies []string   // the store as its readers, and last its writer, see it (store.CopyViews)
+	Dir string // the store's directory, whose column blocks are read in place
+	// Copies are the directories of one or two copies of the store (store.CopyViews). The first has
+	// what another process would read. The last has everything that the store's writer sees.
+	Copies []string
 	Replay string     // the directory for the replay, which must not exist yet
 	Head   juno.Index // the comparison reaches at least this entry, if the log does
 	// Shortened is set if the log does not begin with the genesis. LastIndex returns the log's last
@@ -88,7 +90,8 @@ func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
 	return err
 }
 
-// unconfirmed describes the deviations from the replay that do not count as differences.
+// unconfirmed describes the deviations from the replay that do not count as differences. state/ is
+// the name under which users know the store's directory.
 func (c *comparison) unconfirmed() string {
 	var parts []string
 	if c.reworded > 0 {
@@ -202,7 +205,8 @@ func (c *comparison) run(o *Options) (err error) {
 			return unusable(err)
 		}
 	}
-	// The blocks rest on stored results, so a difference of those is reported first.
+	// The column blocks are compared in parallel with the stores. They are derived from the stored
+	// results, so a difference in a store is reported in preference to a wrong block.
 	var wrongBlock error
 	var group sync.WaitGroup
 	group.Go(func() { wrongBlock = c.blocks(blocks) })
@@ -321,6 +325,7 @@ func (c *comparison) points() error {
 // records, and only the ones written at this entry are checked.
 func (c *comparison) point(s *store.Store, want *store.Point) error {
 	at := want.Pos.Index
+	// The argument true asks for a sync point at exactly this entry, and not for an earlier one.
 	got, complete, err := s.PointAt(at, true)
 	if err != nil {
 		return err

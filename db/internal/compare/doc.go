@@ -9,6 +9,12 @@
 // are stored under keys of their own (see store.Spiller). Such records are checked for their
 // content, and not for their location. A comparison reports at most one difference.
 //
+// A stored ledger is such a copy, opened as a Ledger. An atomic batch is a range of log entries
+// that take effect together, so a replay cannot stop inside it. A result is the outcome of a
+// command, and a refusal is the result of a command that was not applied. A pending entry is a
+// payment that has reserved money without moving it; it is open until it is paid, voided or
+// expired.
+//
 // An element is a key of the state with its value. A store keeps each change of a key with the log
 // index at which it was made. Session elements, the progress of the log and each client's window of
 // recent requests, change all the time, and are written only at sync points. The first byte of a

@@ -8,8 +8,9 @@ import (
 	"juno/db/internal/store"
 )
 
-// indexesCommands reports whether a key belongs to one of the secondary indexes that are built from
-// the commands in the log.
+// indexesCommands reports whether a key belongs to one of the two secondary indexes that are built
+// from the commands in the log: the index of entries that may have changed an account, and the
+// index of commands with several signatures.
 func indexesCommands(key []byte) bool {
 	index := store.SecondaryIndexOf(key)
 	return index == store.IndexAltered || index == store.IndexCosigned
@@ -19,6 +20,7 @@ func indexesCommands(key []byte) bool {
 // indexesCommands selects, and from which its queries trust them. It is later than the base if the
 // log had been shortened when they were built.
 func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
+	// The argument false asks for the newest sync point up to c.to.
 	point, _, err := l.Store().PointAt(c.to, false)
 	if err != nil {
 		return 0, err
@@ -27,10 +29,12 @@ func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 	return first, err
 }
 
-// pendingIndexes compares the indexes of pending entries in two stores with different bases. cut is
-// the later base. The index of placed entries is compared at cut. The index of open entries is
-// compared at the end of the block that contains cut; from there on both stores have the same
-// changes.
+// pendingIndexes compares the two indexes of pending entries in stores with different bases. cut is
+// the later base.
+//
+// store.IndexPlaced lists the pending entries by account, and is compared at cut. store.IndexOpen
+// counts the pending entries that are still open, and is compared at the end of the block that
+// contains cut. From there on both stores have the same changes.
 func (c *comparison) pendingIndexes(s *store.Store, cut juno.Index) error {
 	err := c.sameRecords(s, store.IndexPlaced, cut)
 	if end := store.BlockStart(store.BlockOf(cut)+1) - 1; err == nil && end <= c.to {

@@ -19,6 +19,7 @@ func AppendPlainPayment(b []byte, statements []journal.Statement) ([]byte, bool)
 	}
 	e := &statements[0].Entry
 	debit, credit := &e.Postings[0], &e.Postings[1]
+	// The fields follow in the order of AppendEntry, and each 0 is a zero number or an empty text.
 	// The entry is the first statement. It has no Reverses, no Captures and no Mark.
 	b = juno.AppendUvarint(append(b, 0), uint64(e.Date))
 	b = juno.AppendText(juno.AppendText(b, e.Reference), e.Memo)
@@ -30,6 +31,8 @@ func AppendPlainPayment(b []byte, statements []journal.Statement) ([]byte, bool)
 	return append(b, 0, 0, 1), true
 }
 
+// isPlainPayment reports whether a statement is a Post of one debit and one equal credit, which is
+// not pending, not forced, and has no id.
 func isPlainPayment(st *journal.Statement) bool {
 	e := &st.Entry
 	if st.Verb != journal.Post || e.Hold != nil || e.Force || e.ID != "" || len(e.Postings) != 2 {

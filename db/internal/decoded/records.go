@@ -10,10 +10,11 @@ import (
 )
 
 // Records holds the journal entries of consecutive log entries, encoded without pointers. The
-// encoding is never stored or sent. A log entry that has moved no money needs no record. A record
-// has the log index (8 bytes), the length of the rest (4), the commit time (8), the actor, and the
-// output of AppendEntry for each journal entry. A record with an empty rest means that the entry
-// must be read from the log.
+// encoding is never stored or sent. A log entry that has moved no money needs no record.
+//
+// A record has the log index (8 bytes), the length of the rest (4), the commit time (8), the actor
+// who signed the command, and the output of AppendEntry for each journal entry. A record with an
+// empty rest means that the entry must be read from the log.
 type Records []byte
 
 const recordHeadBytes = 8 + 4
@@ -110,8 +111,9 @@ func appendTags(b []byte, tags []journal.Tag) []byte {
 	return b
 }
 
-// linesOf returns the postings of the most common entry, a debit and then a credit, which are not
-// written out.
+// linesOf returns the two postings that a payment usually has: the debit of its source, and then
+// the credit of its target. AppendEntry omits them for an entry that has a single payment with
+// exactly these postings.
 func linesOf(p *effects.Payment) [2]effects.Line {
 	debit := journal.Posting{Account: p.Source, Debit: true, Amount: p.Amount, Currency: p.Currency}
 	credit := journal.Posting{Account: p.Target, Amount: p.Amount, Currency: p.Currency}
@@ -120,6 +122,7 @@ func linesOf(p *effects.Payment) [2]effects.Line {
 	}
 }
 
+// readEntry is the inverse of AppendEntry. It reuses the slices of e.
 func readEntry(d *reader, e *effects.Entry) {
 	*e = effects.Entry{
 		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: d.text(),

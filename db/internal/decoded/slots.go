@@ -34,8 +34,10 @@ func AppendAccountKey(b, balanceKey []byte) []byte {
 
 // AppendClass appends the class of an encoded account. The class is the account's encoding without
 // its tags, and with zeros for its creation index and time. No payment depends on those fields, and
-// without them many accounts share one class. daily reports whether the account has daily sums,
-// which is so for an asset account and for one with the flag AccountIsDaily.
+// without them many accounts share one class.
+//
+// daily reports whether the state keeps the net change of the account's balances for each
+// accounting date. That is so for an asset account, and for one with the flag AccountIsDaily.
 func AppendClass(b, account []byte) (_ []byte, daily bool, _ error) {
 	d := juno.NewDecoder(account)
 	version, flags := d.U8(), d.U8()
@@ -43,6 +45,7 @@ func AppendClass(b, account []byte) (_ []byte, daily bool, _ error) {
 	d.Uvarint()
 	d.Uvarint()
 	b = juno.AppendBytes(append(b, version, flags, 0, 0), d.Bytes(d.Rest()))
+	// The terms are the settings of an account, such as its kind. They include its tags.
 	if flags&AccountHasTerms != 0 {
 		terms, err := journal.ParseTerms(d.Bytes(d.Rest()))
 		if err != nil {
