@@ -35,6 +35,8 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 			func(e *tree.Expr) bool { return c.isOwn(t, e) && c.canAdvance(e) })
 		defer c.materialize(t, own)()
 	}
+	// truth is the constant TRUE. The parts are compiled from the last to the first, like all
+	// operators.
 	parts, truth := make([]step, len(operands)), &tree.Expr{Type: types.Bool, Value: types.Int(1)}
 	for i, operand := range slices.Backward(operands) {
 		own := conjuncts(without(conditions, or), operand)
@@ -55,6 +57,7 @@ func (c *compiler) isComputedAnew(t *side) bool {
 	return t.table == nil && (f.has(hasEffects) || f.has(isVolatile) && f.isCorrelated())
 }
 
+// without returns a copy of a list without the expression e.
 func without(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
 	return slices.DeleteFunc(slices.Clone(list), func(other *tree.Expr) bool { return other == e })
 }
@@ -275,6 +278,7 @@ func (c *compiler) accessByLists(t *side, conditions []*tree.Expr, repeated bool
 	case repeated:
 		return c.join(t, conditions, t.ordered, next)
 	}
+	// The side is read once, and has no list that can be used.
 	return c.stream(t, conditions, next)
 }
 
@@ -303,6 +307,8 @@ func (c *compiler) listsBeside(
 // order. The innermost loop joins the side by equalities with the current values.
 func (c *compiler) joinLists(t *side, lists []*list, conditions []*tree.Expr, next step) step {
 	if len(lists) == 0 {
+		// All lists have become equalities. The argument true keeps join from splitting the table
+		// again.
 		return c.join(t, conditions, true, next)
 	}
 	l := lists[0]

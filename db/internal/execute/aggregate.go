@@ -11,14 +11,19 @@ import (
 // state is the running state of an aggregate for one group or window frame. Its zero value is the
 // state before the first row.
 type state struct {
-	// value and count serve count, min, max, and sums that fit into a short number (arithmetic.go).
-	// other is the function's general implementation, which serves everything else.
+	// value and count serve count, min, max, and short sums. A short sum is a sum that fits into a
+	// short number (arithmetic.go), and count is then the number of its terms. other is the state
+	// of the function's general implementation, which serves everything else.
 	value value
 	count int64
 	other types.Aggregator
-	// These fields detect a sum of several currencies. currency is the currency of the latest
-	// amounts, as a number in aggregate.currencies, and amounts counts those amounts. earlier
-	// counts the amounts before them, the last of which had the currency previous.
+	// These fields detect a sum of several currencies. They divide the amounts into the latest
+	// ones, which all have the same currency, and the earlier ones before them:
+	//   - currency is the currency of the latest amounts, and amounts counts them.
+	//   - previous is the currency of the last earlier amount, and earlier counts those amounts.
+	//
+	// For example, USD, USD and EUR give the currency EUR, 1 amount, the previous currency USD, and
+	// 2 earlier amounts. A currency is stored as its number in aggregate.currencies.
 	currency, previous int32
 	amounts, earlier   int64
 }
@@ -38,8 +43,8 @@ type aggregate struct {
 	// direction is 1 for max and -1 for min, which compare by collation, and 0 for other functions.
 	direction int
 	collation *collation
-	// counts is true for count, and sums if state.value may hold a sum. moving is true for a window
-	// frame that rows can leave.
+	// counts is true for the function count. sums is true if state.value may hold a short sum.
+	// moving is true for a window frame that rows can leave.
 	counts, sums, moving bool
 	// sorted collects the rows of one group for ORDER BY or DISTINCT. seen has the distinct rows,
 	// if sorting does not make duplicates adjacent. Both may be nil.
@@ -281,8 +286,10 @@ func (a *aggregate) mixture(s *state) string {
 }
 
 // unmixed compiles the reading of an aggregate's result. A sum of several currencies is stored as a
-// blob, and fails only here, since HAVING or CASE may never use it. A call that only checks the
-// currencies for a comparison gives a warning instead.
+// blob with their names, and fails only here, since HAVING or CASE may never use it.
+//
+// A call with Aggregate.Compares exists only to check the currencies of amounts that another
+// aggregate compares. It gives a warning instead of the error, and its value is NULL.
 func (c *compiler) unmixed(e *tree.Expr, slot *value) eval {
 	a := e.Aggregate
 	if a == nil || a.Currency == nil && !a.Compares {
@@ -322,6 +329,7 @@ func (a *aggregate) addSorted(s *state) {
 		return true
 	}
 	if a.call.Aggregate.Distinct && a.seen == nil {
+		// The last sort keys are the arguments (see newAggregate), so duplicates are adjacent.
 		each = firstOfEach(a.sorted.keys[len(a.sorted.keys)-len(a.call.Args):], each)
 	}
 	// percentile_disc with a single fraction needs only the row at its rank. The earlier rows are
@@ -362,12 +370,13 @@ func (a *aggregate) result(s *state) value {
 		a.m.keeper = a.held
 		return a.site.result(other.Result(&a.Call))
 	case a.name == "avg":
-		// The tag of a decimal is its scale, and the remainder gives an integer the scale 0.
+		// The tag of a decimal is its scale. The modulo gives an integer the scale 0.
 		total := numbers.NewDecimal(sum.n, int(sum.tag()%tagInteger))
 		return a.site.result(numbers.SumResult(&a.Call, a.name, total, s.count))
 	case sum.isInteger():
 		return valueOf(types.Int(sum.n), a.Result)
 	case a.Profile.ExactNumbers:
+		// In a dialect with exact numbers, a result has no trailing zeros.
 		return trimmed(sum.n, sum.tag())
 	}
 	return sum

@@ -89,6 +89,7 @@ func add(a, b value) value {
 	return value{}
 }
 
+// negate is the shortcut for -a. It ignores its second argument.
 func negate(a, _ value) value {
 	if a.tag() > tagInteger || !isShort(a.n) {
 		return value{}

@@ -8,9 +8,9 @@ import (
 )
 
 // An extra bound narrows a scan, but has no strength: the planner does not see it when it orders
-// the joins or splits an OR. So the text alone still decides the order of the rows, although the
-// bound may depend on an argument. As with any bound, the scan checks the condition again for each
-// row.
+// the joins or splits an OR. So the statement's text alone still decides the order of the rows,
+// although the bound may depend on the value of an argument such as $1. As with any bound, the scan
+// checks the condition again for each row.
 
 // extraBound converts a condition for which boundOf has no bound, and reports whether it can.
 func (c *compiler) extraBound(t *side, e *tree.Expr) (bound, bool) {
@@ -32,7 +32,9 @@ func (c *compiler) hasExtraBound(t *side, conditions []*tree.Expr) bool {
 //
 // The bound must do nothing but leave rows out. So it must not choose the table's rows, as a
 // parameter or a required column does, nor change their order, nor add a warning. If the beginning
-// of the log is missing, a bound on the position could also turn a warning into a refusal.
+// of the log is missing, a bound on the log index or on a time could also turn the warning about
+// missing history into an error. In that case only the other columns of a table of the log get a
+// bound.
 func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 	operands := disjuncts(e, alternativesMax)
 	written := len(operands)
@@ -61,8 +63,8 @@ func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 		(c.First <= 1 || !isPosition && t.table.Position >= 0)
 }
 
-// testedArgument returns the value of x if a condition is "x IS NULL" for a parameter or a
-// constant.
+// testedArgument returns the value of x if a condition is "x IS NULL" for a constant, or for an
+// argument of the statement such as $1.
 func (c *compiler) testedArgument(e *tree.Expr) (_ types.Value, known bool) {
 	if e.Op != tree.OpCompare || e.Name != "IS" || !isNullLiteral(e.Args[1]) {
 		return types.Value{}, false
@@ -71,8 +73,8 @@ func (c *compiler) testedArgument(e *tree.Expr) (_ types.Value, known bool) {
 }
 
 // tagBound returns the HasTag bound of "tags ->> 'key' = value". The index of tags finds a value by
-// its bytes, so both operands must be compared bytewise. In the juno dialect the value can be of
-// any class, and the scan ignores the bound unless it is a text.
+// its bytes, so both operands must be compared bytewise. In the juno dialect the value may be
+// dynamically typed, and the scan ignores the bound unless it is a text.
 func (c *compiler) tagBound(t *side, e *tree.Expr) (bound, bool) {
 	isText := func(e *tree.Expr) bool { return e.Type == types.Text || e.Type == types.Dynamic }
 	if !isEquality(e) || !every(e.Args, isText) || c.collationOf(e.Args...) != bytewise {
@@ -103,6 +105,8 @@ func (c *compiler) dropsFewRows(t *side, e *tree.Expr) bool {
 	case isBound:
 		return true
 	case e.Op == tree.OpOr:
+		// isOmitted reports whether an operand is "$1 IS NULL" for an argument that is NULL. The
+		// optional filter is then true for all rows.
 		isOmitted := func(test *tree.Expr) bool {
 			v, known := c.testedArgument(test)
 			return known && v.IsNull()

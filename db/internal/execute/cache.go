@@ -19,9 +19,9 @@ func once(compute eval) eval {
 	}
 }
 
-// repeatsValues reports whether a column is likely to have few distinct values. A numeric column of
-// a subquery is often the result for a group, such as an account's average beside each of its
-// postings.
+// repeatsValues reports whether a column is likely to have few distinct values. It assumes so for
+// dates and times (category D), for texts, and for numeric columns of subqueries. Such a numeric
+// column is often the result for a group, such as an account's average beside each of its postings.
 func repeatsValues(column *tree.Expr) bool {
 	return column.Type.Category() == 'D' || column.Type == types.Text ||
 		column.Type == types.Numeric && queryOf(column.Source) != nil
@@ -115,6 +115,8 @@ func (c *compiler) countingRuns(f *facts, compile func() step) step {
 // watch returns a function that reports whether the rows of a source with the facts f may have
 // changed since its previous call. The first call returns true. Rows that are both correlated and
 // volatile count as changed once for each run of the query around them.
+//
+// This method has nothing to do with the watches that the resolver adds to expressions.
 func (c *compiler) watch(f *facts) (changed func() bool) {
 	columns, last := compileAll(f.columns, c.deferred), make([]value, len(f.columns))
 	first, always := true, f.has(changesUnseen)

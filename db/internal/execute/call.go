@@ -16,8 +16,9 @@ type site struct {
 	name   string
 	strict bool          // a NULL argument makes the result NULL, or skips the row
 	values []types.Value // a reused buffer for the arguments
-	// json has the positions of the arguments of a native function that keep the mark
-	// types.JSONText.
+	// json has the positions of the arguments that are marked with tree.AsJSON. If such an argument
+	// is a text that another JSON function has produced, it keeps the mark types.JSONText, so that
+	// a native JSON function embeds it without quotes.
 	json []int
 	// held is the number of bytes that are charged for the latest result, if that is long.
 	held int
@@ -73,6 +74,8 @@ func (s *site) result(v types.Value, err error) value {
 	return valueOf(v, s.Result)
 }
 
+// checkValue raises an error for a result that the executor does not support: a text that is too
+// long, or NaN.
 func checkValue(v *types.Value) {
 	checkLength(len(v.Text))
 	if math.IsNaN(v.Float) {
@@ -139,8 +142,10 @@ func currencyUnlessZero(amount, currency eval) eval {
 	}
 }
 
-// watchOnce wraps a call of types.WatchedAmount, which checks for mixed currencies and returns its
-// first argument. It skips the call if it has seen the same currency and keys before.
+// watchOnce wraps a call of types.WatchedAmount. Its arguments are an amount, a number that
+// identifies the call, a currency, and any keys. It returns the amount, and warns if it has had two
+// currencies under the same keys. A repeated call with the same currency and keys cannot warn of
+// anything new, so watchOnce skips it.
 func (c *compiler) watchOnce(args []value, watch eval) eval {
 	const keysMax = 1 << 14
 	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))

@@ -20,8 +20,9 @@ type collation struct {
 	hashText     func(string) uint64
 }
 
-// contractCollation names the collation of the results of hopper(): numbers by value, then other
-// texts.
+// contractCollation names the collation of the results of hopper(), the SQL function that calls a
+// function of a contract and returns its result as a text. Numbers come first, by value, and then
+// other texts.
 const contractCollation = "contract"
 
 var (
@@ -56,7 +57,8 @@ func lowerASCII(s string) string {
 	return stringOf(b)
 }
 
-// contractNumber matches the text of a number that hopper() returns.
+// contractNumber matches the text of a number that hopper() returns, such as 12, -0.5 or the
+// fraction 1%3.
 var contractNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d*[1-9]|%[1-9]\d*)?$`)
 
 // compareContractValues implements contractCollation. Only identical texts are equal.
@@ -105,6 +107,7 @@ func (m *machine) typeCollation(t types.Type) *collation {
 
 // collationName returns the collation that the statement gives a text, or "".
 func (a *analysis) collationName(e *tree.Expr) string {
+	// Only strings (category S) and dynamically typed values can have a collation.
 	if e.Type.Category() != 'S' && e.Type != types.Dynamic {
 		return ""
 	}
@@ -182,9 +185,8 @@ func (o *collation) same(a, b value) bool {
 		o != nil && !a.isNull() && !b.isNull() && o.compare(a, b) == 0
 }
 
-// hash adds a value to a hash.
-//
-// Values that compare as equal, such as 1.0 and 1.00, get the same hash. o may be nil.
+// hash adds a value to a hash. Values that compare as equal, such as 1.0 and 1.00, get the same
+// hash. o may be nil.
 func (o *collation) hash(h uint64, v value) uint64 {
 	const golden = 0x9e3779b97f4a7c15
 	word := uint64(v.n)
@@ -229,6 +231,7 @@ func (m *machine) hashComposite(t types.Type, s string) (h uint64) {
 	case types.JSONB: // its numbers may differ in trailing zeros
 		return maphash.String(hashSeed, strings.ReplaceAll(strings.ReplaceAll(s, "0", ""), ".", ""))
 	}
+	// The remaining types are arrays and records, which are hashed item by item.
 	for _, item := range must(types.ParseList(s)).Items {
 		h = m.typeCollation(item.Type).hash(h, valueOf(item.Value, item.Type))
 	}

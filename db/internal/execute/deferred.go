@@ -8,9 +8,12 @@ import (
 )
 
 // The plan decides for which rows a condition, or a result of a subquery in FROM, is computed, but
-// it must not decide whether the query fails. So an error about the data is deferred: it becomes a
-// value, which is raised only where it is used. The error may interrupt a subquery that runs again
-// later, so every operator must be able to start again.
+// it must not decide whether the query fails. For example, SELECT n FROM (SELECT memo::int AS n,
+// account FROM postings) WHERE account = 'a' must not fail for the memos of other accounts.
+//
+// So an error about the data is deferred: it becomes a value, which is raised only where it is
+// used. The error may interrupt a subquery that runs again later, so every operator must be able to
+// start again.
 
 // deferred compiles an expression that returns its error as a value instead of raising it.
 func (c *compiler) deferred(e *tree.Expr) eval {

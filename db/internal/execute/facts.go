@@ -73,7 +73,8 @@ func tooComplex() {
 	check(err)
 }
 
-// spend bounds the work of planning, since a small tree with shared parts can stand for a huge one.
+// spend counts steps of planning, and raises an error beyond workMax. A small tree with shared
+// parts can stand for a huge one, so its size alone does not bound the work.
 func (a *analysis) spend(steps int) {
 	a.work += steps
 	if a.work > workMax {
@@ -133,6 +134,8 @@ func (a *analysis) includeExprs(f *facts, list ...*tree.Expr) {
 	}
 }
 
+// constantFacts are the facts of a constant, a parameter, or a part of the statement that is
+// absent.
 var constantFacts = &facts{}
 
 // factsOf returns the facts of an expression, which may be nil.

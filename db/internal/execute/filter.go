@@ -80,6 +80,7 @@ func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
 	if fallible == nil {
 		return next
 	}
+	// holds computes the AND of the conditions, and raises their errors.
 	holds := junction(c.exprs(fallible), false)
 	// A row passes unless a second evaluation of the conditions fails or is not true.
 	return func() bool { return c.hasDeferred && !holds().isTrue() || next() }

@@ -79,7 +79,8 @@ func (s *setCall) asValue(row []types.Value) value {
 // functionScan compiles a call in FROM.
 func (c *compiler) functionScan(s *tree.Source, out []*value, next step) step {
 	if s.Call.Op != tree.OpCall || s.Call.Func.Rows == nil {
-		// Any other expression gives one row, whose ordinality is 1.
+		// Any other expression gives one row. Its second column is the row number for WITH
+		// ORDINALITY, which is 1.
 		row := []*tree.Expr{s.Call, {Type: types.Int8, Value: types.Int(1)}}
 		return c.project(row[:len(out)], completed(out), false, next)
 	}

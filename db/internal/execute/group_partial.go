@@ -11,7 +11,10 @@ import (
 // This file groups a table before it is joined. That is possible if the aggregates read only the
 // first table, and the other sides and any subqueries read only columns of it that have few values.
 // Package vector then computes partial groups of that table, and the join runs once for each
-// partial group instead of once for each posting. The final groups merge the partial results.
+// partial group instead of once for each row. The final groups merge the partial results.
+//
+// For example, to sum postings by a column of a side that is joined on the account, the postings
+// are first summed by account, and then only these sums are joined.
 
 // partialGroups has the keys and the aggregate calls of the partial groups, with their slots.
 type partialGroups struct {
@@ -28,8 +31,8 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	// needed collects what is computed after the partial grouping. The columns of the first table
 	// among it become further keys of the partial groups.
 	t, needed, keyValues := f.sides[0], &facts{}, slices.Clone(g.keys)
-	// The early conditions go into the fragment, and the late ones are checked for each partial
-	// group.
+	// The conditions on the first table are divided. The early ones, without a subquery, go into
+	// the fragment. The late ones are checked for each partial group.
 	late, early := partition(slices.Concat(f.first, t.on), c.hasSubquery)
 	c.includeExprs(needed, late...)
 	for _, other := range f.sides[1:] {
@@ -57,11 +60,15 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
 		return ok && vector.IsCoded(stored)
 	}
-	// confirm computes such a condition again after the join, for which it needs the single rows.
+	// isConfirmed reports whether confirm computes a condition a second time after the join, to
+	// raise its error (filter.go). That needs the single rows, so such a condition cannot go into
+	// the fragment.
 	isConfirmed := func(e *tree.Expr) bool { return c.mayFail(e) && slices.Contains(f.written, e) }
-	// A join filter needs the hash table of a side first. That pays if the table has no condition
-	// of its own, so that all its rows would be grouped, and by a key with many values. It also
-	// serves a lone condition with a subquery.
+	// A join filter (join_filter.go) lets the fragment skip rows that will be dropped later, but it
+	// needs a complete hash table first. It is used in two cases:
+	//   - The first table has no condition, so that all its rows would be grouped, and some key has
+	//     many values. The filter then has the keys of the second side.
+	//   - Its only condition has a subquery. The filter then has the rows of that subquery.
 	var filter *joinFilter
 	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
 		filter, early = c.joinFilterOf(f)
@@ -80,7 +87,9 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		!every(read, hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
 		return nil
 	}
-	// Both methods share the compiled join, so its consumer is switched at run time.
+	// The groups are computed by one of two methods: byRows joins the single rows, and byResult
+	// joins the partial groups. Both share the compiled join, so its consumer, add, is switched at
+	// run time.
 	add := g.add
 	join := c.afterFirstSide(f, func() bool { return add() })
 	v, slots := c.vectorize(fragment, append(exprs, p.calls.calls...)), p.keys.slots
@@ -131,7 +140,9 @@ func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts
 		}
 		inputs := []*value{c.slotIn(&p.calls, e)}
 		if currency != nil {
-			// Amounts that cancel each other out still have a currency.
+			// The partial group also needs its currency. That is the greatest currency of its
+			// amounts that are not zero. It is computed from the single amounts, because amounts
+			// that cancel each other out still have a currency.
 			unit := callOf(&types.Signature{Name: "max", Result: types.Text},
 				callOf(unlessZero, e.Args[0], currency))
 			unit.Aggregate = &tree.Aggregate{Filter: e.Aggregate.Filter}

@@ -9,9 +9,11 @@ import (
 
 // hashTable holds rows by the hashes of their keys, and the rows of one hash in their input order.
 // It is a spool that is sorted by hash, so a probe of a spilled table costs one read. Rows are
-// added, then seal is called, and then the table can be probed. A row may have a position, such as
-// its log index, to whose range a probe can be confined. The table compares only hashes, so the
-// caller must compare the keys.
+// added, then seal is called, and then the table can be probed. The table compares only hashes, so
+// the caller must compare the keys.
+//
+// A row may have a position, such as its log index or its date. A probe can then ask for only the
+// rows in a range of positions.
 type hashTable struct {
 	memory
 	slots []*value
@@ -23,20 +25,23 @@ type hashTable struct {
 	row     []value
 	buffer  []byte
 	count   int
-	// rows has the sorted records. A record consists of the hash, the position, the number of
-	// records that were added earlier, the size of unhashed at that time, and the values of the
-	// slots.
+	// rows has the sorted records. A record has these fields:
+	//   - the hash and the position;
+	//   - its number in the input order, for inOrder;
+	//   - the size of unhashed when it was added, which places it among the unhashed rows;
+	//   - the values of the slots.
 	rows *spool
 	// starts has the offset in rows of each bucket. The bucket of a hash is hash >> shift.
 	starts []int64
 	shift  int
 	// marks has the offsets of evenly spaced records, to search for a position in a long bucket.
 	marks []int64
-	// unordered is true if the positions do not ascend, as dates may not. zones has the range of
-	// the positions from each mark to the next, by which a probe then skips records.
+	// unordered is true if the positions do not ascend in the input order, as dates may not. zones
+	// has the range of the positions from each mark to the next. A probe of an unordered table
+	// skips the zones that lie outside its range.
 	unordered bool
 	zones     []zone
-	// unhashed has the rows whose key is an error. They are candidates for every probe.
+	// unhashed has the rows whose key is a deferred error. They are candidates for every probe.
 	unhashed *spool
 	// listed has all rows in their input order, once inOrder has been called.
 	listed *spool
@@ -77,6 +82,7 @@ func (t *hashTable) addPending(key int64, record string) {
 	t.pending.add(t.row)
 }
 
+// splitRecord returns the hash and the position of a record, and its remaining fields.
 func splitRecord(record string) (hash uint32, position uint64, row string) {
 	position, row = readUvarint(record[hashBytes:])
 	return binary.LittleEndian.Uint32([]byte(record[:hashBytes])), position, row
@@ -86,7 +92,8 @@ func splitRecord(record string) (hash uint32, position uint64, row string) {
 func (t *hashTable) seal() {
 	const rowsPerMark = 16
 	// There is about one bucket for each row, as far as the memory allows. With fewer buckets the
-	// marks are further apart, so that there are fewer marks than buckets too.
+	// marks are further apart, so that there are fewer marks than buckets too. every is the number
+	// of records from one mark to the next.
 	width := bits.Len(uint(min(t.count, int(t.m.WorkBytes/leastShare/4))))
 	buckets, n := 1<<width, 0
 	every := rowsPerMark + t.count/buckets

@@ -27,21 +27,30 @@
 // distinct keys. A spool is a sequence of encoded rows that can spill. A sorter and a hashTable are
 // built on spools. A collation compares and hashes values; bytewise is the ordinary one.
 //
+// A value (value.go) holds a short number, one of up to 18 digits, as an integer, so that common
+// arithmetic needs no allocation (arithmetic.go). Everything else goes to the general
+// implementation of a function, which is outside this package.
+//
 // Many operators begin with calls of newActual, counting, timing, note or nest. Those only describe
 // and measure the plan for EXPLAIN (analyze.go, explain.go), and do not change the rows.
 //
 // # The ledger
 //
 // Most tables are views of a ledger, whose log is a sequence of entries that are numbered by their
-// log index. A table of the log, such as postings, has its rows in the order of that index. A node
-// may lack the beginning of the log. A scan that needs those entries reports that history is
-// missing, so the executor must not read entries that the query does not need. A reader's scope is
-// the set of accounts that it may see.
+// log index. The table journal has a row for each journal entry, transfers one for each payment
+// between two accounts, and postings one for each debit or credit of an account. Such a table of
+// the log has its rows in the order of that index. A node may lack the beginning of the log. A scan
+// that needs those entries reports that history is missing, so the executor must not read entries
+// that the query does not need. The reader of a statement is the client that runs it, and its scope
+// is the set of accounts that it may see. The reader of a subquery is the query that uses its rows.
 //
-// The resolver adds checks to the tree. It gives a sum of amounts their currency, because a sum of
-// several currencies is an error. It also wraps some expressions in a watch, a call that returns
-// its argument and may give a warning, for example if amounts in different currencies are compared.
-// A native function is one that has its meaning from SQLite and not from PostgreSQL (native.go).
+// The resolver, package resolve, adds checks to the tree. It gives a sum of amounts their currency,
+// because a sum of several currencies is an error. It also wraps some expressions in a watch, a
+// call that returns its argument and may give a warning, for example if amounts in different
+// currencies are compared. A native function is one that has its meaning from SQLite and not from
+// PostgreSQL (native.go). A statement is written in a dialect, either PostgreSQL's or the dialect
+// juno, which is closer to SQLite's. Env.Profile lists the differences. A dynamically typed
+// expression (types.Dynamic) may give a number for one row and a text for the next, as in SQLite.
 //
 // # Planning
 //
@@ -59,12 +68,17 @@
 //     but chooses which rows the table has.
 //   - The facts of an expression are the columns that it reads, and traits such as being volatile
 //     (facts.go). Effects are changes outside the statement (effects.go).
-//   - A pure expression is a function of the columns that it reads. It is fixed if it also
-//     reads none. A query is correlated if it reads the outer row, and a step is repeated if it
-//     runs for each outer row.
+//   - A volatile expression, such as random(), can give another value each time it is computed. A
+//     pure expression is a function of the columns that it reads. It is fixed if it also reads
+//     none. A query is correlated if it reads the outer row, and a step is repeated if it runs for
+//     each outer row.
 //   - A side is split, or read in parts, if each operand of an OR or each value of a list gets a
 //     scan of its own (access.go).
 //   - The working row of a recursive query is the row that its recursive terms currently read.
+//   - A pushed condition is a copy of a condition that is applied earlier than it is written, for
+//     example inside a subquery (pushdown.go).
+//   - A page ([Page]) lets a scan follow an index in the order of a sort key, and end once a query
+//     with a limit has enough rows.
 //   - Column blocks store the log by column. A fragment is a part of a query that package vector
 //     computes from them (vectorized.go), and a block filter is a fragment that selects the rows of
 //     a block (scan.go). An operator hands over to package vector once it has read its quota of
@@ -93,7 +107,8 @@ type Host struct {
 	// First and Last are the first and the last log index whose entries can be read. First is
 	// greater than 1 if the beginning of the log is missing.
 	First, Last int64
-	// Scoped is true if the reader may see only some rows, which an index may find.
+	// Scoped is true if the reader's scope hides some rows. Even a scan without bounds may then be
+	// short, because an index can find the rows in the scope.
 	Scoped bool
 	// Memory is charged for everything that operators keep. An operator spills once it has its
 	// share of WorkBytes (see operatorShare). InUse counts the bytes of the operators of all
@@ -220,7 +235,8 @@ type Bound struct {
 	Operator byte
 	Value    types.Value
 	Key      string // for HasTag
-	// Watched is true if the condition warns when numbers are compared as texts.
+	// Watched is true if the condition has a watch that warns when numbers are compared as texts,
+	// as in '9' > '10'.
 	Watched bool
 }
 

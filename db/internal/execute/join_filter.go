@@ -8,9 +8,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// joinFilter is a Bloom filter, with one hash function, of the keys of a side or a subquery. When a
-// table is grouped before a join (group_partial.go), the filter saves package vector from grouping
-// the postings of accounts that the join or an IN will drop anyway.
+// joinFilter is a Bloom filter, with one hash function, of the keys of a side or a subquery. It is
+// used when a table is grouped before a join (group_partial.go). Package vector then need not group
+// the rows that the join or an IN will drop anyway, such as the postings of other accounts.
 type joinFilter struct {
 	// keys returns the complete hash table and the slot of its key, or nil if there is no such
 	// table.
@@ -77,6 +77,7 @@ func bitOf(key string) (at uint64, mask byte) {
 	return hash / 8 % joinFilterBytes, 1 << (hash % 8)
 }
 
+// mayHave is the SQL function that tests a text against the filter.
 func (f *joinFilter) mayHave(_ *types.Call, key []types.Value) (types.Value, error) {
 	at, mask := bitOf(key[0].Text)
 	return types.Boolean(f.bits == nil || f.bits[at]&mask != 0), nil
@@ -108,7 +109,8 @@ func (j *join) completed() *hashTable {
 		return nil
 	}
 	j.refresh()
-	// Raise the cost of the lookups so far that build does not pause.
+	// build pauses when it has cost several times as much as the lookups so far. Pretend that they
+	// were very costly, so that it runs to its end.
 	j.spent = prohibitive
 	// After an error the join starts again, and meets the error again if the query needs that row.
 	if built, ok := speculate(func() bool { return j.hashed.sealed() || j.build() }); !built {

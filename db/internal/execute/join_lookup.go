@@ -40,8 +40,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	c.noteScan(cmp.Or(j.scanned, a), s)
 	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
 	j.ranges = s.varying
-	// A key such as the currency is not selective: it leaves more rows than a range that the index
-	// serves.
+	// selective is true if some key finds few rows in a hash table. A key such as the currency does
+	// not: it leaves more rows than a range that an index serves.
 	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
 	// hashes remains true if a hash table may replace the lookups. merges becomes true if the outer
 	// row gives the log index, which an ascending scan can follow.
@@ -62,9 +62,9 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		case b.Operator == '=' && t.table.Columns[b.Column].Order != nil && t.descending,
 			t.table.Columns[b.Column].Required,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
-			// A scan of the whole table cannot replace these lookups. It would give another order,
-			// or lack a required bound, or the bound on a time could reveal that the log is
-			// incomplete.
+			// A scan of the whole table cannot replace these lookups. In the first case it would
+			// give another order, and in the second it would lack a required bound. In the third, a
+			// lookup by time may have to report that history is missing.
 			hashes = false
 		case b.Operator != '=' && !selective:
 			// The outer row gives a range on another column, and no key is selective. A probe
@@ -90,6 +90,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		j.hashed.sortBy(c.slotOf(o.Expr),
 			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
 	}
+	// The threshold has a fixed part, and for a table of the log a part that estimates the cost of
+	// reading it. Both are multiples of HashCostMin, so that one setting scales them.
 	const leastCosts, entriesPerMinimum = 8, 1024
 	j.hashThreshold = c.Limits.HashCostMin * leastCosts
 	// A table of the log takes longer to hash the more entries the log has.

@@ -14,12 +14,13 @@ type merge struct {
 	rows   *cursor
 	active bool // whether the scan has been started
 	// last is the log index of the latest outer row. ascents counts the consecutive outer rows
-	// whose log indexes have ascended. streak counts the latest of them that lie close together,
-	// from the log index start on.
+	// whose log indexes have not decreased. streak counts the latest of them that lie close
+	// together, and start is the log index of the first of those.
 	start, last     int64
 	ascents, streak int
-	// entry has the rows of the log index loaded, one after another. ahead is the row that the scan
-	// has read beyond them, and aheadAt is its log index, or math.MaxInt64 at the end of the scan.
+	// loaded is the log index whose rows are in entry, one after another. ahead is the row that the
+	// scan has read beyond them. aheadAt is the log index of that row, or math.MaxInt64 at the end
+	// of the scan.
 	entry, ahead    []value
 	loaded, aheadAt int64
 	// heads and links are a chained hash table over the rows of a long entry. heads has the first
@@ -92,8 +93,8 @@ func (m *merge) loadEntry(index int64) {
 		}
 	}
 	m.general.charge(2 * valueBytes * (cap(m.entry) - before))
-	// An entry with few rows is searched in order. With a single key, the log index, all its rows
-	// match anyway.
+	// An entry with few rows is searched in order. So is any entry if the log index is the only
+	// key, because all its rows match then.
 	if len(m.entry) > searchedMax*len(m.slots) && len(m.keys) > 1 {
 		m.hashEntry(len(m.entry) / len(m.slots))
 	}
@@ -119,6 +120,7 @@ func (m *merge) hashEntry(rows int) {
 
 // probe passes on the candidates with a log index, for which serves has returned true.
 func (m *merge) probe(index int64) bool {
+	// interrupted stays set if an error unwinds loadEntry, so that the join starts again.
 	if index != m.loaded {
 		m.interrupted = true
 		m.loadEntry(index)

@@ -8,9 +8,12 @@ import (
 )
 
 // withSharedMoments returns the conditions together with those that follow from equalities between
-// as_of columns. The moment of a table is the log index at which it is read. For a.as_of = 8 AND
-// a.as_of = p.as_of it adds p.as_of = 8, so that p can come first in the join. The equalities
-// between two tables go last, since a scan takes its moment from the first condition that sets it.
+// as_of columns. The moment of a table is the log index as of which it is read, and an equality on
+// its column as_of sets it.
+//
+// For example, given a.as_of = 8 AND a.as_of = p.as_of, the function adds p.as_of = 8, so that p
+// can come first in the join. The equalities between two tables, called links here, go last, since
+// a scan takes its moment from the first condition that sets it.
 func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.Expr {
 	links, others := partition(conditions, func(e *tree.Expr) bool {
 		return isEquality(e) && f.momentOf(e.Args[0]) != nil && f.momentOf(e.Args[1]) != nil

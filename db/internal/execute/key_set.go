@@ -6,7 +6,8 @@ type keySet struct {
 	matrix[value]
 	memory     *memory
 	collations []*collation
-	// cells is a hash table with linear probing: half of a hash, and the number of its key plus 1.
+	// cells is a hash table with linear probing, at most half full. A cell has the 32-bit hash of a
+	// key in its upper half, and the number of the key plus 1 in its lower half. A free cell is 0.
 	cells []uint64
 }
 

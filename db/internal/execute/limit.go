@@ -34,7 +34,8 @@ func (c *compiler) newLimit(q *tree.Query, next step) *limit {
 	return l
 }
 
-// rowCount computes a LIMIT or an OFFSET. It returns missing if the clause is absent or NULL.
+// rowCount computes a LIMIT or an OFFSET. It returns missing if the clause is absent or NULL. A
+// negative value is an error with the SQLSTATE code.
 func rowCount(compute eval, clause, code string, missing int64) int64 {
 	if compute == nil {
 		return missing

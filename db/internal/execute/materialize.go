@@ -15,7 +15,8 @@ type materialized struct {
 	refresh func()
 	// lazy takes the place of rows and refresh if computing the rows has effects.
 	lazy *lazyRows
-	// inLogOrder is the table that the rows come from, if they ascend by log index. It may be nil.
+	// inLogOrder is the side of the table that the rows come from, if they ascend by log index. A
+	// join can then find a range of them (see storedRanges). It may be nil.
 	inLogOrder *side
 }
 

@@ -8,8 +8,9 @@ import (
 	"unsafe"
 )
 
-// An operator spills once it has 1/operatorShare of Host.WorkBytes. While all operators together
-// have more than 1/commonShare, an operator already spills at 1/leastShare.
+// These divisors of Host.WorkBytes decide when an operator spills. Normally it does once it has
+// more than 1/operatorShare. While all operators together have more than 1/commonShare, it already
+// spills once it has more than 1/leastShare.
 const operatorShare, commonShare, leastShare = 4, 2, 128
 
 // memory counts the bytes of one operator. They are taken from the statement's account in steps,
@@ -81,6 +82,7 @@ func (a *memory) keep(v value) value {
 	return a.keepText(v)
 }
 
+// keepText returns a copy of a text, or an earlier copy from the cache recent.
 func (a *memory) keepText(v value) value {
 	const recentBytes = int(unsafe.Sizeof(*a.recent))
 	if a.recent == nil && a.used > 4*recentBytes {
@@ -109,6 +111,7 @@ func (a *memory) replace(place *value, v value) {
 // arena allocates many short texts at once.
 type arena struct{ chunk []byte }
 
+// copy returns a copy of a text. A short one goes into the arena's current chunk.
 func (a *arena) copy(s string) string {
 	if len(s) > smallBytes/8 {
 		return strings.Clone(s)

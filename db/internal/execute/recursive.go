@@ -131,6 +131,7 @@ type fifo struct {
 
 func (f *fifo) push(row []value) { f.back.addRow(row) }
 
+// pop reads from front. Once that is exhausted, the two spools change roles.
 func (f *fifo) pop() bool {
 	if !f.front.more() {
 		f.front, f.back = f.back.all(), f.front.of

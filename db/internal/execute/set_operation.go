@@ -4,6 +4,7 @@ import (
 	"juno/internal/sql/tree"
 )
 
+// columnCollations returns the collations by which a set operation compares its columns.
 func (c *compiler) columnCollations(q *tree.Query) []*collation {
 	all := make([]*collation, len(q.Columns))
 	for i := range all {

@@ -79,6 +79,7 @@ func (s *sorter) admits(row []value) bool {
 	return s.cutoff == nil || compareRows(s.keys, row, s.cutoff) < 0
 }
 
+// add adds a copy of a row.
 func (s *sorter) add(row []value) {
 	s.used += sortBytes
 	s.store(&s.rows, row)

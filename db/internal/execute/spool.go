@@ -160,8 +160,8 @@ func (r *spoolReader) replayTo(end int64, slots []*value, next step) bool {
 	return true
 }
 
-// A value is encoded as one byte with its tag, to which a text adds its flags. A number follows as
-// a varint, and a text as its length and its bytes. NULL is the single byte encodedNull.
+// A value is encoded as one byte with its tag (value.go), to which a text adds its flags. A number
+// follows as a varint, and a text as its length and its bytes. NULL is the single byte encodedNull.
 const encodedNull = 0xff
 
 func appendValue(b []byte, v value) []byte {

@@ -243,7 +243,9 @@ func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
 // lateral compiles a subquery in FROM that reads earlier sources. Its rows are encoded as one
 // value, so that they can be cached like the result of a scalar subquery.
 func (c *compiler) lateral(q *tree.Query, out []*value, next step) step {
-	slots := appendUsed([]*value{new(value)}, out) // a row without columns takes a byte too
+	// The first slot is always NULL. It makes a row without columns take a byte too, so that the
+	// row is not lost in the encoding.
+	slots := appendUsed([]*value{new(value)}, out)
 	var rows []byte
 	held := &memory{m: c.machine}
 	run := c.query(q, out, pushdown{defers: true}, func() bool {

@@ -10,7 +10,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// plainKey matches the keys that no dialect reads as a path or a position.
+// This file recognizes the expression tags ->> 'key', so that an index can serve it (tagBound) and
+// a faster function can compute it. Tags are the pairs of a key and a value that users attach to
+// accounts and journal entries. SQL shows them as a JSON object.
+
+// plainKey matches the keys that no dialect reads as a JSON path or as a position in an array.
 var plainKey = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
 // taggedTables lists the tables of a ledger whose column tags is always an object of strings in one

@@ -119,6 +119,7 @@ func (f *frame) nthValue(args []int, fromEnd bool) windowFunction {
 			if fromEnd {
 				at = end - 1 - i
 			}
+			// n counts down the rows that are not excluded, and reaches 0 at the wanted one.
 			n.n -= boolean(!f.excludes(current, at)).n
 			if n.n == 0 {
 				return f.rows.row(at)[args[0]]
