@@ -35,6 +35,8 @@ func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int
 		first := end + 1
 		end = min(end+b.length, last)
 		b.segments = append(b.segments, table(first, end))
+		// An image is added at the end of the history, and whenever the segments since the last
+		// image are estimated to have imageChanges changes for each key.
 		const entryChanges = 2 // a transfer changes two balances
 		since := end - b.images[len(b.images)-1].last
 		if end == last || entryChanges*since >= juno.Index(imageChanges*keys) {
@@ -47,6 +49,8 @@ func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int
 // Add appends a change. Its index must not be after the last entry.
 func (b *Builder) Add(c Change) error {
 	if !bytes.Equal(c.Key, b.newest.Key) {
+		// The previous key has no further changes, so its newest one goes into all remaining
+		// images.
 		if err := b.fillImages(^juno.Index(0)); err != nil {
 			return err
 		}
@@ -63,8 +67,9 @@ func (b *Builder) Add(c Change) error {
 	return b.segments[(c.Index-b.base-1)/b.length].add(&c)
 }
 
-// fillImages adds the newest change of the current key, if any, to the images that still lack the
-// key and are at an entry less than before.
+// fillImages adds b.newest, the newest change of the current key so far, to the images that still
+// lack the key and whose entry is less than before. An image from before the key's first change
+// gets nothing.
 func (b *Builder) fillImages(before juno.Index) error {
 	for ; b.image < len(b.images) && b.images[b.image].last < before; b.image++ {
 		if b.newest.Value == nil {

@@ -11,9 +11,10 @@ import (
 
 var errDiffers = errors.New("differs from what its changes give")
 
-// Check reads all tables. It encodes each segment again from its changes, and each image from the
-// image and the segments before it, and compares every record. After that, every way of reading the
-// history agrees with Changes and with the state at the base.
+// Check reads all tables, and verifies that they agree with each other. It encodes each segment
+// again from its own changes, and each image from the previous image and the segments in between,
+// and compares every record with the stored one. If that succeeds, every way of reading the history
+// agrees with Changes and with the state at the base.
 func (h *History) Check(ctx context.Context) error {
 	l := h.layers.Load()
 	for _, s := range l.sources {

@@ -4,17 +4,18 @@
 //
 // # Concepts
 //
-// A change is the value that one log entry gave to one key. A key identifies a balance: it is an
-// account, a zero byte and a currency. Values are opaque.
+// A ledger executes a log, whose entries are numbered by their index. A change is the value that
+// one log entry gave to one key. A key identifies a balance: it is an account, a zero byte and a
+// currency. Values are opaque.
 //
 // New changes collect in a buffer in memory. A buffer that is large enough is sealed: it becomes a
 // segment, which has the changes of consecutive entries in order of key and index. An image has the
 // newest change of every key at the end of a segment. A new image is written when the segments
-// since the last one have imageChanges changes for each of its keys. The state at any index, the
-// present included, is therefore one image and a bounded number of changes after it.
+// since the last one have a few changes (imageChanges) for each of its keys. The state at any
+// index, the present included, is therefore one image and a bounded number of changes after it.
 //
-// A sync point is a log entry up to which the owner makes the history durable, by calling
-// [History.Save]. The changes that stay in the buffer then are called unsealed.
+// A sync point is a log entry up to which the owner, the ledger that writes the history, makes it
+// durable, by calling [History.Save]. The changes that stay in the buffer then are called unsealed.
 //
 // A source is a segment, an image or a buffer that changes are read from. The layers are the list
 // of all of them at one time.

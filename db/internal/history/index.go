@@ -23,7 +23,8 @@ func (f *fence) compare(key []byte, index juno.Index) int {
 	return cmp.Or(bytes.Compare(f.key, key), cmp.Compare(f.index, index))
 }
 
-// index is a root or an index block.
+// index is a root or an index block. A root has a fence for each index block, and an index block
+// has one for each of its pages.
 type index struct {
 	fences []fence
 	filter []byte
@@ -85,7 +86,8 @@ const accountsPerWord = 5
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // accountHash returns the hash of the account at the start of a key or prefix. It reports false if
-// the prefix ends before the account's name does.
+// the prefix ends before the account's name does. The hash is part of the format, because the Bloom
+// filters are stored. The multiplications spread the 32-bit checksum over 64 bits.
 func accountHash(key []byte) (uint64, bool) {
 	end := bytes.IndexByte(key, 0)
 	h := uint64(crc32.Checksum(key[:end+1], castagnoli)) * 0x9e3779b97f4a7c15

@@ -11,8 +11,8 @@ import (
 
 // Save returns a function that makes the history durable up to the entry last, which must be the
 // newest entry that was added. Another goroutine may run the function while more changes are added,
-// but it must have succeeded before Save is called again. A small buffer is saved as U records; a
-// large one is sealed into a segment.
+// but it must have succeeded before Save is called again. A large buffer is sealed into a segment.
+// A small one stays in memory, and its new changes are written as unsealed changes (the records U).
 func (h *History) Save(last juno.Index) func() error {
 	b := h.live
 	b.updated.reset()
@@ -68,9 +68,9 @@ func (h *History) seal(b *buffer, last juno.Index) (err error) {
 	return nil
 }
 
-// imageDue reports whether an image is due. It counts the changes in the segments since the last
-// image up to the entry upto, and adds more, the number of changes that are in no segment yet. read
-// is the number of changes that writing the image would read.
+// imageDue reports whether an image is due. It counts the changes since the last image: those in
+// the segments up to the entry upto, and more further ones that are in no segment yet. read is the
+// number of changes that writing the image would read.
 func (l *layers) imageDue(upto juno.Index, more int) (read uint64, due bool) {
 	image, changes := l.imageAt(upto), uint64(more)
 	for _, s := range l.between(image.last+1, upto) {

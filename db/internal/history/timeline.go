@@ -88,9 +88,9 @@ func (t *Timeline) loadOldest(l *layers) error {
 	return nil
 }
 
-// leave moves t.from past the source at the given position. If that source had no change of the key
-// and ends at an image, leave also uses the later images to skip the entries in which the key did
-// not change.
+// leave moves t.from past the source at the given position in l.sources. If that source had no
+// change of the key and ends at an image, leave also uses the later images to skip the entries in
+// which the key did not change. So a rarely used account does not cost a read of every segment.
 func (t *Timeline) leave(l *layers, source int) (err error) {
 	if source+1 == len(l.sources) {
 		t.from = t.to
@@ -104,8 +104,9 @@ func (t *Timeline) leave(l *layers, source int) (err error) {
 	if len(t.chunk) > 0 || l.imageAt(t.from-1).last != t.from-1 {
 		return nil
 	}
-	// An image has the key's newest change so far. That change is before t.from in the first
-	// images, and not in any image after them. The search counts those first images.
+	// Each image has the key's newest change up to its entry. As long as that change is before
+	// t.from, the key has not changed since. A binary search counts the images for which that
+	// holds, and the timeline continues after the last of them.
 	unchanged := sort.Search(len(later), func(i int) bool {
 		var c Change
 		if err == nil {

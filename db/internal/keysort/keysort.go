@@ -55,8 +55,8 @@ func Order(lo, hi int, key func(uint32) []byte) []uint32 {
 	return numbers
 }
 
-// Head returns the first eight bytes of a key, padded with zeros, as a big-endian number, so that
-// heads are ordered like their keys.
+// Head returns the first eight bytes of a key, padded with zeros, as a big-endian number. A key
+// with a smaller head is the smaller key. Keys with equal heads may still differ.
 func Head(key []byte) uint64 {
 	if len(key) >= 8 {
 		return binary.BigEndian.Uint64(key)
@@ -73,7 +73,8 @@ func (s *sorter) sortFrom(items []item, offset int) {
 		key := s.key(items[i].number)
 		items[i].word, longest = Head(key[min(offset, len(key)):]), max(longest, len(key))
 	}
-	// The items are few, or their keys differ at most in trailing zeros.
+	// Compare the whole keys if the items are few, in which case the loop above has not run. Do so
+	// too if no key has bytes left, so that the keys differ at most in trailing zeros.
 	if longest <= offset {
 		slices.SortFunc(items, s.compare)
 		return

@@ -8,6 +8,7 @@ import (
 	"juno/internal/sys/cpuid"
 )
 
+// detect returns the fastest variant that the CPU claims to support.
 func detect() variant {
 	switch {
 	case cpuid.Has.VAES:

@@ -12,6 +12,8 @@ func firstCorrect(v variant, add, sub operation) variant {
 	return v
 }
 
+// agrees reports whether a variant of an operation gives the same lanes as the portable one, for an
+// arbitrary fixed key.
 func agrees(v variant, op operation) bool {
 	var key Key
 	for i := range key {

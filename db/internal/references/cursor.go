@@ -139,8 +139,9 @@ func (c *Cursor) Next() (*Record, error) {
 	}
 }
 
-// skippedMax is the number of unwanted records after which a cursor seeks instead of stepping. The
-// key for the pending sums of a busy account has millions of records.
+// skippedMax is the number of unwanted records after which a cursor seeks instead of stepping. One
+// key can have millions of records, for example the key for the sums that are pending on a busy
+// account.
 const skippedMax = 64
 
 // advance moves the first pending input forward, and restores the order of the inputs, which are

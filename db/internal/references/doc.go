@@ -2,8 +2,8 @@
 // A reference is the unique name that a client gives to a journal entry. Nearly every command with
 // a reference checks that it is unused, and then adds it for ever, so lookups of absent keys must
 // be cheap. A ledger's store has three more instances of [Set], whose files have other suffixes:
-// for pending entries, for daily sums, and for the index of tags. Read set.go first, then
-// lookup.go.
+// for pending entries (payments that have reserved money), for daily sums (the net change of a
+// balance on one date), and for the index of tags. Read set.go first, then lookup.go.
 //
 // # Concepts
 //
@@ -11,8 +11,8 @@
 // empty. Records are ordered by key, and then newest first.
 //
 // The index of a log entry is its number, and its position (juno.Pos) is that index with the chain
-// hash of the log up to it. A sync point is an entry at which the owner makes the set durable, by
-// calling [Set.Save].
+// hash of the log up to it. A sync point is an entry at which the owner, the store that has opened
+// the set, makes it durable, by calling [Set.Save].
 //
 // New records collect in a buffer in memory. At a sync point, or when it is full, the buffer
 // becomes a run: a file with the records of consecutive entries. Runs of similar size are merged in
@@ -40,7 +40,7 @@
 // # Guarantees
 //
 // The content of a run is a function of the base, the log entry at which the history begins, and of
-// the log up to the run's last position, which has the chain hash. The owner keeps the mark that
+// the log up to the run's last position, which has the chain hash. The owner keeps the mark, which
 // [Set.Save] returns: the log position of the newest change. [Open] refuses runs that do not lead
 // without a gap from the beginning to that mark, so it finds a file that is missing, cut short, or
 // of another history. Every read verifies the checksums from the footer down to the bytes that

@@ -14,12 +14,14 @@ const (
 // filter is the Bloom filter of a partition.
 type filter [filterBytes]byte
 
-// probe is what a key sets in any filter: one bit in each word of one line.
+// probe encodes the bits that a key sets in any filter: one line, and one bit in each word of it.
 type probe uint64
 
 // probeFor returns the probe of a key: the key's checksum, mixed by the finalizer of SplitMix64.
-// The highest six bits select the line, and the six bits from bit 6i on select the bit in word i. A
-// client who crafts colliding keys causes one read for each, which repeating a reference does too.
+// The highest six bits select the line, and the six bits from bit 6i on select the bit in word i.
+//
+// The hash need not resist attacks. A key that is crafted to pass the filter costs one read, and a
+// client can cause that anyway by repeating a reference.
 func probeFor(key []byte) probe {
 	h := uint64(checksum(key))
 	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
@@ -34,6 +36,8 @@ func (f *filter) line(p probe) *[lineBytes]byte {
 func (f *filter) add(p probe) {
 	line := f.line(p)
 	for i := range lineWords {
+		// The words are little-endian, so the upper three of the six bits select a byte of word i,
+		// and the lower three a bit in that byte.
 		line[8*i+int(p>>3&7)] |= 1 << (p & 7)
 		p >>= 6
 	}

@@ -5,9 +5,10 @@ import "juno"
 // generationBytes is the size from which the newer generation of a Recent may become the older one.
 const generationBytes = 128 << 10
 
-// Recent has the changes that were executed and may not be in the Set yet. It keeps them in two
-// buffers, the older and the newer generation, and drops a whole generation at a time. So it stays
-// small enough for the CPU's cache. One goroutine uses it.
+// Recent holds the changes that the ledger has executed and that may not be in the Set yet, so that
+// the next commands can find them. It keeps them in two buffers, the older and the newer
+// generation, and drops a whole generation at a time. So it stays small enough for the CPU's cache.
+// One goroutine uses it.
 type Recent struct {
 	older, newer *buffer
 	// olderEnd and newerEnd are the entries of their last changes.

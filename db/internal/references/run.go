@@ -50,6 +50,8 @@ type partition struct {
 	index, filter extent
 }
 
+// partitionValueBytes is the length of a value in the root: the length of the partition's blocks,
+// the length and checksum of its index, and the checksum of its filter.
 const partitionValueBytes = 4 + extentBytes + 4
 
 // openRun opens a file, and reads its footer and root.

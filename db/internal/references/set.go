@@ -43,7 +43,8 @@ type Options struct {
 	// Borrowed is true if the runs that Open finds belong to another store, and are read in place.
 	// They are kept out of merges, which would copy them.
 	Borrowed bool
-	// Pos returns the position of an entry after the mark; a zero one if the log ends before it.
+	// Pos returns the log position of an entry, or a zero position if the log ends before it. Open
+	// calls it for the end of a run that reaches beyond the mark.
 	Pos func(juno.Index) (juno.Pos, error)
 	// CheckDir returns an error if Dir is no longer the directory that was opened.
 	CheckDir func() error
@@ -145,7 +146,8 @@ func (s *Set) Save() (mark juno.Pos, wait func() error, err error) {
 	return s.mark, s.flushed, err
 }
 
-// seal begins to write the newest buffer, if it has records.
+// seal begins to write the newest buffer as a run in the background, if it has records. It first
+// waits for the previous run, so there are at most two buffers.
 func (s *Set) seal() error {
 	if s.mark.Index <= s.end.Index {
 		return nil

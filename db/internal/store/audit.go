@@ -46,7 +46,8 @@ type compactionAudit struct {
 	// compactions that were not audited, it includes those too, and gap describes them.
 	audited manifest
 	gap     auditGap
-	// mayPin is true while badger can create an iterator, which pinTables needs.
+	// mayPin is true while badger can create an iterator. pinTables needs one, because badger
+	// deletes no table that an open iterator uses.
 	mayPin bool
 	// lost is the error of a loss that could not be repaired.
 	lost error
@@ -110,8 +111,8 @@ func (s *Store) tableBuilt(compactor int, records uint64) {
 	}
 }
 
-// beforeCommit is called by each part of a compaction after it has announced all its tables, and
-// before the compaction changes the manifest.
+// beforeCommit is called before a compaction changes the manifest. Badger may split a compaction
+// into parts that run in parallel, and each part calls it once it has announced all its tables.
 func (s *Store) beforeCommit() {
 	a := &s.audit
 	// The inputs of the compaction must be among the tables that the store knows.
@@ -198,7 +199,8 @@ func (s *Store) compactionEnded(compactor int) {
 		s.tables.forgetReplaced()
 		a.committing.Store(false)
 	}
-	// After damage the inputs stay pinned, so that the next start finds the damaged one.
+	// After damage the inputs stay pinned, so that badger does not delete them, and the next start
+	// finds the damaged one.
 	if s.verifier.err() == nil {
 		c.inputs.close()
 	}

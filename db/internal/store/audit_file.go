@@ -64,8 +64,9 @@ func (m manifest) afterAudit(file []byte) (auditRecord, tableChanges) {
 	return r, m.changes(int(r.length))
 }
 
-// leavesGap reports whether the changes after the audited part include a compaction. A rewritten
-// manifest shows no compactions, so without a record any table below level 0 counts as one.
+// leavesGap reports whether the changes after the audited part include a compaction. When badger
+// rewrites the manifest, it lists only the current tables, and shows no compactions. So if nothing
+// is recorded as audited, any table below level 0 counts as one.
 func (r auditRecord) leavesGap(later *tableChanges) bool {
 	return later.compactions > 0 || r.length == 0 && len(later.merged) > 0
 }
@@ -114,6 +115,7 @@ func (s *Store) loadAudit() error {
 		}
 	}
 	s.audit.audited = now[:changes.end]
+	// No compaction is about to commit any more, so clear that number in the file.
 	if r.built > 0 {
 		s.saveAudit(0)
 	}

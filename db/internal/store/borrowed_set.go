@@ -35,8 +35,8 @@ var (
 const listingPause = 5 * time.Millisecond
 
 // openBorrowedSet opens the tables of a store, and reuses the ones that an earlier set has open. It
-// tries again if the writer is between a compaction and its audit, or changes the manifest before
-// all tables are open. It gives up after the given number of attempts.
+// tries again if the store's writer is between a compaction and its audit, or changes the manifest
+// before all tables are open. It gives up after the given number of attempts.
 func openBorrowedSet(dir string, earlier *borrowedSet, attempts int) (*borrowedSet, error) {
 	for {
 		set := &borrowedSet{tables: make(map[uint64]*borrowedTable)}

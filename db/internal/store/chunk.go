@@ -11,23 +11,23 @@ import (
 	"juno/db/internal/history"
 )
 
-// Badger needs three times the memory of a value that does not fit one block to build a table with
-// it, and builds up to 26 tables at a time. A store therefore cuts long values into chunks, with
-// the keys
+// To build a table with a value that does not fit one block, badger needs three times the memory of
+// that value, and it builds up to 26 tables at a time. A store therefore cuts long values into
+// chunks. A chunk has the version of the value itself, and the key
 //
 //	~ | version, inverted (8) | length of the value's key (uvarint) | that key | number (4)
 //
-// and the version of the value itself. The value's own key holds only its length (uvarint), with
-// chunkedLastMeta as badger's user meta byte, here called the mark.
+// The value's own key holds only the value's length (uvarint). Badger stores a user meta byte with
+// each record, here called the mark, and that record has the mark chunkedLastMeta.
 //
 // A compaction rewrites everything between the first and the last key of a table. Chunks therefore
 // have the highest keys, with the newest first, so that no old chunk lies between the records of
 // one write.
 //
-// Earlier releases know only chunks under V, whose version is not inverted and whose mark is
-// chunkedMeta. In that form a single table makes a compaction rewrite all older chunks of a level.
-// A store that those releases can open uses that form as long as it has few chunks. Every store
-// reads both forms.
+// Earlier releases know only another form: the keys begin with V instead of ~, their version is not
+// inverted, and the mark is chunkedMeta. In that form a single table makes a compaction rewrite all
+// older chunks of a level. A store that those releases can open uses that form as long as it has
+// few chunks. Every store reads both forms.
 const (
 	chunkBytes                   = 1000
 	chunkedMeta, chunkedLastMeta = 1, 2

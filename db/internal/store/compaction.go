@@ -9,7 +9,7 @@ import (
 
 const (
 	// levelZeroSpare is the number of tables that may arrive in level 0 while it is being
-	// compacted. With one more, badger would merge them among themselves.
+	// compacted. With one more, badger would merge the tables of level 0 with each other.
 	levelZeroSpare = 3
 	// compactionCheckInterval is the interval at which the levels are checked. compactionTimeout is
 	// the longest time that a write waits for a compaction.

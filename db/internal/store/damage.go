@@ -24,9 +24,11 @@ import (
 // it is opened are also verified in the background, and before the first compaction takes effect.
 
 // StartsName is a file that makes the next start verify all tables before badger runs. It exists
-// while some are unverified, because a compaction that meets a damaged block can end the process.
+// while some tables are unverified. A compaction that meets a damaged block can end the process,
+// and without this file every later start could end in the same way.
+//
 // Earlier releases count their starts in this file, and verify all tables once the count has
-// reached startsText.
+// reached 3. The file therefore has the content startsText.
 const (
 	StartsName = "STARTS"
 	startsText = "3\n"
@@ -90,6 +92,8 @@ func (s *Store) openTables() error {
 		return err
 	}
 	size := s.TableBytes()
+	// Large tables are left to the verification in the background, unless the file StartsName
+	// exists. That file is created now, in case this process ends before it has verified them.
 	if _, err := os.Lstat(filepath.Join(s.dir, StartsName)); err != nil &&
 		size > verifiedAtOnce*s.memTable {
 		return demandVerification(s.dir)

@@ -10,7 +10,10 @@
 // of an entry. An element is one key of the state with its value, such as an account or a balance
 // (package state). A reference is a client's unique name for a command, and a pending entry is a
 // payment that has reserved money without moving it. An entry is projected once the ledger has
-// written its changes to the store.
+// written its changes to the store. The ledger writes the changes of consecutive entries together,
+// as a batch of records. An atomic batch is something else: consecutive entries that take effect
+// together (atomic.go). A position is the index of an entry with the chain hash of the log up to
+// it. A shortened log lacks its oldest entries, so it cannot rebuild the whole history.
 //
 // The store runs badger in managed mode, in which the caller chooses the version of each write. An
 // element that entry i changed has version i+1, because badger cannot read version 0 back. No
@@ -19,7 +22,8 @@
 // Some elements are stored differently. Balances change with every transfer, so package history
 // packs their changes into pages. References, pending entries and the elements of the books (daily
 // sums, prices, assertions and a few settings) are in sorted files beside badger's files, which
-// package references maintains. So is the index of tags. See [FileSet].
+// package references maintains. So is the index of tags. See [FileSet]. The column blocks (package
+// columns), which serve SQL scans, are further files in the same directory.
 //
 // Two more forms keep badger's tables small. Once an element has been overwritten often, its
 // changes are spilled: each gets a key of its own (spill.go). A long value is cut into chunks
@@ -34,8 +38,9 @@
 // Badger is a log-structured merge tree. It collects writes in a memtable, which has a log file of
 // its own, and flushes a full memtable to a table, an immutable sorted file in level 0. A
 // compaction merges tables into new ones, usually in a lower level. The manifest lists the current
-// tables. A table consists of blocks with checksums. A run is a sorted list of tables whose keys do
-// not overlap. The word block is also used for 256 consecutive entries of the log ([BlockOf]).
+// tables. A table consists of blocks with checksums, and of an index that has the first key of each
+// block and a Bloom filter. A run is a sorted list of tables whose keys do not overlap. The word
+// block is also used for 256 consecutive entries of the log ([BlockOf]).
 //
 // The store does not trust badger to report a loss. It verifies the checksums of the blocks that
 // decide a read, audits each compaction for lost tables (audit.go), and keeps a fingerprint of each
@@ -93,6 +98,11 @@
 //	                 one the milliseconds since the one before (uvarint)
 //	V version key n  a part of a long value (chunk.go)
 //	~ version key n  the same with the version inverted, in stores from version 5 on
+//
+// A journal entry has an accounting date, which need not be the day on which it was committed. The
+// records D list the dates of the entries for which the two differ, and the records A sum their
+// amounts, so that a balance by date can be derived from a balance by commit time. The records G
+// are the index of tags, the pairs of a key and a value that users attach to journal entries.
 //
 // The records A, D and G are written with the last entry of their block, and only if the block has
 // entries of their kind. An entry that is dated by its commit day needs no record there, because

@@ -39,9 +39,10 @@ const (
 	fingerprintsTag     = "juno1/fingerprints"
 )
 
-// tablePrint is the fingerprint of a table. The checksum of the index does not depend on the
-// values, so it also has blocksSum, a checksum of all blocks. That is expensive to compute, and
-// Open compares it only if the file's modification time has changed.
+// tablePrint is the fingerprint of a table: its number, the size and the modification time of its
+// file, and two checksums. indexSum covers the table's index, which does not depend on the values.
+// So blocksSum covers all blocks. That is expensive to compute, and checkPrint computes it only if
+// the file's modification time has changed.
 type tablePrint struct {
 	id, size, modified  uint64
 	indexSum, blocksSum uint32
@@ -91,7 +92,8 @@ type recorder struct {
 	last atomic.Pointer[fileEvents]
 }
 
-// fileEvents is a value that changes whenever badger's set of files changes.
+// fileEvents is a value that changes whenever badger's set of files changes. It has the current
+// tables, and the counters of memtable flushes from tableList.
 type fileEvents struct {
 	tables           *tableSet
 	flushes, settled uint64

@@ -12,9 +12,10 @@ import (
 )
 
 const (
-	// FreeBytesMin is the disk space that must be free before a batch is written. Badger writes
-	// through mapped sparse files, and on a full disk the kernel then sends SIGBUS, which cannot be
-	// caught.
+	// FreeBytesMin is the disk space that must be free before a batch of records is written. Badger
+	// writes through mapped sparse files, and on a full disk the kernel then sends SIGBUS, which
+	// cannot be caught. The space is enough for the files of three memtables, each twice as large
+	// as its memtable, and 32 MiB more.
 	FreeBytesMin = 3*2*LargeMemTableBytes + 32<<20
 	// freeInodesMin is the number of inodes that must be free too: for the tables that a compaction
 	// creates at a time, the memtables and the log.

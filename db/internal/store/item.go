@@ -29,7 +29,8 @@ type borrowedItem struct {
 	value  y.ValueStruct
 }
 
-// transactionBits are the only flags of badger that a plain record may have.
+// transactionBits are the two flags with which badger marks the records of a transaction. They are
+// the only flags that a plain record may have.
 const transactionBits = 3 << 6
 
 // set decodes a record from its key and value in a block, and reports whether it is plain.

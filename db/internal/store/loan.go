@@ -30,9 +30,10 @@ type Loan struct {
 	files []*os.File
 	// point is the record of the sync point.
 	point *borrowedItem
-	// reach is the newest record of KeyReach when the loan began. It may be nil.
+	// reach is the newest record of KeyReach when the loan began: the log position up to which the
+	// writer had begun to write records. It may be nil.
 	reach *borrowedItem
-	// unknown are the tables that had no fingerprint then.
+	// unknown are the paths of the tables that had no fingerprint when the loan began.
 	unknown []string
 
 	// current has the tables that reads use now.
