@@ -28,8 +28,8 @@
 // built on spools. A collation compares and hashes values; bytewise is the ordinary one.
 //
 // A value (value.go) holds a short number, one of up to 18 digits, as an integer, so that common
-// arithmetic needs no allocation (arithmetic.go). Everything else goes to the general
-// implementation of a function, which is outside this package.
+// arithmetic needs no allocation (arithmetic.go). Other arithmetic goes to the general
+// implementation of its function, which is outside this package.
 //
 // Many operators begin with calls of newActual, counting, timing, note or nest. Those only describe
 // and measure the plan for EXPLAIN (analyze.go, explain.go), and do not change the rows.
@@ -107,7 +107,7 @@ type Host struct {
 	// First and Last are the first and the last log index whose entries can be read. First is
 	// greater than 1 if the beginning of the log is missing.
 	First, Last int64
-	// Scoped is true if the reader's scope hides some rows. Even a scan without bounds may then be
+	// Scoped is true if the reader has a limited scope. Even a scan without bounds may then be
 	// short, because an index can find the rows in the scope.
 	Scoped bool
 	// Memory is charged for everything that operators keep. An operator spills once it has its
