@@ -13,6 +13,10 @@ import (
 // it cannot read, and it reports both only in its log. An error in that log is therefore an error
 // of the store. The debug messages are also the only way to follow a compaction, and blocking in
 // the logger is the only way to hold one back.
+//
+// Badger runs its regular compactions in goroutines called compactors, which it numbers from 0. Its
+// DropPrefix, which deletes all keys with a prefix, stops the compactors and compacts tables
+// itself.
 type storeLog struct {
 	s *Store
 	// first is the first error, and stopped is closed when it is set.
@@ -24,16 +28,19 @@ type storeLog struct {
 	// noMemTable is the error with which badger failed to create a memtable (see
 	// Store.withMemTable).
 	noMemTable atomic.Pointer[error]
-	// failed, if set, is called with every error, from badger's goroutines.
+	// failed, if set, is the callback of OnFailure. It is called with each error that stops the
+	// ledger, possibly from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
 
 func newStoreLog(s *Store) *storeLog { return &storeLog{s: s, stopped: make(chan struct{})} }
 
-// flushFailed and memTableFailed are the beginnings of badger's messages for errFlush and for
-// storeLog.noMemTable.
+// These are the beginnings of two of badger's error messages. flushFailed says that a memtable
+// could not be written to a table, and memTableFailed that a new memtable could not be created.
 const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v for id"
 
+// errFlush is the error of a failed flush. Store.start looks for it, because badger would retry
+// that flush for ever.
 var errFlush = errors.New("badger: " + flushFailed)
 
 // Errorf fails the store, with two exceptions. A shortage of file descriptors is temporary, and
@@ -137,6 +144,7 @@ func (l *storeLog) compactorOf(id int) int {
 	return id
 }
 
+// err returns the store's first error, or nil.
 func (l *storeLog) err() error {
 	if e := l.first.Load(); e != nil {
 		return *e

@@ -27,6 +27,7 @@ const manifestHeadBytes, changeSetHeadBytes = 8, 8
 // manifest is the content of a manifest file. It is empty for a new store.
 type manifest []byte
 
+// readManifest returns the manifest of the store in dir, or nil if the store has none yet.
 func readManifest(dir string) (m manifest, err error) {
 	err = vfs.Patiently(func() (err error) {
 		m, err = os.ReadFile(filepath.Join(dir, ManifestName))
@@ -46,11 +47,13 @@ type tableChanges struct {
 	compactions int
 	// outputs counts the tables that those compactions have created.
 	outputs int
-	// created has the numbers of all new tables, and listed describes the same tables.
+	// created has the numbers of all new tables.
 	created []uint64
 	// merged has the numbers of the new tables below level 0, which only a compaction creates.
-	merged  []uint64
-	listed  []listedTable
+	merged []uint64
+	// listed describes the tables in created, in the same order.
+	listed []listedTable
+	// deleted has the numbers of the tables that the sets delete.
 	deleted []uint64
 }
 
@@ -119,8 +122,9 @@ func (m manifest) since(earlier manifest) tableChanges {
 	if bytes.HasPrefix(m, earlier) {
 		return m.changes(len(earlier))
 	}
-	// Badger has rewritten the file, which only a compaction does. Its outputs in level 0 cannot be
-	// counted, because they look like flushes.
+	// Badger has rewritten the file, which only a compaction does. So count one compaction, whose
+	// outputs are the tables below level 0 that the earlier manifest did not have. Outputs in level
+	// 0 cannot be counted, because they look like flushes.
 	c := m.changes(0)
 	known := slices.Sorted(slices.Values(earlier.changes(0).created))
 	c.compactions, c.outputs = 1, 0
@@ -138,11 +142,12 @@ func (m manifest) skipsTable(from int) bool {
 	if len(m) < manifestHeadBytes+changeSetHeadBytes {
 		return false
 	}
-	// first is the end of the first change set, whose numbers may have gaps because it lists only
-	// the tables that existed then. Badger numbers new tables consecutively, so the numbers above
-	// known, the highest one so far, should have no gap.
+	// first is the end of the first change set. That set lists only the tables that existed when
+	// the file was written, so its numbers may have gaps, and it is never examined.
 	first := manifestHeadBytes + changeSetHeadBytes +
 		int(binary.BigEndian.Uint32(m[manifestHeadBytes:]))
+	// known is the highest number before the examined part. Badger numbers new tables
+	// consecutively, so the later numbers should be known+1, known+2, and so on without a gap.
 	known := slices.Max(append(m[:min(max(from, first), len(m))].changes(0).created, 0))
 	later := slices.DeleteFunc(m.changes(0).created, func(id uint64) bool { return id <= known })
 	slices.Sort(later)

@@ -8,22 +8,25 @@ import (
 	"juno/vfs"
 )
 
-// These are the two sizes of a memtable.
+// These are the two sizes of a memtable. A ledger with a large cache gets the large one.
 //
 // Badger builds each table in a buffer of twice the size of a table on the disk, and enlarges that
-// buffer for a memtable that does not fit. It keeps eight buffers and uses up to 26. A small
-// memtable fits the buffer, so compactions take the same memory in a young store as in an old one.
-// With large memtables, the index of tags is rewritten about half as often.
+// buffer for a memtable that does not fit. It uses up to 26 such buffers at once, and keeps eight
+// for reuse. A small memtable fits the buffer, so compactions take the same memory in a young store
+// as in an old one. Large memtables take more memory, but compactions then rewrite each record less
+// often.
 const (
 	SmallMemTableBytes = 3 << 20
 	LargeMemTableBytes = 16 << 20
-	// LargeMemTablesFrom is the smallest Options.CacheBytes with large memtables.
+	// LargeMemTablesFrom is the smallest size of a ledger's cache (db.Options.CacheBytes) that gets
+	// large memtables.
 	LargeMemTablesFrom = 2 * budget.CacheBytesDefault
 )
 
 // tableBytes is the size of a table in every level, unless memory is scarce. It is larger than
-// badger's default, because pages of balances stay in tables of the size that they were first
-// written with, and each table costs a descriptor and time at every start.
+// badger's default, because each table costs a file descriptor, and time at every start.
+// Compactions would not reduce their number later: the pages of balances stay in tables of the size
+// that they were first written with.
 const tableBytes = 4 << 20
 
 // This fails to compile if a value that is not cut into chunks could exceed one of badger's
@@ -68,8 +71,8 @@ func (s *Store) memTableError() error {
 	return nil
 }
 
-// withMemTable calls a function that uses the memtable. If badger has none, it returns the error of
-// memTableError instead of the function's panic.
+// withMemTable calls a function that uses the memtable. If badger has none, the function may panic.
+// withMemTable then recovers, and returns the error of memTableError.
 func (s *Store) withMemTable(read func()) (err error) {
 	defer func() {
 		if err = s.memTableError(); err != nil {

@@ -10,7 +10,9 @@ import (
 	"juno/vfs"
 )
 
-// openError classifies why the files of a store could not be opened.
+// openError classifies why the files of a store could not be opened. A lack of descriptors, memory
+// or disk space says nothing about the files. Any other cause counts as damage, after which the
+// ledger rebuilds the store.
 func openError(dir string, err error) error {
 	switch {
 	case lacksResources(err):
@@ -54,7 +56,8 @@ const openFailed = "Received err"
 // isRefusedOpen reports whether an error in badger's log is a failure to open that says nothing
 // about the store's contents. Such an error must not mark the store as failed.
 func (l *storeLog) isRefusedOpen(format string, err error) bool {
-	// Badger creates the first memtable before its Open returns. If that fails, no write is lost.
+	// Badger creates the first memtable before its Open returns, so while l.s.badger is still nil.
+	// If that fails, no write is lost.
 	opening := strings.HasPrefix(format, openFailed) ||
 		strings.HasPrefix(format, memTableFailed) && l.s.badger == nil
 	return opening && (lacksResources(err) || lacksSpace(err) || isDenied(err))

@@ -15,7 +15,8 @@ import (
 type Overlay struct {
 	committed *Store
 	head      juno.Index
-	// Results has the results of the uncommitted entries, except those that are Accepted.
+	// Results has the results of the uncommitted entries, except those that equal Accepted, the
+	// plain result of a command that succeeded.
 	Results map[juno.Index]juno.Result
 	// Records has all versions of the changed elements under their own keys, and records of the
 	// indexes. After Sort they ascend by key and version.
@@ -37,7 +38,8 @@ func (o *Overlay) Sort() {
 		if order := compareRecords(a, b); order != 0 {
 			return order
 		}
-		// Put the change with the highest counter first, because CompactFunc keeps the first.
+		// Put the change with the highest counter (see ChangesOf) first, because CompactFunc keeps
+		// the first.
 		return cmp.Compare(ChangesOf(b.Value), ChangesOf(a.Value))
 	})
 	o.Records = slices.CompactFunc(o.Records, func(a, b Record) bool {
@@ -71,6 +73,7 @@ func (o *Overlay) between(key []byte, from, to juno.Index) []Record {
 
 // element implements Store.Element for a store with this overlay.
 func (o *Overlay) element(key []byte, at juno.Index) ([]byte, juno.Index, error) {
+	// The record before the first one after at is the key's newest change, if the overlay has any.
 	if at > o.head {
 		if i := o.Search(key, at+1) - 1; i >= 0 && bytes.Equal(o.Records[i].Key, key) {
 			return bytes.Clone(o.Records[i].Value), IndexOf(o.Records[i].Version), nil
@@ -123,10 +126,12 @@ type mergeWalk struct {
 	*Overlay
 	prefix []byte
 	at     juno.Index
-	// under is the walk over the committed keys, and more is true while it is positioned at a key.
+	// under is the walk over the committed keys.
 	under *Walk
+	// begun is set by the first seek.
 	begun bool
-	more  bool
+	// more is true while under is positioned at a key.
+	more bool
 	// own is the overlay's next record to show, or nil at the overlay's end.
 	own *Record
 	// rest are the overlay's records of the keys after own.
@@ -168,15 +173,18 @@ func (m *mergeWalk) next(w *Walk) (_ bool, err error) {
 		m.advance()
 	}
 	w.Key, w.Value, w.Changed = append(w.Key[:0], key...), append(w.Value[:0], value...), changed
+	// The committed key was either shown, or hidden by the overlay's record of the same key.
 	if order >= 0 {
 		m.more, err = m.under.Next()
 	}
 	return err == nil, err
 }
 
-// advance sets m.own to the newest version of the overlay's next key, as of the walk's index.
+// advance sets m.own to the newest version of the overlay's next key, as of the walk's index. It
+// passes over the keys that have only later versions.
 func (m *mergeWalk) advance() {
 	for m.own = nil; m.own == nil && len(m.rest) > 0 && bytes.HasPrefix(m.rest[0].Key, m.prefix); {
+		// n is the number of versions of the next key.
 		all, n := m.rest, 1
 		if len(all) > 1 && bytes.Equal(all[1].Key, all[0].Key) { // most keys have one version
 			key := all[0].Key

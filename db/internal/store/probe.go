@@ -9,7 +9,8 @@ import (
 // badger.
 
 // HoldCompactions keeps compactions from creating tables until release is called. It pretends that
-// a compaction is running, for which the audit makes all others wait.
+// a compaction is running, for which the audit makes all others wait. dropCompactor stands for a
+// compaction that none of badger's own goroutines has started.
 func (s *Store) HoldCompactions() (release func()) {
 	s.tableBuilt(dropCompactor, 0)
 	return func() { s.compactionEnded(dropCompactor) }
@@ -17,11 +18,13 @@ func (s *Store) HoldCompactions() (release func()) {
 
 // Flatten compacts all tables into one level.
 func (s *Store) Flatten() error {
+	// The audit counts these compactions as one by dropCompactor, which the deferred call ends.
 	defer s.compactionEnded(dropCompactor)
 	return s.badger.Flatten(compactors)
 }
 
-// SuspectLoss marks the store as having unaudited compactions that have skipped a table.
+// SuspectLoss makes the store behave as if a crash had left compactions that were not audited, and
+// whose table numbers have a gap. Such a gap can mean a lost table.
 func (s *Store) SuspectLoss() { s.audit.gap = auditGap{unaudited: true, skippedTable: true} }
 
 // ExpireSpaceCheck makes the next write check the free space of the disk.

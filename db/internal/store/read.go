@@ -28,6 +28,8 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 		if errWhole != nil {
 			return nil, 0, errWhole
 		}
+		// found is the damage that the verification has found, or nil. failIfDamaged returns nil
+		// for damage in a deleted table, so found can still be set below.
 		found := set.verifyKey(key, version)
 		if err := s.failIfDamaged(found); err != nil {
 			return nil, 0, err
@@ -55,8 +57,8 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 	return value, newest.Version(), nil
 }
 
-// begin returns the transaction for a read. Get and iterator verify what it has read before they
-// return anything.
+// begin returns a read-only transaction at a version. Get and iterator verify what it has read
+// before they return anything.
 func (s *Store) begin(version uint64) *badger.Txn {
 	return s.badger.NewTransactionAt(version, false)
 }
@@ -77,12 +79,14 @@ func (s *Store) readWhole(read func()) (set *tableSet, panicked, err error) {
 		if panicked != nil && s.badger.IsClosed() {
 			return nil, nil, cmp.Or(s.verifier.err(), ErrClosed)
 		}
+		// Wait if a compaction has just lost a table, until its records are restored.
 		if err := s.awaitWhole(); err != nil {
 			return nil, nil, err
 		}
 		if err := s.noticeTables(); err != nil {
 			return nil, nil, err
 		}
+		// The read stands if the store has the same tables as before it, and no loss was repaired.
 		if set == s.tables.current.Load() && restores == s.audit.restores.Load() {
 			return set, panicked, s.verifier.err()
 		}
@@ -105,5 +109,6 @@ func catch(read func()) (panicked error) {
 // ignores the records of a loan's tables.
 func (s *Store) LastWritten() juno.Index {
 	_, referenced := s.StoredFiles()
+	// An empty badger reports the version 0, which belongs to no index.
 	return max(IndexOf(max(s.badger.MaxVersion(), 1)), referenced)
 }

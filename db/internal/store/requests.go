@@ -8,24 +8,30 @@ import (
 	"juno/db/state"
 )
 
-// AnchorRequests is the number of consecutive request ids of a client that share one anchor. An
-// anchor is a record with the entry at which the client's highest id first lay in that range. A
-// range that the highest id has jumped over has no anchor. A lookup of a request reads the log from
-// an anchor on. An index of every request would cost as much as a third balance for each transfer.
+// AnchorRequests is the number of consecutive request ids of a client that share one anchor. A
+// client numbers its commands with request ids, and asks by such an id what became of a command. An
+// index of every request would cost as much as a third balance for each transfer. So the store has
+// only anchors, and a lookup reads the log from an anchor on.
+//
+// An anchor is a record with the entry at which the client's highest id first lay in its range. For
+// example, anchor 1 has the first entry that raised the highest id to one of 256 to 511. A range
+// that the highest id has jumped over has no anchor.
 const AnchorRequests = 256
 
 // RequestRange returns the entries [from, until) that may hold a client's request, among the
 // entries before to. from is 0 if no entry can hold it.
 //
 // The range begins at the anchor for the request's id or, if there is none, at the next higher
-// anchor. It ends at the anchor from which the id could not be used any more, because it is more
-// than state.WindowRequests below the client's highest id.
+// anchor. Requests can arrive out of order, but an id that is more than state.WindowRequests below
+// the client's highest id cannot be used any more. So the range ends at the first anchor that is
+// that far above the id.
 func (s *Store) RequestRange(
 	client string, id juno.RequestID, base, to juno.Index,
 ) (from, until juno.Index, err error) {
 	w := s.NewWalk(appendRequestPrefix(nil, client), to-1)
 	defer w.Close()
 	key := AppendRequestKey(nil, client, uint64(id)/AnchorRequests)
+	// Go to the client's lowest anchor.
 	ok, err := w.Seek(AppendRequestKey(nil, client, 0))
 	// The anchors begin at the base. If the client has none at or below the id, the one that is
 	// needed may be older than the base, so the search begins right after the base.

@@ -14,8 +14,10 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// pinnedTables is the store as it was before a compaction committed. Badger deletes no table that
-// an iterator uses, so the records that the compaction loses can be copied back from this iterator.
+// pinnedTables is the store as it was before a compaction committed. If a compaction cannot create
+// one of its tables, badger still commits the others and deletes the inputs (audit.go). But it
+// deletes no table that an iterator uses, so the lost records can be copied back from this
+// iterator.
 type pinnedTables struct {
 	tables []badger.TableInfo
 	it     rawIterator
@@ -47,9 +49,11 @@ func (p *pinnedTables) close() {
 }
 
 // restore writes the records that a compaction has lost again, and returns when they have been
-// flushed to tables. An error wraps ErrDamaged.
+// flushed to tables. The argument missing is the number of tables that the compaction has failed to
+// create. An error wraps ErrDamaged.
 func (s *Store) restore(c *compaction, missing int) error {
 	loss := lostTables(missing)
+	// The tables could not be pinned before the commit, so there is nothing to copy from.
 	if c.inputs == nil {
 		return s.Damaged(loss)
 	}
@@ -73,6 +77,7 @@ func (s *Store) restore(c *compaction, missing int) error {
 	if err == nil {
 		err = s.finishLoad(r.loader)
 	}
+	// The copy is complete only if the inputs that it was read from are undamaged.
 	if err := cmp.Or(err, s.verifyTables(s.tables.replaced(), nil), s.log.err()); err != nil {
 		return s.Damaged(fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
 	}
@@ -86,9 +91,10 @@ func (s *Store) restore(c *compaction, missing int) error {
 // keyRange is the keys from first to last, both included.
 type keyRange struct{ first, last []byte }
 
-// lostRanges returns the ranges of keys that a compaction's inputs span and its outputs do not,
-// given the tables before and after it. Outputs in level 0 are ignored, because they look like
-// flushes.
+// lostRanges returns the ranges of keys in which a compaction may have lost records, given the
+// tables before and after it. They are the gaps that its outputs leave in the range of its inputs.
+// For example, inputs from a to z and outputs from a to f and from p to z give the ranges a to a, f
+// to p, and z to z. Outputs in level 0 are ignored, because they look like flushes.
 func lostRanges(before, after []badger.TableInfo) []keyRange {
 	inputs := tablesNotIn(before, after)
 	if len(inputs) == 0 {
@@ -176,8 +182,8 @@ func compareItems(a, b item) int {
 func (r *restorer) writeLast() error {
 	if r.bytes >= r.checkAt {
 		r.checkAt = r.bytes + r.s.memTable/8
-		// Badger would stall the write until the next compaction, which cannot run before this one
-		// ends.
+		// Once level 0 has levelZeroStall tables, badger would stall the write until the next
+		// compaction, which cannot run before this one ends.
 		if r.s.badger.Levels()[0].NumTables >= levelZeroStall-flushedAfter {
 			return errors.New("too many tables wait for a compaction")
 		}

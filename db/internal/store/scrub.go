@@ -26,8 +26,10 @@ func (s *Store) TableBytes() (sum int64) {
 
 // ElementBytes estimates the total number of bytes that ScrubElements reports for a whole state.
 func (s *Store) ElementBytes() (sum int64) {
+	// balanceBytes is about the size of one balance with its key.
 	const balanceBytes = 32
 	for _, t := range s.tables.current.Load().all {
+		// The keys of elements begin with a lower-case letter, and so follow most other keys.
 		if t.first[0] >= spaceElements {
 			sum += t.size
 		}
@@ -46,15 +48,17 @@ func (s *Store) StoredFiles() (bytes int64, last juno.Index) {
 	return bytes, last
 }
 
-// ScrubFiles rereads the next part of a set of sorted files from the disk, and advances p. It
-// returns the number of bytes that it has read, which is 0 at the end. Damage fails the store.
+// ScrubFiles rereads the next part of a set of sorted files from the disk, and advances p, the
+// scrub's position in those files. It returns the number of bytes that it has read, which is 0 at
+// the end. Damage fails the store.
 func (s *Store) ScrubFiles(f FileSet, p *references.Place) (int64, error) {
 	read, err := s.files[f].Scrub(p)
 	return read, s.referenceError(err)
 }
 
-// ScrubManifest rereads the manifest from the disk, and returns the number of the newest table.
-// Damage fails the store.
+// ScrubManifest rereads the manifest from the disk, and compares it with the copy in memory. It
+// returns the number of the newest table, which the caller can pass to ScrubTable as upto. Damage
+// fails the store.
 func (s *Store) ScrubManifest() (newest uint64, err error) {
 	if err := s.followTables(); err != nil {
 		return 0, err
@@ -66,6 +70,7 @@ func (s *Store) ScrubManifest() (newest uint64, err error) {
 	}
 	defer f.Close()
 	found := make([]byte, len(known))
+	// After an error that is a sign of damage, such as a short file, the comparison below decides.
 	if _, err := stored.ReadAt(f, found, 0); err != nil && !stored.ShowsDamage(err) {
 		return 0, err
 	}
@@ -104,6 +109,7 @@ func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (ui
 	if r.stopped != nil {
 		return 0, r.stopped
 	}
+	// If the directory was replaced, the file that was read says nothing about this store.
 	if err := s.CheckPath(); err != nil {
 		return 0, err
 	}
@@ -123,6 +129,7 @@ type tableReader struct {
 	stopped error
 }
 
+// read returns some bytes of the table, which are valid until the next call.
 func (r *tableReader) read(offset, length int64) ([]byte, error) {
 	if offset < r.at || offset+length > r.at+int64(len(r.part)) {
 		n := int(min(max(length, scrubBytes), r.table.size-offset))
@@ -140,6 +147,7 @@ func (r *tableReader) read(offset, length int64) ([]byte, error) {
 	return r.part[offset-r.at:][:length], nil
 }
 
+// fill reads r.part from the file.
 func (r *tableReader) fill() error {
 	f, err := vfs.OS{}.Open(r.table.file)
 	if err != nil {

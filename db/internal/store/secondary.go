@@ -8,7 +8,9 @@ import (
 )
 
 // These bytes name the secondary indexes, which find pending entries, reversed entries, changes of
-// accounts and cosigned commands. Package views computes their records.
+// accounts and cosigned commands, which several clients have signed. Package views computes their
+// records. The comment of each constant gives the rest of its keys, in which account stands for the
+// hash of an account's name.
 //
 // A key begins with H, 0 and one of these bytes. In the key of a spilled change, H is followed by a
 // length that is never 0. Earlier releases neither read nor compare keys with H and 0, so they can
@@ -63,8 +65,9 @@ var KeyComplete = IndexPrefix(indexComplete)
 const completeVersion = 1
 
 // CompleteRecord returns the record which says that the secondary indexes are complete up to the
-// sync point at. The indexes that are computed from commands are complete only from the entry first
-// on. The bytes are the version (1) and first (8).
+// sync point at. IndexAltered and IndexCosigned are computed from the commands in the log, which
+// may lack its early entries. So those two are complete only from the entry first on. The bytes are
+// the version (1) and first (8).
 func CompleteRecord(first, at juno.Index) Record {
 	return RecordAt(KeyComplete, juno.AppendU64([]byte{completeVersion}, uint64(first)), at)
 }

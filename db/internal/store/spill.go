@@ -99,7 +99,8 @@ type Spiller struct {
 	// tagged tells whether the newest record of a key is tagged, for each key that was overwritten
 	// since BeginGroup. The store may not have these records yet.
 	tagged map[string]bool
-	// Replayed is the newest entry that an earlier process may have written.
+	// Replayed is the newest entry that an earlier process may have written. The ledger executes
+	// the entries after its last sync point again, and so writes their changes a second time.
 	Replayed juno.Index
 }
 
@@ -111,6 +112,7 @@ func (p *Spiller) BeginGroup() { clear(p.tagged) }
 // spilled change.
 func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, error) {
 	r := Record{w.Key, w.After, Version(index)}
+	// The write that creates an element is always plain.
 	if w.Before == nil || !spillable(w.Key) {
 		return r, nil
 	}
@@ -132,6 +134,7 @@ func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, er
 			tagged = tagsSpill(w.Key, value)
 		}
 	}
+	// A change is spilled only after a tagged record. Without one, it becomes that record.
 	switch p.tagged[string(w.Key)] = tag; {
 	case tag && tagged:
 		r.Key = AppendSpillKey(nil, w.Key, index)
@@ -155,9 +158,10 @@ func (p *Spiller) count(w *state.Write) bool {
 
 // spills reads spilled changes, newest first. It must be closed.
 type spills struct {
-	s       *Store
-	it      *iterator
-	prefix  []byte
+	s      *Store
+	it     *iterator
+	prefix []byte
+	// after is the entry at or below which the reader ends.
 	after   juno.Index
 	refused error // the error that prevented the creation of the iterator
 }
@@ -184,6 +188,7 @@ func (p *spills) next() (c Change, err error) {
 		return c, p.it.err
 	}
 	item := p.it.Item()
+	// The key must end with the inverted index of the record's own version, and no change is empty.
 	if c.Index = IndexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],
 		juno.AppendU64(nil, ^uint64(c.Index))) || item.ValueSize() == 0 {
 		return Change{}, p.s.Damaged(fmt.Errorf("spilled change %.80q", item.Key()))
@@ -206,6 +211,7 @@ func (p *spills) latest(key []byte, record Change, at juno.Index) (Change, error
 	}
 	p.seek(key, record.Index, at)
 	c, err := p.next()
+	// If no change was spilled after the tagged record, that record is the newest, without its tag.
 	if c.Value == nil {
 		c = Change{record.Index, record.Value[1:]}
 	}

@@ -25,16 +25,17 @@ const (
 	// memTables is the number of full memtables that may wait to be flushed.
 	memTables = 2
 	// LevelZeroTables is the number of tables in level 0 at which they are compacted, and
-	// baseLevelTables is the size of the level below, in memtables. Tags are spread over all keys,
-	// so each compaction rewrites a whole level. With more tables at a time and fewer levels than
-	// badger's defaults, each record is rewritten less often.
+	// baseLevelTables is the size of the level below, in memtables. If new records are spread over
+	// all keys, each compaction rewrites a whole level. With more tables at a time and fewer levels
+	// than badger's defaults, each record is rewritten less often.
 	LevelZeroTables = 12
 	baseLevelTables = 8
 	// levelZeroStall is the number of tables in level 0 at which badger stops flushing until a
 	// compaction has run.
 	levelZeroStall = 3 * LevelZeroTables
-	// valueBytesMax is larger than the longest value, which is a result. All values therefore stay
-	// in the tables, and badger's value log is empty.
+	// valueBytesMax is larger than the longest value, which is the result of an entry. All values
+	// therefore stay in the tables, and badger's value log, its separate file for large values, is
+	// empty.
 	valueBytesMax = 1 << 20
 )
 
@@ -53,17 +54,22 @@ type Store struct {
 	memTable int64
 	badger   *badger.DB
 	log      *storeLog
+	// tables follows badger's list of tables (tables.go), and verifier has the first damage that
+	// was found in any part of the store (damage.go).
 	tables   tableList
 	verifier verifier
 	// released is set when badger is closed. The mappings of the tables must not be read after
 	// that.
 	released atomic.Bool
+	// audit checks each compaction (audit.go), and recorder keeps the fingerprints of the files
+	// (fingerprints.go).
 	audit    compactionAudit
 	recorder recorder
 	// free returns how many bytes can still be written in a directory. If it is nil, free space is
 	// not checked.
 	free func(dir string) (int64, error)
-	// lastAmple is the last time at which the disk had ampleBytes bytes to spare.
+	// lastAmple is the last time at which the disk had ampleBytes bytes to spare. For a short while
+	// after it, writes do not check the free space.
 	lastAmple atomic.Pointer[time.Time]
 	// warning reports a fault that does not stop the store. It may be nil.
 	warning func(string)
@@ -72,8 +78,8 @@ type Store struct {
 	Balances *history.History
 	// files has the elements in sorted files, which are not in badger at all. OpenParts sets it.
 	files [FileSets]*references.Set
-	// fenced is true for a set of sorted files once the store's identity is known to have the
-	// version that the set requires.
+	// fenced is true for a set of sorted files once the store's format is known to have the version
+	// that the set requires, so that releases without the set refuse the store.
 	fenced [FileSets]bool
 	// raising is held during Raise.
 	raising sync.Mutex
@@ -85,9 +91,11 @@ type Store struct {
 	chunksLast  atomic.Bool
 	// compacted is the time at which AwaitCompaction last let a write pass. writing guards it.
 	compacted time.Time
-	// overlay, if set, answers the reads of views instead of badger, which is then nil.
+	// overlay is set only in the result of Overlay.Store. It answers the reads instead of badger,
+	// which is then nil.
 	overlay *Overlay
-	// fsys is the file system of the sorted files and column blocks.
+	// fsys is the file system of the sorted files, and of the column blocks that package columns
+	// keeps in the same directory.
 	fsys vfs.FS
 	// loan and memory are nil, except in a reader's store (see OpenTemporary). memory is set if
 	// that store has no files.
@@ -136,6 +144,7 @@ func Open(
 	if err := s.start(); err != nil {
 		return nil, err
 	}
+	// Badger can create iterators from now on, so the audit may pin the inputs of a compaction.
 	s.audit.allowPins(true)
 	s.noticeFiles()
 	// If badger finds a damaged table while it opens, it leaves the table out and only logs that.
@@ -146,6 +155,7 @@ func Open(
 	return s, nil
 }
 
+// options returns the options with which badger is opened.
 func (s *Store) options() badger.Options {
 	o := badger.DefaultOptions(s.dir).WithLogger(s.log).WithBypassLockGuard(true) // see lockStore
 	// Keep every version. The store uses no transactions that could conflict, and syncs its files
@@ -211,9 +221,9 @@ func (s *Store) start() error {
 	})
 }
 
-// unlessStuck calls run in a goroutine and returns its result. Meanwhile it passes each error that
-// badger logs to stuck. If stuck returns an error, unlessStuck returns that at once, and abandons
-// run. It replaces the callback of OnFailure.
+// unlessStuck calls run in a goroutine and returns its result, unless badger gets stuck first.
+// Meanwhile it passes each error that badger logs to stuck. If stuck returns an error, unlessStuck
+// returns that at once, and abandons run. It replaces the callback of OnFailure.
 func (s *Store) unlessStuck(stuck func(error) error, run func() error) error {
 	first := make(chan error, 1)
 	report := func(err error) {
@@ -328,13 +338,15 @@ func (s *Store) closeBadger() error {
 		s.recordLastFiles()
 	}
 	s.tables.release()
-	// Keep the demand for a verification (see StartsName) only after damage or an unclean close.
+	// The file StartsName makes the next start verify all tables first. Keep it only after damage
+	// or an unclean close.
 	if err == nil && s.verifier.err() == nil {
 		err = forgetStarts(s.dir)
 	}
 	if errors.Is(err, os.ErrNotExist) {
 		err = nil
 	}
+	// Any failure but a shortage of descriptors keeps later processes from using the store.
 	if err == nil {
 		err = s.keepOwner()
 	} else if !vfs.IsShortage(err) {
@@ -361,8 +373,8 @@ func (s *Store) Err() error { return s.log.err() }
 // OnFailure registers a function that is called with every later failure, from any goroutine.
 func (s *Store) OnFailure(failed func(error)) { s.log.failed.Store(&failed) }
 
-// Again closes the store, deletes its directory, and returns a new empty store there. It returns a
-// store in memory unchanged.
+// Again begins the store anew, as after an interrupted creation. It closes the store, deletes its
+// directory, and returns a new empty store there. It returns a store in memory unchanged.
 func (s *Store) Again() (*Store, error) {
 	// A store in memory has no files of an earlier process.
 	if s.memory != nil {

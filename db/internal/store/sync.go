@@ -58,6 +58,7 @@ func (s *Store) syncFiles() error {
 	if err != nil {
 		return err
 	}
+	// Bring the file of fingerprints up to date, so that it is synced too.
 	s.noticeFiles()
 	for _, name := range append(names, filepath.Join(s.dir, FingerprintsName), s.dir) {
 		// A memtable file that is gone has become a table, which badger synced first.
@@ -83,7 +84,8 @@ func syncFile(name string) error {
 	return f.Sync()
 }
 
-// keepOwner gives the files that badger has created to the owner of the directory.
+// keepOwner gives the files that badger has created to the owner of the directory. If an operator
+// runs a command as root, the node's own user could otherwise not open them later.
 func (s *Store) keepOwner() error {
 	return vfs.Patiently(func() error { return owner.InheritAll(s.dir) })
 }
@@ -145,6 +147,7 @@ func rewriteLogs(fsys vfs.FS, dir string) error {
 	return fsys.SyncDir(dir)
 }
 
+// rewriteBlockBytes is the number of bytes that rewrite reads and writes at a time.
 const rewriteBlockBytes = 64 << 10
 
 // rewrite writes the content of a file again, so that its pages are dirty, and syncs it. It skips

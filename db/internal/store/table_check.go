@@ -26,8 +26,9 @@ import (
 //
 // A table consists of its blocks, the index, the length of the index, the checksum of the index,
 // and the length of that checksum. A block ends with its checksum and the length of that checksum.
-// The index has the offset and the first key of each block, and a Bloom filter. The index is too
-// long to be verified at each read, so its parts get checksums in memory when the table is opened.
+// In this file, the index is always the table's own, and an entry is its description of one block.
+// The index has the offset and the first key of each block, and a Bloom filter. It is too long to
+// be verified at each read, so its parts get checksums in memory when the table is opened.
 type tableCheck struct {
 	file        string
 	id          uint64
@@ -37,8 +38,8 @@ type tableCheck struct {
 	records     uint64
 	first, last []byte      // the first and the last key, each with its version
 	unlisted    atomic.Bool // a compaction has replaced the table
-	// blocksSum is the checksum of the blocks' checksums, or nil until it is known (see
-	// tablePrint).
+	// blocksSum is the checksum of the blocks' checksums, or nil until it is known. It is a part of
+	// the table's fingerprint (see tablePrint).
 	blocksSum atomic.Pointer[uint32]
 
 	// data is the mapped file. It is nil on systems where files are not mapped. There the whole
@@ -96,6 +97,7 @@ func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 	if err := t.load(listed.compression); err != nil {
 		return nil, errors.Join(err, t.unmap())
 	}
+	// On this system data is a copy of the whole file. Verify it once, and do not keep it.
 	if !mapsLazily {
 		err = t.verifyMapped()
 		t.data, t.index, t.filter, t.unmap = nil, nil, nil, func() error { return nil }
@@ -189,12 +191,14 @@ type indexEntry struct {
 // of returns the bytes of the block, given the bytes of the file.
 func (e indexEntry) of(data []byte) []byte { return data[e.offset:][:e.length] }
 
-// sum returns a 16-bit checksum of all three fields. It is kept only in memory.
+// sum returns a 16-bit checksum of all three fields. It is kept only in memory. The constant is a
+// multiplier that spreads the bits of the length.
 func (e indexEntry) sum() uint16 {
 	sum := crc32.Update(e.offset, castagnoli, e.key) ^ e.length*0x9e3779b1
 	return uint16(sum ^ sum>>16)
 }
 
+// uncheckedEntry returns the index entry of block i, without verifying it.
 func (t *tableCheck) uncheckedEntry(i int) indexEntry { return entryOf(t.index, i) }
 
 func entryOf(index *fb.TableIndex, i int) indexEntry {
@@ -212,6 +216,7 @@ func (t *tableCheck) entry(i int) (indexEntry, error) {
 	return e, nil
 }
 
+// verifyBlock verifies block i in the mapping, and its index entry.
 func (t *tableCheck) verifyBlock(i int) error {
 	e, err := t.entry(i)
 	if err != nil {
@@ -265,6 +270,7 @@ func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
 		}
 		break
 	}
+	// The bit that excludes the key lies in a damaged part of the filter.
 	return false, errTableIndex
 }
 
@@ -309,6 +315,7 @@ func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) 
 	}
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer t.blame(&err)
+	// The index and the trailer after it must still be as they were when the table was opened.
 	sum := uint32(0)
 	for at := t.indexAt; at < t.size; at += tailPartBytes {
 		part, err := read(at, min(tailPartBytes, t.size-at))

@@ -32,9 +32,9 @@ type tableSet struct {
 // a table. The inputs of a compaction stay in the list until the compaction has passed the audit.
 type tableList struct {
 	current atomic.Pointer[tableSet]
-	// flushes counts the memtables that have become full, and settled is its value when all flushes
-	// were last seen to have ended. While they differ, a table may appear at any time, so reads
-	// check the manifest.
+	// flushes counts the memtables that have become full. settled is the value that flushes had
+	// when all flushes were last seen to have ended. While the two differ, a table may appear at
+	// any time, so reads check the manifest.
 	flushes, settled atomic.Uint64
 	// tried is the time at which flushesEnded last looked.
 	tried atomic.Pointer[time.Time]
@@ -49,8 +49,8 @@ type tableList struct {
 // settleEvery is the interval at which reads check whether the flushes have ended.
 const settleEvery = 5 * time.Millisecond
 
-// publish makes the tables the current set. The caller must hold l.mu, unless badger is not
-// running.
+// publish builds a tableSet from l.tables, and makes it the current one. The caller must hold l.mu,
+// unless badger is not running.
 func (l *tableList) publish() {
 	set := &tableSet{manifestBytes: int64(len(l.known))}
 	// The tables of one level form a run. Replaced tables overlap their replacements, so they form
@@ -114,6 +114,7 @@ func (l *tableList) follow(dir string, now manifest) error {
 	if !appended && added == 0 {
 		return manifestDamage(dir)
 	}
+	// A table was removed if a new change set deletes it, or if a rewritten manifest lacks it.
 	for id, t := range l.tables {
 		if _, stays := listed[id]; !appended && !stays || slices.Contains(changes.deleted, id) {
 			t.unlisted.Store(true)
@@ -158,6 +159,7 @@ func (s *Store) noticeTables() error {
 	l := &s.tables
 	flushes := l.flushes.Load()
 	flushing := flushes != l.settled.Load()
+	// A table can appear only during a flush, or while a compaction commits.
 	if !flushing && !s.audit.committing.Load() {
 		return nil
 	}
@@ -188,6 +190,8 @@ func (s *Store) flushesEnded() bool {
 	}
 	defer s.writing.Unlock()
 	s.tables.tried.Store(new(time.Now()))
+	// Badger removes the log file of a memtable after its flush. So a single file belongs to the
+	// memtable that takes the writes.
 	names, err := filesOf(vfs.OS{}, s.dir, MemTableSuffix)
 	return err == nil && len(names) == 1 && !s.audit.committing.Load()
 }

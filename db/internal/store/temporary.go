@@ -11,9 +11,10 @@ import (
 	"juno/vfs"
 )
 
-// OpenTemporary is like Open, for the store of a reader, which is never opened again. It takes over
-// a loan, which may be nil, and itself stores only what is written on top of the loan. The store is
-// kept in memory if the disk is full, or if the parent directory of dir does not exist.
+// OpenTemporary is like Open, for the store of a process that reads a ledger without being its
+// writer. Such a store is never opened again. It takes over a loan, which may be nil, and itself
+// stores only what is written on top of the loan. The store is kept in memory if the disk is full,
+// or if the parent directory of dir does not exist.
 func OpenTemporary(
 	dir string, loan *Loan, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
@@ -30,7 +31,8 @@ func OpenTemporary(
 		loan.Close()
 		return s, err
 	}
-	// Make the loan's open files appear in the store's own directory.
+	// Make the loan's open files appear in the store's own directory. A pinned.FS serves them from
+	// their descriptors, so they stay readable after the other store's writer has removed them.
 	files := pinned.New(s.fsys)
 	s.loan, s.fsys, s.recorder.unknown = loan, files, loan.unknown
 	for _, f := range loan.files {
@@ -41,9 +43,11 @@ func OpenTemporary(
 	return s, nil
 }
 
-// FS returns the file system of the sorted files and column blocks.
+// FS returns the file system of the sorted files, and of the column blocks that package columns
+// keeps beside them.
 func (s *Store) FS() vfs.FS { return s.fsys }
 
+// endLoan closes the loan and its files. It does nothing in a store without a loan.
 func (s *Store) endLoan() {
 	if files, ok := s.fsys.(*pinned.FS); ok {
 		files.Close()
@@ -51,8 +55,8 @@ func (s *Store) endLoan() {
 	s.loan.Close()
 }
 
-// memoryBytesMax bounds the records and files of a store in memory. It is several times the amount
-// that the tables of a stopped writer lack.
+// memoryBytesMax bounds the records and files of a store in memory. The store must hold what the
+// other store's writer has not flushed to tables, and the limit is several times that amount.
 const memoryBytesMax = 128 << 20
 
 // memoryUse counts the bytes of the records that were written to a store in memory.
@@ -73,7 +77,9 @@ func openInMemory(dir string, memTable int64, warn func(string)) (_ *Store, err 
 	return s, nil
 }
 
-// admit returns an error if the store has no space for some records now.
+// admit is called before records are written, and returns an error if the store has no space for
+// them. On a disk it also waits until badger could open a file. In memory it adds the records to
+// the count of used bytes.
 func (s *Store) admit(records []Record) error {
 	if s.memory == nil {
 		if err := s.checkFreeSpace(); err != nil {
@@ -85,6 +91,7 @@ func (s *Store) admit(records []Record) error {
 		s.memory.bytes.Add(int64(len(records[i].Key) + len(records[i].Value)))
 	}
 	used := s.memory.bytes.Load()
+	// Count the store's own files too, but not the loan's, which are on the disk.
 	files := s.fsys
 	if p, ok := files.(*pinned.FS); ok {
 		files = p.FS

@@ -17,15 +17,15 @@ const (
 	timeBlocksKept = 4096
 )
 
-// Times has the commit time of each entry. The log has it too, but only in the entry itself, and a
-// list of accounts needs two times for each row.
+// Times has the commit time of each entry. The log has it too, but only in the entry itself. A list
+// of accounts shows two times in each row, and reading the log for each would be slow.
 //
 // A block is the time of its first entry (uvarint) and, for each further one, the milliseconds
 // since the one before (uvarint). Entries before the base of the ledger have time 0.
 type Times struct {
 	store *Store
-	// committed is set only in the result of With. It then has the times up to the entry head, and
-	// all later entries are uncommitted and have the time pending.
+	// These three fields are set only in the result of With. committed has the times up to the
+	// entry head. All later entries are uncommitted, and have the time pending.
 	committed *Times
 	head      juno.Index
 	pending   juno.Millis
@@ -75,7 +75,8 @@ func (t *Times) Add(first juno.Index, all []juno.Millis) []Record {
 	return full
 }
 
-// keep caches a decoded block. If the cache is full, it drops an arbitrary other block.
+// keep caches a decoded block. If the cache is full, it drops an arbitrary other block. The caller
+// must hold t.mu.
 func (t *Times) keep(number uint64, block []juno.Millis) {
 	if len(t.kept) >= timeBlocksKept {
 		for other := range t.kept {
@@ -104,8 +105,8 @@ func (t *Times) At(index juno.Index) (juno.Millis, error) {
 	return 0, t.store.Damaged(fmt.Errorf("no time of entry %d", index))
 }
 
-// block returns the times of a block, of which the newest may be incomplete. The result must not be
-// modified.
+// block returns the times of a block, of which the newest may be incomplete. It returns nil if the
+// block is not stored. The result must not be modified.
 func (t *Times) block(number uint64) ([]juno.Millis, error) {
 	t.mu.RLock()
 	block, ok := t.kept[number]

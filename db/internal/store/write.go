@@ -11,12 +11,13 @@ import (
 )
 
 const (
-	// writesPending is the number of badger's own write batches that may be in progress at once. If
-	// the first one found no memtable, a second one would end the process (see
-	// Store.memTableError).
+	// writesPending is the number of badger's own write batches that may be in progress at once. It
+	// is 1 because a batch can fail to create the next memtable, after which a further batch would
+	// end the process (see Store.memTableError).
 	writesPending = 1
-	// loaderWrites is the number of records at which a KVLoader becomes cheaper than a WriteBatch.
-	// A KVLoader allocates the memory for a full batch at once.
+	// loaderWrites is the number of records from which badger's KVLoader, its interface for bulk
+	// loads, is cheaper than its WriteBatch. A KVLoader allocates the memory for a full batch at
+	// once.
 	loaderWrites = 512
 )
 
@@ -38,10 +39,14 @@ func (s *Store) Write(records []Record) error {
 	if len(records) == 0 {
 		return nil
 	}
+	// mark is the byte that marks a record whose value is cut into chunks, and says under which
+	// keys the chunks are (chunk.go).
 	mark, err := s.chunkMark(records)
 	if err != nil {
 		return err
 	}
+	// The write may fill a memtable. If badger's files have changed, their fingerprints are
+	// updated.
 	defer s.noticeFiles()
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -63,8 +68,8 @@ func (s *Store) Write(records []Record) error {
 }
 
 // send passes records to badger. Within one of its transactions badger chooses the order, so a
-// caller that depends on the order must call Write twice. marks, if not nil, has badger's user meta
-// byte for each record.
+// caller that depends on the order must call Write twice. marks, if not nil, has for each record
+// the byte that badger stores beside the value (UserMeta).
 func (s *Store) send(records []Record, marks []byte) error {
 	if len(records) < loaderWrites {
 		batch := s.badger.NewManagedWriteBatch()

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// nodesMax bounds the operations of a fragment, since each worker compiles them.
+// nodesMax bounds the number of operators and calls in a fragment, since each worker compiles them.
 const nodesMax = 512
 
 // tables lists, for each SQL table, the columns that blocks have, by their SQL names.
@@ -31,6 +31,7 @@ type table struct {
 	byName map[string]columns.Column
 }
 
+// named returns the block columns for a list of SQL names, which are separated by white space.
 func named(list string) map[string]columns.Column {
 	all := map[string]columns.Column{
 		"log_index": columns.LogIndex, "op": columns.Op, "entry": columns.Entry,
@@ -63,7 +64,8 @@ const (
 		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
 		1<<columns.ErrorCode
 	// counted is the set of integer columns that are ordered like their values. Unlike
-	// columns.Links, they are never NULL.
+	// columns.Links, they are never NULL. The set also has the text columns ID and Mark, but no SQL
+	// name in tables leads to those.
 	counted = columns.All &^ (coded | textual)
 )
 
@@ -79,15 +81,16 @@ func words(list string) map[string]bool {
 }
 
 var (
-	// pureNatives are functions of the executor that depend on the values of their arguments alone,
-	// within one statement.
+	// pureNatives lists the natives that a worker may call, because within one statement their
+	// results depend on their arguments alone.
 	pureNatives = words("substr substring instr || concat concat_ws printf format unicode glob " +
 		"regexp like like_case is_like is_not_like is_ilike is_not_ilike date time datetime " +
 		"strftime julianday unixepoch account_kind account_tags")
-	// momentNatives read the ledger, so they are called only once, with fixed arguments.
+	// momentNatives read the ledger. A worker may call them only with fixed arguments, and so not
+	// for each row.
 	momentNatives = words("index_at last_index")
-	// totalFunctions lists the functions whose failure does not depend on the value of the column
-	// that they get.
+	// totalFunctions lists functions that are total in the mathematical sense: given their other
+	// arguments, they fail for all values of a column or for none. isTotalCall has the exceptions.
 	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
 		"extract to_char text timestamp abs round substr substring account_kind account_tags " +
 		"tag_value")
@@ -99,7 +102,8 @@ var (
 	}
 )
 
-// columnOf returns the column if an expression is a bare column.
+// columnOf returns the column if an expression is a bare column. It looks through the casts that
+// change neither the representation nor the category of a type, such as from text to varchar.
 func columnOf(e *tree.Expr) (columns.Column, bool) {
 	for e.Op == tree.OpRelabel && e.Type.Category() == e.Args[0].Type.Category() {
 		e = e.Args[0]
@@ -110,6 +114,7 @@ func columnOf(e *tree.Expr) (columns.Column, bool) {
 	return ColumnOf(e.Source.Table.Name, e.Source.Columns[e.Index].Name)
 }
 
+// is reports whether an expression is the bare column want.
 func is(e *tree.Expr, want columns.Column) bool {
 	c, ok := columnOf(e)
 	return ok && c == want
@@ -131,8 +136,9 @@ func uses(list ...*tree.Expr) (set columns.Set) {
 	return set
 }
 
-// isOrdered reports whether Env.Compare orders a type as the executor does, and equal values look
-// the same but for the trailing zeros of a numeric and the sign of a zero.
+// isOrdered reports whether values of a type can serve as keys. That needs two things. Env.Compare
+// must order the type as the executor does. And equal values must look the same, except for the
+// trailing zeros of a numeric and the sign of a zero, which the workers check themselves.
 func isOrdered(t types.Type) bool {
 	switch t {
 	case types.Text, types.Varchar, types.Name, types.Date, types.Timestamp, types.Timestamptz,
@@ -142,12 +148,15 @@ func isOrdered(t types.Type) bool {
 	return isExact(t)
 }
 
+// isExact reports whether a type is a boolean, an integer or a numeric, which have no rounding
+// errors. It is unrelated to the exact amounts of a block.
 func isExact(t types.Type) bool {
 	return t == types.Bool || t == types.Int2 || t == types.Int4 || t == types.Int8 ||
 		t == types.Numeric
 }
 
-// supports reports whether a worker can compute expressions.
+// supports reports whether a worker can compute expressions, of which any may be nil. It adds their
+// subqueries to f.Subqueries, and their operations to f.nodes.
 func (f *Fragment) supports(list ...*tree.Expr) bool {
 	return all(list, func(e *tree.Expr) bool { return e == nil || f.supportsOne(e) })
 }
@@ -157,6 +166,8 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 	case tree.OpConst, tree.OpParam:
 		return true
 	case tree.OpSubquery:
+		// Only a subquery with one value for the whole statement is supported. Fragments are
+		// copied, so Clip keeps them from sharing the new element.
 		f.Subqueries = append(slices.Clip(f.Subqueries), e.Query)
 		return e.Query.Constant
 	case tree.OpColumn:
@@ -177,6 +188,7 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 			s.Flags&(types.Volatile|types.ReadsCatalog) != 0 {
 			return false
 		}
+		// A function must either be written in Go and not read the ledger, or be a listed native.
 		return s.Scalar != nil && s.Flags&types.ReadsLedger == 0 || pureNatives[s.Native] ||
 			momentNatives[s.Native] && uses(e) == 0
 	}
@@ -201,6 +213,8 @@ func (f *Fragment) supportsAggregate(e *tree.Expr) bool {
 	case direction(e) != 0:
 		return isOrdered(e.Args[0].Type) && a.Currency == nil
 	}
+	// What remains are sums and averages of exact types, for which the order of the terms does not
+	// matter.
 	name := e.Func.Name
 	return (name == "sum" || name == "avg" || name == "total") && !a.Distinct &&
 		isExact(e.Args[0].Type) && isExact(e.Type)
@@ -221,14 +235,17 @@ func direction(e *tree.Expr) int {
 // none. Rows can then be skipped without hiding an error.
 func cannotFail(e *tree.Expr) bool {
 	switch {
+	// Nothing is known about subqueries, aggregates and window functions.
 	case e.Query != nil, e.Aggregate != nil, e.Window != nil:
 		return false
 	case e.Op == tree.OpCall && readsRow(e):
+		// Concatenation and the negation of a numeric do not fail for any value.
 		operator := e.Func.Native == "||" || e.Func.Name == "||" ||
 			e.Func.Name == "-" && len(e.Args) == 1 && e.Type == types.Numeric
 		if !operator && !isTotalCall(e) && !isFixedMatch(e) {
 			return false
 		}
+	// This function returns a set of rows.
 	case e.Op == tree.OpCall && e.Func.Rows != nil:
 		return false
 	}
@@ -236,8 +253,8 @@ func cannotFail(e *tree.Expr) bool {
 }
 
 // isFixedMatch reports whether a call matches a text against a pattern that is the same for all
-// rows. It excludes a pattern that may end in a backslash, which fails only for the texts that
-// match up to there.
+// rows. Unless the function is a native, the pattern must also be a constant that does not end in a
+// backslash. Such a pattern would fail only for the texts that match up to the backslash.
 func isFixedMatch(e *tree.Expr) bool {
 	at, ok := matchers[cmp.Or(e.Func.Native, e.Func.Name)]
 	if !ok || len(e.Args) != 2 {
@@ -248,7 +265,8 @@ func isFixedMatch(e *tree.Expr) bool {
 		pattern.Op == tree.OpConst && !strings.HasSuffix(pattern.Value.Text, `\`))
 }
 
-// isTotalCall reports whether a call is one of totalFunctions on a value that it need not parse.
+// isTotalCall reports whether a call is one of totalFunctions, and only one argument depends on the
+// row. That argument must be a date or a time, or else be the first one and need no parsing.
 func isTotalCall(e *tree.Expr) bool {
 	at := slices.IndexFunc(e.Args, readsRow)
 	if !totalFunctions[e.Func.Name] || slices.ContainsFunc(e.Args[at+1:], readsRow) {
@@ -266,6 +284,7 @@ func isTotalCall(e *tree.Expr) bool {
 	}
 }
 
+// readsRow reports whether an expression has a column, or a reference to a column of the result.
 func readsRow(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn || e.Op == tree.OpOutput || slices.ContainsFunc(e.Args, readsRow)
 }

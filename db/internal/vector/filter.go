@@ -24,7 +24,7 @@ const (
 	everyRow
 )
 
-// condition is an operand of the AND in WHERE.
+// condition is a compiled operand of the AND in WHERE.
 type condition struct {
 	keep         filter
 	checkSummary func(*columns.Summary) verdict // evaluates it on the summary of a block
@@ -50,8 +50,12 @@ func (w *worker) compileConditions() []condition {
 
 // filter compiles a condition.
 func (w *worker) filter(e *tree.Expr) filter {
-	// A comparison of a column with a fixed value has a loop of its own. A condition with few
-	// distinct values is cached as a whole below, even if it is an AND or an OR.
+	// Two comparisons with a fixed value have loops of their own: any comparison of a counted
+	// column, and an equality of a coded one. The empty text is excluded, because its code stands
+	// for NULL.
+	//
+	// The empty case takes a condition with few distinct values. It is cached as a whole below,
+	// even if it is an AND or an OR.
 	switch b := w.boundOf(e); {
 	case b != nil && counted.Has(b.column):
 		return b.byRange()
@@ -63,6 +67,7 @@ func (w *worker) filter(e *tree.Expr) filter {
 	case e.Op == tree.OpOr:
 		return w.disjunction(e.Args)
 	}
+	// truth writes 1 for each row that meets the condition, and 0 for the others.
 	value := w.forMemo(e)
 	truth := w.memoized(e, func(r row) uint32 { return uint32(oneIf(isTrue(value(r)))) })
 	holds, out, candidates := w.newIDs(), w.newRows(), w.likeCandidates(e)
@@ -106,6 +111,8 @@ func (w *worker) conjunction(list []*tree.Expr) filter {
 	}
 }
 
+// disjunction compiles OR. Every operand gets all rows, and rest has the rows that no operand has
+// kept so far.
 func (w *worker) disjunction(list []*tree.Expr) filter {
 	filters, failed, out := w.filters(list), w.newRows(), w.newRows()
 	return func(rows []row) []row {
@@ -131,7 +138,7 @@ func without(out, rows, others []row) []row {
 	return out[:n]
 }
 
-// bound is a comparison of a column with a fixed value that is not NULL.
+// bound is a comparison of a column with a fixed value that is not NULL, such as amount > 5.
 type bound struct {
 	w      *worker
 	column columns.Column
@@ -152,6 +159,7 @@ func (w *worker) boundOf(e *tree.Expr) *bound {
 			continue
 		}
 		b := &bound{w, c, a.Type, w.fixed(e.Args[1-i]), outcomes(e.Name)}
+		// The column is on the right: 5 < amount is amount > 5.
 		if i == 1 {
 			slices.Reverse(b.holds[:])
 		}
@@ -162,7 +170,8 @@ func (w *worker) boundOf(e *tree.Expr) *bound {
 	return nil
 }
 
-// side returns the position in holds for a value of the column.
+// side returns the position in holds for a value of the column: 0 if it is less than b.value, 1 if
+// it is equal, and 2 if it is greater.
 func (b *bound) side(v types.Value) int { return 1 + sign(b.w.compare(b.t, v, b.value)) }
 
 // span returns the least and the greatest integer of a counted column.
@@ -176,9 +185,12 @@ func span(c columns.Column) (first, last int64) {
 	return math.MinInt64, math.MaxInt64
 }
 
+// checkSummary decides the comparison for a whole block, if the block's least and greatest value
+// allow that.
 func (b *bound) checkSummary(s *columns.Summary) verdict {
 	k := ranking{column: b.column}
 	low, high := limits(b.column, s)
+	// possible has the results for all sides on which a value of the block can lie.
 	possible := b.holds[b.side(k.valueOf(&low)) : b.side(k.valueOf(&high))+1]
 	switch {
 	case !slices.Contains(possible, true):
@@ -193,8 +205,9 @@ func (b *bound) checkSummary(s *columns.Summary) verdict {
 // interval is the integers from first to last; it is empty if first is greater.
 type interval struct{ first, last int64 }
 
-// from returns the integers of the column whose side is at least the given one. The binary search
-// uses the comparison of the type, so nothing here needs to know how the value is written.
+// from returns the integers of the column whose side is at least the given one: with 1 those at or
+// above b.value, and with 2 those above it. The binary search uses the comparison of the type, so
+// nothing here needs to know how the value is written.
 func (b *bound) from(side, scale int) interval {
 	low, last := span(b.column)
 	reaches := func(n int64) bool { return b.side(valueOf(b.column, n, scale)) >= side }
@@ -211,8 +224,9 @@ func (b *bound) from(side, scale int) interval {
 	return interval{low, last}
 }
 
-// accepted returns the integers for which the comparison holds, or, if inverted is set, for which
-// it does not hold.
+// accepted returns the integers for which the comparison holds, at a scale. If inverted is set, it
+// holds for the integers outside the interval instead. For example, amount < 5 at scale 2 gives the
+// integers from 500 on, inverted.
 func (b *bound) accepted(scale int) (_ interval, inverted bool) {
 	// The first case is > and its negation <=, and the second is >= and <. What remains is = and
 	// <>.
@@ -223,6 +237,7 @@ func (b *bound) accepted(scale int) (_ interval, inverted bool) {
 		return b.from(1, scale), b.holds[0]
 	}
 	in := b.from(1, scale)
+	// No integer equals the value, as for amount = 0.001 at scale 2.
 	if in.first > in.last || b.side(valueOf(b.column, in.first, scale)) != 1 {
 		return interval{1, 0}, b.holds[0]
 	}
@@ -254,6 +269,7 @@ func (b *bound) byRange() filter {
 			}
 			return out[:n]
 		}
+		// One unsigned comparison tests both ends of the interval.
 		width, flip := uint64(in.last-in.first), oneIf(inverted)
 		for _, r := range rows {
 			out[n] = r
@@ -283,8 +299,11 @@ func (b *bound) byCode() filter {
 	}
 }
 
-// likeCandidates returns a filter that drops rows that cannot match a LIKE or ILIKE, because they
-// lack the longest literal of its pattern in either case. It returns nil for other conditions.
+// likeCandidates returns a filter that cheaply drops rows that cannot match a LIKE or ILIKE on a
+// textual column. For example, with '%rent%may' it searches for "rent" in upper or lower case,
+// which is the longest ASCII part of the pattern without a wildcard. It returns nil for other
+// conditions, and for a pattern that is very long, has no such part, or has a backslash, which may
+// escape a wildcard.
 func (w *worker) likeCandidates(e *tree.Expr) filter {
 	if e.Op != tree.OpCall || e.Func.Name != "~~" && e.Func.Name != "~~*" || len(e.Args) != 2 {
 		return nil
@@ -305,6 +324,7 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 		return nil
 	}
 	contains, out := MayContain, w.newRows()
+	// A literal without letters has only one case, and allows the faster search.
 	if strings.ToLower(literal) == strings.ToUpper(literal) {
 		contains = strings.Contains
 	}
@@ -321,6 +341,8 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 // MayContain reports whether a text may contain an ASCII literal, ignoring case. The literal must
 // not be empty. The result is false only if the text is ASCII and lacks the literal.
 func MayContain(text, literal string) bool {
+	// Setting this bit makes an ASCII letter lower case. It also makes some other characters equal,
+	// which only lets more texts pass.
 	const lower = 'a' - 'A'
 	first := literal[0] | lower
 	for i := range len(text) {

@@ -19,6 +19,7 @@ const (
 )
 
 var (
+	// dayUnits lists the units of date_trunc and extract that give one result all day long.
 	dayUnits = words("day week month quarter year dow doy isodow isoyear decade")
 	// dayFormat and dayTemplate match the formats with which strftime and to_char print the same
 	// text all day long.
@@ -28,7 +29,8 @@ var (
 )
 
 // grain returns a length in milliseconds such that an expression of committed_at has one value in
-// each period that periodOf returns.
+// each period that periodOf returns for it. For example, it returns a day for date(committed_at),
+// an hour for date_trunc('hour', committed_at), and 1 for committed_at itself.
 func (w *worker) grain(e *tree.Expr) int64 {
 	if isCommitTime(e) {
 		return 1
@@ -38,6 +40,8 @@ func (w *worker) grain(e *tree.Expr) int64 {
 			return g
 		}
 	}
+	// Any other expression changes no more often than its arguments. A constant has the longest
+	// grain.
 	g := int64(dayMillis)
 	for _, a := range e.Args {
 		g = min(g, w.grain(a))
@@ -53,6 +57,8 @@ func isCommitTime(e *tree.Expr) bool {
 	return is(e, columns.CommittedAt)
 }
 
+// grainOfCall returns the grain of a call that looks only at the day or the hour of the commit
+// time, and 1 for any other call.
 func (w *worker) grainOfCall(e *tree.Expr) int64 {
 	// takes reports whether the call has n arguments, with the commit time at position at and fixed
 	// values elsewhere.
@@ -73,6 +79,8 @@ func (w *worker) grainOfCall(e *tree.Expr) int64 {
 		daily = dayFormat.MatchString(w.fixed(e.Args[0]).Text)
 	case name == "to_char" && takes(2, 0):
 		daily = dayTemplate.MatchString(w.fixed(e.Args[1]).Text)
+	// A substring is the same all day if it lies within the date, with which the text of a time
+	// begins.
 	case (e.Func.Native == "substr" || e.Func.Native == "substring") && takes(3, 0):
 		from, n := w.fixed(e.Args[1]), w.fixed(e.Args[2])
 		within := func(v types.Value, limit int64) bool {

@@ -9,7 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// sorted is a group, with the part of a key by which it is being sorted in high and low.
+// sorted is a group that is being sorted. high and low together hold a part: twelve bytes that
+// stand for a value of one key, or for a piece of a long text. Parts are ordered like their values.
 type sorted struct {
 	high       uint64
 	low, group uint32
@@ -22,8 +23,10 @@ func (s sorted) compare(other sorted) int {
 	return cmp.Compare(s.low, other.low)
 }
 
-// A part holds up to partBytes bytes of a text. Its last byte is 0 for NULL, continues if the text
-// has more bytes, and otherwise the number of bytes plus one.
+// The part of a text holds up to partBytes of its bytes, padded with zeros, and then a last byte.
+// That byte is the number of bytes plus one, or the constant continues if the text goes on after
+// the part. So "ab" ends in 3, and sorts before "ab\x00", which ends in 4. The last byte is 0 for
+// NULL, and 1 for a number.
 const partBytes, continues = 11, partBytes + 2
 
 // setPart sets the part of a value that begins at a byte offset. All values of a key have one
@@ -53,7 +56,8 @@ type groupSorter struct {
 	spare []sorted
 }
 
-// order returns the groups in the order of the result.
+// order returns the groups in the order of the result: by their first rows for Distinct, and
+// otherwise by their keys.
 func (g *groups) order() []sorted {
 	all, s := grown[sorted](g.w, nil, g.count), groupSorter{groups: g}
 	for i := range all {
@@ -81,6 +85,7 @@ func (s *groupSorter) byKeys(list []sorted, key, offset int) {
 		list[i].setPart(s.keys[key].value(list[i].group), offset)
 	}
 	s.byParts(list)
+	// Sort each run of equal parts further: by the rest of the text, or else by the next key.
 	for len(list) > 0 {
 		n := 1
 		for n < len(list) && list[n].compare(list[0]) == 0 {
@@ -95,6 +100,8 @@ func (s *groupSorter) byKeys(list []sorted, key, offset int) {
 	}
 }
 
+// byParts sorts groups by their current parts. It uses a radix sort unless the list is short, or so
+// long that a second copy would take too much memory.
 func (s *groupSorter) byParts(list []sorted) {
 	check(s.w.Work(len(list)))
 	if len(list) < chunkRows || len(list) > presortMax {
@@ -110,6 +117,8 @@ const presortMax = 1 << 18
 
 // presorted is a radix sort by high and low. It returns one of its two slices.
 func presorted(list, spare []sorted) []sorted {
+	// differing has the bits in which any two parts differ. A byte without such a bit needs no
+	// pass.
 	var differing sorted
 	for _, s := range list {
 		differing.high |= s.high ^ list[0].high

@@ -6,27 +6,30 @@ import (
 )
 
 // Limits holds the thresholds at which a statement takes a fast path instead of plainly reading
-// rows. They change no result.
+// rows. They change no result. The executor and package db/sql use them too.
 type Limits struct {
 	// EntriesMin is the shortest range of the log for which fragments are computed.
 	EntriesMin juno.Index
-	// Lookups may read RowsMin rows, or one row for every EntriesPerRow entries if that is more.
-	// That takes about as long as a scan of columns.
+	// A lookup reads one entry of the log by its index. A statement may look up RowsMin rows, or
+	// one row for every EntriesPerRow entries of the log if that is more. That takes about as long
+	// as a scan of columns.
 	RowsMin, EntriesPerRow int
 	// EntriesPerLookup is how many entries a scan of rows reads in the time of one lookup.
 	EntriesPerLookup int
-	// HashCostMin scales how much the lookups in a table must cost before the table is hashed
-	// instead. With 0, no table is hashed.
+	// A join looks its rows up in a table until that has cost a multiple of HashCostMin, and then
+	// builds a hash table instead. With 0, no table is hashed.
 	HashCostMin int
-	// ListMin is how many references or accounts a prefix may always be expanded to. With 0, no
-	// prefix is expanded.
+	// A range of references or of account names, as from LIKE 'a%', can be replaced by the list of
+	// its members if that is short. ListMin is the base of the limit on its length, which grows
+	// with the number of entries to scan. With 0, no list is made.
 	ListMin int
-	// BytesMax, unless it is 0, replaces the statement's memory limit when the shares of those
-	// paths are computed.
+	// A fast path may use a share of the statement's memory limit. BytesMax, unless it is 0, takes
+	// the place of that limit.
 	BytesMax int64
 }
 
-// Eager takes every fast path at the first chance.
+// Eager has limits that take every fast path at the first chance, so that tests reach them with
+// small ledgers.
 var Eager = Limits{
 	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, ListMin: 16,
 }

@@ -13,10 +13,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// numbering writes a number to out for each of the given rows.
+// numbering writes a number to out for each of the given rows: out[r] for the row r. The number
+// stands for the value of an expression, or is 1 or 0 for a condition.
 type numbering func(rows []row, out *ids)
 
-// memoEntriesMax bounds how many integers of a column an operation remembers.
+// memoEntriesMax is the number of cached integers beyond which byInteger empties its cache.
 const memoEntriesMax = 1 << 17
 
 // onlyColumn returns the column of an expression that reads exactly one.
@@ -26,13 +27,15 @@ func onlyColumn(e *tree.Expr) (columns.Column, bool) {
 }
 
 // hasFewValues reports whether an expression has so few distinct values that all are worth caching.
+// It must read a single column: a name, the date, or only the day or hour of the commit time.
 func (w *worker) hasFewValues(e *tree.Expr) bool {
 	c, ok := onlyColumn(e)
 	return ok && (coded.Has(c) || c == columns.Date ||
 		c == columns.CommittedAt && w.grain(e) > 1)
 }
 
-// repeats reports whether memoized saves computations of an expression.
+// repeats reports whether an expression reads a single column of codes or integers, by which
+// memoized can cache its results.
 func repeats(e *tree.Expr) bool {
 	c, ok := onlyColumn(e)
 	return ok && !textual.Has(c)
@@ -63,8 +66,9 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 	}
 }
 
+// byCode caches the results by the code of a coded column.
 func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
-	// the results by code, plus one; 0 if not computed yet
+	// known has the result for each code plus one, or 0 if it is not computed yet.
 	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len())
 	return func(rows []row, out *ids) {
 		codes := w.codes[c]
@@ -79,7 +83,7 @@ func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
 	}
 }
 
-// recentTexts is how many texts of a column an operation remembers, of up to recentTextBytes.
+// byText remembers recentTexts texts, each of at most recentTextBytes bytes.
 const recentTexts, recentTextBytes = 64, 23
 
 // byText caches the results for recent texts, because the postings of an entry share their texts,
@@ -98,6 +102,7 @@ func (w *worker) byText(c columns.Column, compute func(row) uint32) numbering {
 				out[r] = compute(r)
 				continue
 			} else if text != "" {
+				// This is a cheap hash. A collision only causes another call of compute.
 				slot = len(text) + int(text[len(text)-1]) + 5*int(text[len(text)/2])
 			}
 			known := &recent[slot%recentTexts]
@@ -109,8 +114,8 @@ func (w *worker) byText(c columns.Column, compute func(row) uint32) numbering {
 	}
 }
 
-// byPeriod caches only the result for the last period, which suffices for a column that never
-// decreases.
+// byPeriod caches only the result for the last period of grain milliseconds (see periodOf), which
+// suffices for a column that never decreases. With a grain of 1, a period is a single integer.
 func (w *worker) byPeriod(c columns.Column, grain int64, compute func(row) uint32) numbering {
 	var from, to int64
 	var number uint32
@@ -126,8 +131,10 @@ func (w *worker) byPeriod(c columns.Column, grain int64, compute func(row) uint3
 	}
 }
 
-// periodOf returns the range of milliseconds around t that lie in the same multiple of grain both
-// in UTC and in a zone, and have the same zone offset.
+// periodOf returns the range of milliseconds [from, to) around t in which neither the time in UTC
+// nor the local time in a zone crosses a multiple of grain, and the zone's offset stays the same.
+// With a grain of one day and a zone two hours ahead of UTC, a day in UTC has two such periods:
+// before 22:00, and from then on.
 func periodOf(t, grain int64, zone *time.Location) (from, to int64) {
 	if grain == 1 {
 		return t, t + 1
@@ -155,6 +162,8 @@ func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering
 			clear(known)
 			scale = w.scale
 		}
+		// last is the integer of the previous row, whose result is reused without a look at the
+		// map.
 		ints, hasLast, last, number := w.ints[c], false, int64(0), uint32(0)
 		for _, r := range rows {
 			if c == columns.Amount && w.isExact(r) {
@@ -179,14 +188,19 @@ func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering
 
 // domain numbers the distinct values of an expression, in the same way for all workers.
 type domain struct {
-	// set if the expression is a coded column, whose codes serve as numbers
+	// dictionary is set if the expression is a coded column. Its codes serve as the numbers, and
+	// the other fields are unused.
 	dictionary columns.Dictionary
 
-	mu       sync.Mutex    // guards what follows while the workers run
-	values   columns.Names // as appendValue writes them
-	numerics columns.Names // the same without trailing zeros, if the type is numeric
+	mu sync.Mutex // guards what follows while the workers run
+	// values numbers the values, as appendValue writes them.
+	values columns.Names
+	// numerics has the same values without trailing zeros, if the type is numeric. It shows when
+	// 1.0 and 1.00 both occur.
+	numerics columns.Names
 	buffer   []byte
-	class    types.Class
+	// class is the class of all values that are not NULL.
+	class types.Class
 }
 
 func (d *domain) value(n uint32) types.Value {
@@ -219,6 +233,7 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	if t == types.Numeric && d.numerics.Add(text) != next {
 		check(errAmbiguous)
 	}
+	// Give up before the texts outgrow the 32-bit offsets of columns.Names.
 	if before > math.MaxInt32 {
 		check(errMemory)
 	}
@@ -226,7 +241,8 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	return next
 }
 
-// numbered compiles an expression to the numbers of its values.
+// numbered compiles an expression to the numbers of its values, and returns the domain that has the
+// value of each number.
 func (w *worker) numbered(e *tree.Expr) (numbering, *domain) {
 	c, bare := columnOf(e)
 	if bare && coded.Has(c) {
@@ -252,7 +268,8 @@ func (w *worker) numbered(e *tree.Expr) (numbering, *domain) {
 	return w.memoized(e, func(r row) uint32 { return d.number(w, e.Type, value(r)) }), d
 }
 
-// forMemo compiles an expression whose results memoized will remember.
+// forMemo compiles an expression whose results memoized will remember. An expression with few
+// values needs no second cache inside it.
 func (w *worker) forMemo(e *tree.Expr) scalar {
 	if w.hasFewValues(e) {
 		return w.plain(e)

@@ -6,23 +6,28 @@ import (
 	"unsafe"
 )
 
-// pairs numbers pairs of numbers from 0, in the order in which it meets them.
+// pairs numbers pairs of numbers from 0, in the order in which it meets them. For example, (7, 2),
+// (3, 2) and (7, 2) get the numbers 0, 1 and 0.
 type pairs struct {
 	// near is indexed by the left number, and holds its first partner, which is often the only one.
 	near []partner
 	// far holds the other pairs, in a hash table with linear probing. A map would take twice the
 	// memory.
-	far             []pair
+	far []pair
+	// count is the number of all pairs, and farCount is the number of those in far.
 	count, farCount uint32
 }
 
-type partner struct{ right, number uint32 } // number is the pair's number plus one
+// partner is the right number of a pair. number is the pair's own number plus one, so that 0 marks
+// an unused slot.
+type partner struct{ right, number uint32 }
 
 type pair struct {
 	left uint32
 	partner
 }
 
+// number returns the number of a pair, and adds the pair if it is new.
 func (p *pairs) number(w *worker, left, right uint32) uint32 {
 	if int(left) < len(p.near) {
 		if near := p.near[left]; near.right == right && near.number != 0 {
@@ -32,12 +37,14 @@ func (p *pairs) number(w *worker, left, right uint32) uint32 {
 	return p.find(w, left, right)
 }
 
+// find is the slow path of number. It must not be called for a pair that is in near.
 func (p *pairs) find(w *worker, left, right uint32) uint32 {
 	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
 		p.count++
 		p.near[left] = partner{right, p.count}
 		return p.count - 1
 	}
+	// Grow far by half once three quarters of it are used.
 	if 4*int(p.farCount) >= 3*len(p.far) {
 		old := p.far
 		size := max(len(old)+len(old)/2, 64)
@@ -63,6 +70,7 @@ const golden = 0x9e3779b97f4a7c15
 // slot returns where a pair is in far, or else where it belongs.
 func (p *pairs) slot(left, right uint32) *pair {
 	hash := (uint64(left)<<32 | uint64(right)) * golden
+	// The high word of the product maps the hash to a slot, without a division.
 	i, _ := bits.Mul64((hash^hash>>32)*golden, uint64(len(p.far)))
 	for {
 		if s := &p.far[i]; s.number == 0 || s.left == left && s.right == right {

@@ -21,14 +21,16 @@ func (f *Fragment) supportsPercentile(e *tree.Expr) bool {
 		f.isFixed(e.Args[0]) && f.supports(e.Args[1], a.Order[0].Expr, a.Filter)
 }
 
-// percentiles is the state of percentile_disc. It keeps an integer for each row.
+// percentiles is the state of percentile_disc. It keeps the stored integer of each row, and sorts
+// them at the end.
 type percentiles struct {
 	w          *worker
 	column     columns.Column
 	fraction   float64
 	descending bool
 	scale      int // the scale of values, if they are amounts
-	values     [][]int64
+	// values has the integers of each group.
+	values [][]int64
 }
 
 func (w *worker) newPercentiles(e *tree.Expr) *percentiles {
@@ -74,6 +76,7 @@ func (p *percentiles) put(group uint32, n int64) {
 	(*values)[len(*values)-1] = n
 }
 
+// add collects the integers of some rows. It gives up on an exact amount, which has no units.
 func (p *percentiles) add(rows []row, groups *ids) {
 	isAmount, factor := p.column == columns.Amount, int64(1)
 	if isAmount {

@@ -8,7 +8,7 @@ import (
 )
 
 // FiltersFaster reports whether the filter of NewRowFilter computes a condition on a table faster
-// than the executor.
+// than the executor. It does unless it would have to call SQLite for each row.
 func FiltersFaster(source *tree.Source, e *tree.Expr) bool {
 	f := Fragment{source: source}
 	return f.supports(e) && !callsSQLite(e)
@@ -19,6 +19,8 @@ var hostNatives = words("is_like is_not_like is_ilike is_not_ilike regexp like l
 
 // callsSQLite reports whether an expression calls SQLite for most rows.
 func callsSQLite(e *tree.Expr) bool {
+	// An expression that is fixed, or reads just one name or the date, is computed only a few
+	// times.
 	if c, ok := onlyColumn(e); ok && (coded.Has(c) || c == columns.Date) || uses(e) == 0 {
 		return false
 	}
@@ -30,11 +32,12 @@ func callsSQLite(e *tree.Expr) bool {
 type rowFilter struct {
 	*worker
 	conditions []condition
-	rows       []uint32
+	// rows has the result for the current block: the numbers of the rows that meet the conditions.
+	rows []uint32
 }
 
-// NewRowFilter returns a columns.RowFilter that applies the conditions of a Filter fragment. After
-// an error it keeps all rows.
+// NewRowFilter returns a columns.RowFilter that applies the conditions of a Filter fragment. Once
+// it has given up, its Rows reports false for every block, and the caller keeps all rows.
 func (f *Fragment) NewRowFilter(h *Host, scan columns.Scan) columns.RowFilter {
 	s := &rowFilter{worker: f.newExecution(h, scan).newWorker()}
 	s.sink = s

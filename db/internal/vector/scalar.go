@@ -12,7 +12,7 @@ import (
 // next block is read.
 type scalar func(r row) types.Value
 
-// fixed computes an expression without columns.
+// fixed computes an expression without columns. The row that it passes is not used.
 func (w *worker) fixed(e *tree.Expr) types.Value { return w.operation(e, w.scalar)(0) }
 
 // scalar compiles an expression. A part of it that reads one column with few values is computed
@@ -40,6 +40,7 @@ func (w *worker) scalar(e *tree.Expr) scalar {
 // plain compiles an expression without any caching.
 func (w *worker) plain(e *tree.Expr) scalar { return w.direct(e, w.plain) }
 
+// direct is like operation, but computes a fixed expression only once, now.
 func (w *worker) direct(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
 	if uses(e) != 0 {
 		return w.operation(e, operand)
@@ -48,6 +49,8 @@ func (w *worker) direct(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
 	return func(row) types.Value { return v }
 }
 
+// operation compiles the outermost operation of an expression. It compiles the operands with
+// operand, which decides whether they are cached.
 func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
 	switch {
 	case e.Op == tree.OpConst:
@@ -92,11 +95,12 @@ func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar
 	return coalesce(args) // also for OpRelabel, which has one argument
 }
 
+// equation returns the expression a = b.
 func equation(a, b *tree.Expr) *tree.Expr {
 	return &tree.Expr{Op: tree.OpCompare, Type: types.Bool, Name: "=", Args: []*tree.Expr{a, b}}
 }
 
-// asCase returns an OpSwitch as an OpCase.
+// asCase rewrites CASE x WHEN a THEN … (OpSwitch) as CASE WHEN x = a THEN … (OpCase).
 func asCase(e *tree.Expr) *tree.Expr {
 	args := slices.Clone(e.Args[1:])
 	for i := 0; i+1 < len(args); i += 2 {
@@ -105,7 +109,7 @@ func asCase(e *tree.Expr) *tree.Expr {
 	return &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: args}
 }
 
-// asOr returns an OpIn as an OpOr.
+// asOr rewrites x IN (a, b) as x = a OR x = b.
 func asOr(e *tree.Expr) *tree.Expr {
 	or := &tree.Expr{Op: tree.OpOr, Type: types.Bool}
 	for _, item := range e.Args[1:] {
@@ -114,11 +118,15 @@ func asOr(e *tree.Expr) *tree.Expr {
 	return or
 }
 
+// call compiles the call of a function. It gives up if the function fails, or returns NaN or a text
+// of more than chargeBytes bytes.
 func (w *worker) call(e *tree.Expr, args []scalar) scalar {
 	c := &types.Call{Env: &w.env, Result: e.Type}
 	for _, a := range e.Args {
 		c.Args = append(c.Args, a.Type)
 	}
+	// A strict function is not called with NULL, and gives NULL instead. A native handles NULL
+	// itself.
 	f, strict := e.Func.Scalar, e.Func.Flags&types.TakesNull == 0
 	if e.Func.Native != "" {
 		f, strict = w.host.Native(e.Func.Native), false
@@ -197,7 +205,8 @@ func (w *worker) inFixedList(e *tree.Expr, operand scalar) scalar {
 	}
 }
 
-// isTrue reports whether a condition holds.
+// isTrue reports whether a condition holds. A boolean is an integer or NULL, and any other class
+// gives up.
 func isTrue(v types.Value) bool {
 	if v.Class > types.Integer {
 		check(errClass)
@@ -232,6 +241,8 @@ func negation(operand scalar) scalar {
 	}
 }
 
+// choice compiles CASE. args has pairs of a condition and a result, and then the ELSE, if there is
+// one.
 func choice(args []scalar) scalar {
 	return func(r row) types.Value {
 		rest := args
@@ -244,6 +255,7 @@ func choice(args []scalar) scalar {
 	}
 }
 
+// coalesce compiles COALESCE, which is NULL without arguments.
 func coalesce(args []scalar) scalar {
 	if len(args) == 1 {
 		return args[0]

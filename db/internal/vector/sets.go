@@ -54,8 +54,10 @@ func (s *groupingSets) result() (all Result) {
 		results = append(results, g.result())
 		all.Rows += g.count
 	}
+	// own takes a row of one set, which has only that set's keys before the aggregates.
 	own := make([]types.Value, len(s.w.keys)+len(s.w.aggregates))
 	all.Read = func(row int, into []types.Value) error {
+		// Find the set n that has the row, and the row's number within it.
 		n := 0
 		for ; row >= results[n].Rows; n++ {
 			row -= results[n].Rows

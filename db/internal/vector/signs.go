@@ -16,11 +16,13 @@ func isCall(e *tree.Expr, name string, args int) bool {
 	return e.Op == tree.OpCall && e.Func.Name == name && len(e.Args) == args
 }
 
-// factorOf returns 1 for an expression that is amount, -1 for its negation, and otherwise 0.
+// factorOf returns 1 for an expression that is amount, -1 for its negation, and otherwise 0. It
+// also recognizes products with a fixed 1 or -1.
 func (w *worker) factorOf(e *tree.Expr) int64 {
 	switch {
 	case is(e, columns.Amount):
 		return 1
+	// An expression of another type, such as a float, is not computed from the units.
 	case e.Type != types.Numeric:
 	case isCall(e, "-", 1):
 		return -w.factorOf(e.Args[0])
@@ -35,11 +37,13 @@ func (w *worker) factorOf(e *tree.Expr) int64 {
 }
 
 // branches rewrites an expression as CASE WHEN condition THEN a ELSE b END, or returns three nils.
-// It moves a cast, a negation, or a product with amount into the branches of a CASE.
+// It moves a cast, a negation, or a product with amount into the branches of a CASE. For example,
+// amount * CASE WHEN c THEN 1 ELSE -1 END gives c, amount * 1 and amount * -1.
 func branches(e *tree.Expr) (condition, a, b *tree.Expr) {
 	at := 0
-	// The last cases select the operand at, in which a CASE may be. It is the first operand, except
-	// in amount * CASE ….
+	// The first three cases are a CASE. The next three are a negation, a product with amount, and a
+	// cast, which is a call with the name of its type. They go on below with the operand at, which
+	// may be a CASE. That is the first operand, except in amount * CASE ….
 	switch {
 	case e.Op == tree.OpSwitch:
 		return branches(asCase(e))
@@ -78,7 +82,8 @@ func (w *worker) nonZero(e *tree.Expr) filter {
 		return func(rows []row) []row {
 			chosen := keep(rows)
 			found := otherwise(without(zeros, rows, chosen))
-			// The result is the rows that pass in either branch, in their original order.
+			// The result is the rows that pass in either branch, in their original order: all rows
+			// except those that are neither in found nor in then(chosen).
 			return without(out, rows, without(zeros, without(zeros, rows, found), then(chosen)))
 		}
 	}

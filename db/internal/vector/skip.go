@@ -50,7 +50,8 @@ type extremeGroups struct {
 }
 
 // skipping returns a sink for the groups that skips blocks, and the order in which it should get
-// them. It returns nil if the fragment does not allow that.
+// them. A max is usually in the last blocks, and a min in the first. It returns nil if the fragment
+// does not allow skipping.
 func (g *groups) skipping() (*extremeGroups, readOrder) {
 	s, mins := &extremeGroups{groups: g, countMax: g.w.groupsMax()}, 0
 	for _, a := range g.aggregates {

@@ -17,22 +17,27 @@ var powersOfTen = [...]int64{
 
 // total is the sum of one group, as far as it fits an int64.
 type total struct {
-	units, count int64  // the sum in minor units, and the number of terms
-	currency     uint32 // the currency of its non-zero terms, plus one; 0: none so far
-	places       uint16 // the most decimal places of a term, which the sum shows
-	scale        uint8  // the decimal places of units
+	// units is the sum at the scale below, and count is the number of its terms.
+	units, count int64
+	// currency is the number of the currency of the terms that are not zero, plus one. It is 0 if
+	// there was no such term yet.
+	currency uint32
+	places   uint16 // the most decimal places of a term, which the sum shows
+	scale    uint8  // the decimal places of units
 }
 
 // sums is the state of sum, avg and total.
 type sums struct {
-	w      *worker
-	call   types.Call
-	f      *types.Signature
+	w    *worker
+	call types.Call
+	f    *types.Signature
+	// terms adds the values of some rows to the totals of their groups.
 	terms  func(rows []row, groups *ids)
 	totals []total
 	rests  map[uint32]numbers.Decimal // by group, the part of the sum that does not fit totals
-	// denominator is a common multiple of the denominators of all terms in rests. While it is
-	// small, no order of the terms makes a partial sum overflow.
+	// In the dialect with exact numbers, a term can be a fraction such as 1/3. denominator is a
+	// common multiple of the denominators of such terms in rests, and of terms with too many digits
+	// for an int64. While it is small, no order of the terms makes a partial sum overflow.
 	denominator *big.Int
 
 	currency   numbering // nil if the terms cannot have two currencies
@@ -90,7 +95,9 @@ func (s *sums) add(rows []row, groups *ids) {
 	s.terms(rows, groups)
 }
 
-// compile returns a function that adds the values of an expression.
+// compile returns a function that adds the values of an expression. For the amount or its negation,
+// it adds the stored units. It splits a CASE into its branches, which may be of that form. Any
+// other value is computed row by row, and converted to a decimal.
 func (s *sums) compile(e *tree.Expr) func([]row, *ids) {
 	if factor := s.w.factorOf(e); factor != 0 {
 		return s.amounts(factor)
@@ -140,9 +147,11 @@ func (s *sums) amounts(factor int64) func([]row, *ids) {
 				t.scale = scale
 			}
 			sum := t.units + u
-			// Take the slow path if the scales differ or the sum overflows. u equals -u for the
-			// least int64, whose negation overflows, and for 0, which may stand for an amount in
-			// w.exact.
+			// Take the slow path in these cases:
+			//   - The scales differ.
+			//   - The sum overflows, so that its sign differs from the signs of both terms.
+			//   - u is the least int64, which equals its own negation because that overflows.
+			//   - u is 0 in a chunk with exact amounts, whose units are 0.
 			if t.scale != scale || (sum^t.units)&(sum^u) < 0 || u == -u && (u != 0 || !plain) {
 				s.addAmount(r, groups[r], factor)
 				continue
@@ -161,7 +170,7 @@ func (s *sums) amounts(factor int64) func([]row, *ids) {
 	}
 }
 
-// addAmount adds an amount that is not known to fit.
+// addAmount is the slow path of amounts, for an amount that may not fit the group's total.
 func (s *sums) addAmount(r row, group uint32, factor int64) {
 	w := s.w
 	term := numbers.NewDecimal(w.ints[columns.Amount][r], w.scale).Trim()
@@ -170,6 +179,7 @@ func (s *sums) addAmount(r row, group uint32, factor int64) {
 	}
 	if factor < 0 {
 		term = term.Neg()
+		// Give up if the negation alone would fail in the executor.
 		_, err := term.Value(&w.env)
 		check(err)
 	}
@@ -179,7 +189,8 @@ func (s *sums) addAmount(r row, group uint32, factor int64) {
 	}
 }
 
-// rescale changes the scale of a total.
+// rescale changes the scale of a total. If the sum so far has no units at that scale, it moves to
+// s.rests.
 func (s *sums) rescale(group uint32, scale int) {
 	t := &s.totals[group]
 	sum := numbers.NewDecimal(t.units, int(t.scale))
@@ -190,6 +201,7 @@ func (s *sums) rescale(group uint32, scale int) {
 	t.units, t.scale = units, uint8(scale)
 }
 
+// addTerm adds the term of row r to a group, and notes its places and its currency.
 func (s *sums) addTerm(r row, group uint32, term numbers.Decimal) {
 	t := &s.totals[group]
 	t.count++
@@ -200,6 +212,7 @@ func (s *sums) addTerm(r row, group uint32, term numbers.Decimal) {
 	s.addNumber(group, term)
 }
 
+// addNumber adds a number to the sum of a group, without counting it as a term.
 func (s *sums) addNumber(group uint32, term numbers.Decimal) {
 	t := &s.totals[group]
 	if scale := term.Scale(); scale > int(t.scale) && scale < len(powersOfTen) {
@@ -246,7 +259,8 @@ func (s *sums) noteDenominator(n *big.Int) {
 	}
 }
 
-// noteCurrency notes the currency of a term that is not zero.
+// noteCurrency notes the currency of a term that is not zero. It gives up if the group has another
+// one, or if the term itself is a sum of several currencies.
 func (s *sums) noteCurrency(t *total, currency uint32) {
 	s.currencies.mu.Lock()
 	name := s.currencies.value(currency).Text
@@ -286,6 +300,7 @@ func (s *sums) finish() {
 
 func (s *sums) result(group uint32) (types.Value, error) {
 	t := &s.totals[group]
+	// A group without terms has the result of the executor's own aggregate for no rows.
 	if t.count == 0 {
 		return s.f.Aggregate().Result(&s.call)
 	}

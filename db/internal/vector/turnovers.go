@@ -7,8 +7,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Turnovers describes the sums of postings that a report needs. The results of its functions are
-// cached by their argument.
+// Turnovers describes the sums of postings that a report needs: the debits and the credits of each
+// account, by currency and period. A posting is one debit or credit of one account. The results of
+// the functions below are cached by their argument.
 type Turnovers struct {
 	// From and To are the first and the last accounting date; either may be empty.
 	From, To string
@@ -16,12 +17,15 @@ type Turnovers struct {
 	Wants func(account string) bool
 	// Together is set if all accounts are summed as one, whose name is NULL.
 	Together bool
-	// Period returns the date under which the postings of a date are summed.
+	// Period returns the date under which the postings of a date are summed, such as the first day
+	// of its month.
 	Period func(date string) string
 }
 
-// Fragment returns the plan of the sums. Its result has the account, the currency, the side, the
-// period, the sum and the number of its postings.
+// Fragment returns the plan of the sums, which corresponds to this query:
+//
+//	SELECT account, currency, side, Period(date), sum(amount), count(*) FROM postings
+//	WHERE date BETWEEN From AND To AND Wants(account) GROUP BY 1, 2, 3, 4
 func (t Turnovers) Fragment() *Fragment {
 	source := &tree.Source{Table: &tree.Table{Name: "postings"}}
 	column := func(name string, of types.Type) *tree.Expr {
@@ -53,7 +57,8 @@ func (t Turnovers) Fragment() *Fragment {
 		}},
 	}
 	if t.Together {
-		// This key is NULL for every row, whatever its argument is.
+		// This key is NULL for every row. Its argument is the currency, so that it is computed only
+		// once for each currency.
 		f.keys[0] = callOf(types.Text, f.keys[1], func(string) types.Value { return types.Value{} })
 	}
 	if t.Wants != nil {

@@ -29,7 +29,7 @@ func valueOf(c columns.Column, n int64, scale int) types.Value {
 	return types.Int(n)
 }
 
-// textOf returns a text as the tables show it.
+// textOf returns a text as the tables show it: the empty text is NULL.
 func textOf(s string) types.Value {
 	if s == "" {
 		return types.Value{}
@@ -52,6 +52,7 @@ func (w *worker) column(c columns.Column) scalar {
 		return func(r row) types.Value { return types.Str(w.text(c, r)) }
 	case textual.Has(c):
 		return func(r row) types.Value { return textOf(w.text(c, r)) }
+	// A link is the log index of another entry, or 0 for NULL.
 	case columns.Links.Has(c):
 		return func(r row) (v types.Value) {
 			if n := w.ints[c][r]; n != 0 {
@@ -60,6 +61,8 @@ func (w *worker) column(c columns.Column) scalar {
 			return v
 		}
 	}
+	// The column is counted. Formatting a value is costly, so the previous one is reused if it
+	// repeats.
 	var last types.Value
 	var lastN int64
 	var lastScale int
@@ -74,7 +77,7 @@ func (w *worker) column(c columns.Column) scalar {
 	}
 }
 
-// compare orders two values that are not NULL.
+// compare orders two values of a type that are not NULL. It gives up if their classes differ.
 func (w *worker) compare(t types.Type, a, b types.Value) int {
 	if a.Class != b.Class {
 		check(errClass)
@@ -126,6 +129,7 @@ func (k *ranking) isCounted() bool {
 	return k.counted && (k.column != columns.Amount || len(k.w.exact) == 0)
 }
 
+// read sets d to the value of a row, as an integer if the row has one.
 func (k *ranking) read(r row, d *datum) {
 	if k.counted && (k.column != columns.Amount || !k.w.isExact(r)) {
 		*d = datum{n: k.w.ints[k.column][r], scale: k.scale(), counted: true}
@@ -188,4 +192,5 @@ func parseValue(s string) types.Value {
 	return types.Int(n)
 }
 
+// stringOf returns a string that shares the memory of b.
 func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }

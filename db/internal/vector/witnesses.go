@@ -6,9 +6,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// witnesses holds up to two rows whose amounts have different currencies. A statement that ranks
-// amounts warns if it meets such rows, so Top returns them too, and LIMIT drops them again.
+// witnesses holds up to two rows whose amounts have different currencies. They are the evidence for
+// a warning: a statement such as ORDER BY amount LIMIT 3 warns if it compares dollars with euros.
+// The executor sees only the rows that a Top returns, which may all be in one currency. So Top
+// returns these two rows too. The executor then warns, and its LIMIT drops them again.
 type witnesses struct {
+	// wanted is false if the statement has no such warning.
 	wanted bool
 	rows   []witness
 }
@@ -18,7 +21,8 @@ type witness struct {
 	currency uint32
 }
 
-// isWatched reports whether a sort key is an amount that is watched for the currency of its row.
+// isWatched reports whether a sort key is the call that gives this warning, for the currency of its
+// row. The first argument of that call is the amount.
 func isWatched(e *tree.Expr) bool {
 	return e.Op == tree.OpCall && e.Func.Name == types.WatchedAmount && len(e.Args) == 3 &&
 		is(e.Args[2], columns.Currency)
@@ -53,6 +57,7 @@ func (w *witnesses) search(amount *ranking, rows []row) {
 	}
 }
 
+// positions returns the two rows, or nil if all amounts had one currency.
 func (w *witnesses) positions() []uint64 {
 	if len(w.rows) < 2 {
 		return nil
