@@ -24,7 +24,9 @@ func (v *View) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error
 	return v.withHeld(rows, &scan), nil
 }
 
-// storedAccounts is Accounts without pending sums.
+// storedAccounts is Accounts without pending sums. It chooses the cheapest of four ways: it reads
+// one balance, the balances of one account, only the balances of a range, or the accounts of a
+// range together with their balances.
 func (v *View) storedAccounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
 	if scan.Name != "" && scan.Currency != "" {
 		rows, err := v.account(&scan)
@@ -33,6 +35,7 @@ func (v *View) storedAccounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow],
 	if scan.Name != "" && scan.NameFrom == "" && scan.NameTo == "" {
 		return v.balancesOf(scan)
 	}
+	// The accounts are needed for their details, and for the rows of the empty ones.
 	if scan.NoDetails && scan.Name == "" && (scan.NoEmpty || scan.Currency != "") {
 		return v.onlyBalances(scan), nil
 	}
@@ -76,13 +79,15 @@ func (v *View) accountFor(scan *sql.AccountScan) (a state.Account, found bool, e
 // balance, and does not look at the next account. With NoDetails, the account itself is read only
 // if it has no balance.
 type accountBalances struct {
-	scan        sql.AccountScan
-	balances    balanceWalk
-	account     state.Account
-	row         sql.AccountRow
+	scan     sql.AccountScan
+	balances balanceWalk
+	account  state.Account
+	row      sql.AccountRow
+	// begun is set once there has been a row, and over once the walk has ended.
 	begun, over bool
 }
 
+// balancesOf returns the rows of the account scan.Name, in all currencies.
 func (v *View) balancesOf(scan sql.AccountScan) (_ sql.Cursor[sql.AccountRow], err error) {
 	c := &accountBalances{scan: scan}
 	if !scan.NoDetails {
@@ -139,8 +144,8 @@ func (v *View) fillFor(
 }
 
 // fill completes the row of an account in one currency, as it was right after the entry at. value
-// is the encoded balance, or nil if the account held nothing yet, and changed is the entry that
-// last changed that balance.
+// is the encoded balance, or nil if the account held nothing yet. changed is the entry that last
+// changed that balance, or 0 if the row need not show it.
 func (v *View) fill(
 	row *sql.AccountRow, a *state.Account, value []byte, changed, at juno.Index,
 ) (err error) {
@@ -199,6 +204,7 @@ func (v *View) onlyBalances(scan sql.AccountScan) sql.Cursor[sql.AccountRow] {
 			return nil, err
 		}
 		name, currency, _ := bytes.Cut(w.rest(), []byte{0})
+		// Keep the previous row's currency if it is the same, which saves an allocation.
 		row = sql.AccountRow{Name: string(name), Currency: row.Currency}
 		if row.Currency != string(currency) {
 			row.Currency = string(currency)
@@ -229,6 +235,7 @@ func (v *View) joinAccounts(scan sql.AccountScan) *accountJoin {
 	if scan.NameTo != "" {
 		j.to = []byte(scan.NameTo)
 	}
+	// A single name narrows the range to that name, which ends before the name and a zero byte.
 	if scan.Name != "" && scan.Name >= scan.NameFrom {
 		j.prefix = []byte(scan.Name)
 		if next := append([]byte(scan.Name), 0); j.to == nil || bytes.Compare(next, j.to) < 0 {

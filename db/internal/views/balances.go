@@ -15,7 +15,8 @@ import (
 
 // Balances returns the balances that are not zero at the end of an accounting date, in byte order
 // of account and currency. They are the stored balances after the last entry committed by that day,
-// corrected by the entries that have another date than their commit day.
+// corrected by the entries that have another date than their commit day. For example, a payment
+// that was committed on 3 February with the date 31 January is added to the balances of 31 January.
 func (v *View) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], error) {
 	if err := v.checkDated(scan.Date); err != nil {
 		return nil, err
@@ -25,6 +26,7 @@ func (v *View) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], erro
 		return nil, err
 	}
 	c := &datedBalances{v: v, held: v.buffer(), used: true}
+	// For a few accounts, their own entries give the corrections faster than the index does.
 	c.shifts, err = v.shiftsByAccount(&scan, cut)
 	if errors.Is(err, errTooMany) {
 		c.shifts, err = v.shifts(&scan, cut, shiftIndexBytesMax, &c.held)
@@ -88,6 +90,7 @@ func (c *datedBalances) Next() (_ *books.Balance, err error) {
 		}
 		c.row = books.Balance{Account: b.account, Currency: b.currency, Stored: b.amount}
 		if c.kinds != nil {
+			// Take the kind from the directory of accounts in memory, or else from the store.
 			var listed bool
 			c.row.Kind, _, listed, err = c.v.ListedAccount(b.account)
 			if !listed && err == nil {
@@ -135,7 +138,7 @@ func (c *datedBalances) Close() {
 	c.held.Release()
 }
 
-// EachKind calls use for every account.
+// EachKind calls use with the name and the kind of every account, in byte order of name.
 func (v *View) EachKind(use func(string, journal.Kind)) error {
 	if listed, err := v.eachListedKind(use); listed || err != nil {
 		return err
@@ -143,6 +146,7 @@ func (v *View) EachKind(use func(string, journal.Kind)) error {
 	return v.eachKind(books.Keys{}, use)
 }
 
+// eachKind is EachKind for a range of names, read from the store.
 func (v *View) eachKind(names books.Keys, use func(string, journal.Kind)) error {
 	r := kindReader{v: v, accounts: v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)}
 	defer r.accounts.Close()
@@ -172,12 +176,14 @@ type kindReader struct {
 	terms    []byte // the encoded terms that kind came from; neighbours mostly have the same
 }
 
+// of returns the kind of an account, or 0 if the account is not stored.
 func (r *kindReader) of(name string) (journal.Kind, error) {
 	if name == r.name {
 		return r.kind, nil
 	}
 	w := r.accounts
 	for steps := 1; !w.over && string(w.rest()) < name; steps++ {
+		// The first name may be anywhere, so it is sought at once.
 		if steps > accountStepsMax || r.name == "" {
 			w.skipTo(name)
 		}

@@ -12,7 +12,8 @@ import (
 // ReadEntries is the size of the first chunk of log entries that is read to build a column block.
 const ReadEntries = chunkEntries / 2
 
-// AddRows adds the log entries before to to a column block, as far as they fit.
+// AddRows adds the rows of log entries to the column block that b is building. It begins with the
+// builder's next entry, and stops before the entry to, or when the block is full.
 func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index) error {
 	if to = min(to, b.Limit()); b.Next() >= to {
 		return nil
@@ -39,13 +40,15 @@ func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index)
 			}
 			b.Advance(e.Index + 1)
 		}
+		// The next load reuses this memory.
 		scan.decoder.spare = all
 	}
 	return nil
 }
 
 // decodeMoves fills in the moves of an entry that was decoded at depthResult. They are valid until
-// the next call. A builder copies what it needs, so all entries can share the memory m.
+// the next call. A builder copies what it needs, so all entries can share m, the memory for the
+// moves of a verb.
 func (d *decoder) decodeMoves(e *decoded, m *memory) (err error) {
 	if e.Type != juno.EntryCommand || !e.applied() {
 		return nil

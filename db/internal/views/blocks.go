@@ -21,15 +21,16 @@ const (
 // blocksOf returns a reader of the plan's rows from column blocks, or nil if the log should be read
 // instead.
 func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
-	// A single entry is read faster from the log. A search for tagged entries uses blocks only if
-	// it wants just the tags.
+	// A single entry is read faster from the log. A search for entries with a tag uses blocks only
+	// if it wants just the tags.
 	if v.l.columns == nil || p.found.count() <= 1 || p.q.Tagged && table != columns.Tags {
 		return nil, nil
 	}
+	// size is the number of log entries in one block, and entries is their number in the range.
 	size, entries := uint64(v.l.blockEntries), uint64(p.r.To-p.r.From)
 	wanted := p.found.count()
-	// The hint does not reduce the cost of a scan by date or by a common tag, which reads the whole
-	// index.
+	// RowsHint is how many rows the caller expects to read. It does not reduce the cost of a scan
+	// by date or by a common tag, which reads the whole index.
 	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
@@ -39,7 +40,8 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		!v.hasMemoryForBlocks() {
 		return nil, nil
 	}
-	// The caller may stop after any row, so it is not worth building many missing blocks first.
+	// The caller may stop after any row, so it is not worth building many missing blocks first. The
+	// last argument allows only the fewest.
 	scan, err := v.columns(p.q.reader, table, p.r.From, p.r.To, 0)
 	if scan == nil {
 		return nil, err
@@ -87,7 +89,7 @@ type blockRows struct {
 	plan      *opPlan
 	from, to  journal.Date      // the plan's dates, both inclusive
 	rowFilter columns.RowFilter // the statement's conditions; may be nil
-	// the reader that the conditions see, which hides columns from a limited reader
+	// filterReader is the reader that rowFilter reads. For a limited reader it hides some columns.
 	filterReader columns.Reader
 	// If accountIn is not empty, a row is wanted only if one of those columns has the code account.
 	accountIn columns.Set
@@ -111,7 +113,8 @@ type blockCursor[Row any] struct {
 	always columns.Set
 }
 
-// Narrow implements columns.Cursor.
+// Narrow implements columns.Cursor. The executor calls it with the columns that it reads, and with
+// a function that compiles its conditions. A scan that carries a running balance ignores both.
 func (c *blockCursor[Row]) Narrow(
 	read columns.Set, newFilter func(columns.Scan) columns.RowFilter,
 ) {
@@ -131,7 +134,8 @@ func (c *blockCursor[Row]) Narrow(
 	b.rowFilter = newFilter(scan)
 }
 
-// only restricts the rows to those that have the account in one of the columns in.
+// only restricts the rows to those that have the account in one of the columns in. It replaces an
+// earlier restriction, and does nothing for an empty account.
 func (b *blockRows) only(account string, in columns.Set) {
 	if account == "" {
 		return
@@ -179,6 +183,8 @@ func (b *blockRows) load() (err error) {
 		deciding |= when(q.hasDates(), columns.Date) | when(len(found) > 1, columns.LogIndex) |
 			when(q.TagKey != "", columns.TagKey) | when(q.TagValue != "", columns.TagValue)
 	}
+	// b.all begins as the rows that meet the statement's conditions. filtered is false if there is
+	// no such filter, or if it has given up, and then b.all gets all rows.
 	filtered := false
 	if b.all = b.all[:0]; b.rowFilter != nil {
 		var rows []uint32
@@ -240,6 +246,7 @@ func (b *blockRows) decide(by columns.Set) {
 			return len(rest) > 0 && rest[0].from <= index
 		})
 	}
+	// TagValue is the column after TagKey.
 	for i, want := range []string{b.plan.q.TagKey, b.plan.q.TagValue} {
 		if c := columns.TagKey + columns.Column(i); by.Has(c) {
 			b.keep(func(row uint32) bool { return string(b.batch.Texts[c].At(int(row))) == want })
@@ -247,6 +254,7 @@ func (b *blockRows) decide(by columns.Set) {
 	}
 }
 
+// keep removes from b.all the rows for which wanted is false.
 func (b *blockRows) keep(wanted func(row uint32) bool) {
 	n := 0
 	for _, row := range b.all {
@@ -265,6 +273,8 @@ func (b *blockRows) close() {
 	b.scan.Close()
 }
 
+// name returns a cell of a column with a dictionary. Like integer, bytes and amount, it returns the
+// zero value for a column that was not read.
 func (b *blockRows) name(c columns.Column, row int) string {
 	if !b.wanted.Has(c) {
 		return ""
@@ -320,6 +330,7 @@ func (b *blockRows) date(row int) string {
 
 // blockTransfers returns the transfers of blocks that a scan asks for.
 func (v *View) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[sql.TransferRow] {
+	// Only the last account that is given restricts the blocks. wantsTransfer checks the others.
 	b.only(scan.Account, 1<<columns.SourceName|1<<columns.TargetName)
 	b.only(scan.Target, 1<<columns.TargetName)
 	b.only(scan.Source, 1<<columns.SourceName)
@@ -352,7 +363,8 @@ func (v *View) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[s
 	return &blockCursor[sql.TransferRow]{rows, b, 1 << columns.LogIndex}
 }
 
-// blockPostings returns the postings of blocks that a scan asks for.
+// blockPostings returns the postings of blocks that a scan asks for. balances carries the running
+// balances, unless the scan has NoBalance.
 func (v *View) blockPostings(
 	b *blockRows, scan *sql.PostingScan, q *lookup, balances *carried,
 ) sql.Cursor[sql.PostingRow] {

@@ -48,8 +48,8 @@ func (s carryingScan) close() {
 	s.carried.held.Release()
 }
 
-// begin must be called before each entry. It counts the memory of the balances, and forgets them as
-// needed.
+// begin must be called before each entry. It counts the memory of the balances. It forgets all of
+// them if the scan is not ordered or they are too many, and some of them if memory is scarce.
 func (c *carried) begin() {
 	const stepBytes = 64 << 10 // so that the budget is seldom asked
 	// If memory is plentiful, count the new balances. Otherwise shrink drops the excess below.
@@ -80,6 +80,7 @@ func (c *carried) shrink() {
 	}
 }
 
+// bytes estimates the memory of a carried balance.
 func (a balanceOf) bytes() int64 {
 	const balanceBytes = 160
 	return int64(balanceBytes + len(a.account))

@@ -11,11 +11,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file finds out who gave an entry the tag closing, and whether that tag counts. It counts
-// only if its author spoke for the entry's accounts (see speakers.go).
+// This file finds out who gave an entry the tag closing, and whether that tag counts. The tag
+// removes the entry from the income statement, and any client can tag its own entry. So it counts
+// only if its author spoke for the entry's accounts, which means that the author could have
+// asserted their balances (see speakers.go).
 
 // mayClose reports whether an author spoke for every account among the given ones whose reports the
-// tag changes: income, expense and conversion accounts.
+// tag changes. Those are the income and expense accounts, and the conversion accounts, which are
+// the equity accounts through which currencies are exchanged.
 func (v *View) mayClose(by author, accounts []string) (bool, error) {
 	for _, name := range accounts {
 		a, _, err := v.storedAccount(name)
@@ -72,6 +75,7 @@ func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, erro
 	if m.Captures == "" || writesClosingTag(e, m.Place) {
 		return v.mayClose(authorOf(e), accounts)
 	}
+	// The pending entry got the tag when it was placed, or from a later Tag statement.
 	pending := e.statements[m.Place].Target.Name(e.actor)
 	by, tagged, err := v.pendingTagger(pending, tagsAt, tagged)
 	if !tagged || err != nil {
@@ -80,7 +84,8 @@ func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, erro
 	return v.mayClose(by, accounts)
 }
 
-// writesClosingTag reports whether the text of a statement has the tag.
+// writesClosingTag reports whether the text of a statement has the tag. It parses the text again,
+// because a decoded capture also has the tags that it has inherited.
 func writesClosingTag(e *decoded, place int) bool {
 	if !e.isCommand {
 		return false

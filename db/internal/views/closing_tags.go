@@ -13,9 +13,11 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The state has the newest value of the tag closing, whoever set it. Reports count a change of that
-// tag only if its author spoke for the accounts, and on a closed day only if an operator made it.
-// So they replay the Tag statements with that key.
+// A Tag statement can set or remove the tag closing of an earlier entry. The state has the newest
+// value of that tag, whoever set it. But reports count a change only if its author spoke for the
+// entry's accounts (speakers.go), and on a closed day only if an operator made it. So they replay
+// the Tag statements with that key. A change that counts on a closed day is a restatement, because
+// it alters the reports of a closed period.
 
 // closingTags is the result of that replay.
 type closingTags struct {
@@ -25,6 +27,7 @@ type closingTags struct {
 	held      budget.Buffer
 }
 
+// tagRestatement is a restatement that a Tag statement has made.
 type tagRestatement struct {
 	books.Restatement
 	accounts []string // the entry's accounts, which decide which limited readers see it
@@ -37,7 +40,8 @@ type closingTag struct {
 	author
 }
 
-// CountedClosing implements books.Source. The caller must not modify the result.
+// CountedClosing implements books.Source. It returns closingTags.counted, which the caller must not
+// modify.
 func (v *View) CountedClosing() (map[books.Position]bool, error) {
 	tags, err := v.closingTags()
 	return tags.counted, err
@@ -114,6 +118,8 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	for _, p := range ref.Postings {
 		r.accounts = append(r.accounts, p.Account)
 	}
+	// closed is true if the entry, or a reversal of it, is dated on a day that was closed before
+	// the Tag. was and is say whether the entry counts as a closing entry before and after the Tag.
 	counts, closed := false, r.Days.Overlaps(books.Period{To: r.Close.Through})
 	if closed {
 		counts, err = v.hasOperator(tag.keys)
@@ -168,6 +174,8 @@ func (v *View) describeTagged(
 	} else if was, err = v.closingAsPosted(r.Tagged, min(index, tag.index)-1); err != nil {
 		return false, err
 	}
+	// The entry was posted after the Tag, so it is a scheduled payment that was still pending then.
+	// The Tag has changed no report, and gets no days.
 	if index > tag.index { // a scheduled payment that was still pending
 		r.Days = books.Period{}
 		return was, nil

@@ -12,9 +12,9 @@ func (v *View) Columns(table columns.Table, from, to juno.Index) (columns.Scan, 
 	return v.wholeColumns(nil, table, from, to)
 }
 
-// wholeColumns is columns for a scan that reads to its end. Building a missing block costs less
-// than reading its rows from the log, so it builds them, unless far more entries lack a block than
-// the scan would read.
+// wholeColumns is View.columns for a scan that reads to its end. Building a missing block costs
+// less than reading its rows from the log. So it builds the missing blocks, unless they have more
+// than about twice as many entries as the scan.
 func (v *View) wholeColumns(
 	reader *limitedView, table columns.Table, from, to juno.Index,
 ) (columns.Scan, error) {
@@ -31,7 +31,8 @@ func (v *View) columns(
 	if v.l.columns == nil || v.fromLog {
 		return nil, nil
 	}
-	// The stored tables are ordered before the derived ones, which all come from Journal.
+	// first is the stored table that is scanned. The constants of the stored tables end with
+	// Journal, and the tables after it are derived from Journal.
 	first := min(table, columns.Journal)
 	// A limited reader's transfers are derived from postings, because a posting can stand for a
 	// transfer (see masker).
@@ -41,8 +42,8 @@ func (v *View) columns(
 	stored, err := v.l.columns.Scan(v.ctx, first, from, to, extra+2*columns.BlockEntriesMax)
 	v.firstEntry(from) // reports to onSkip the entries that the log has dropped meanwhile
 	scan := stored
-	// Transfers and postings are stored as they are read. The rows of commands and of tags are
-	// derived from the stored blocks of the table journal.
+	// Transfers and postings are stored as they are read. The rows of commands are derived from the
+	// stored blocks of the table journal. The rows of journal and of its tags get the later tags.
 	switch {
 	case stored == nil || table < columns.Journal:
 	case table == columns.Commands:
@@ -50,6 +51,7 @@ func (v *View) columns(
 	default:
 		scan, err = v.newTagScan(stored, table, to-min(from, to))
 	}
+	// The journal also gets the columns that link an entry with its reversal.
 	if scan != nil && table == columns.Journal {
 		scan = linkScan{scan, v}
 	}

@@ -31,7 +31,7 @@ type commandBlock struct {
 	journal int
 }
 
-// statuses has the texts of columns.Status.
+// statuses is the dictionary of columns.Status: the code 0 is applied, and 1 is refused.
 var statuses = func() *columns.Names {
 	var n columns.Names
 	n.Add(statusApplied)
@@ -97,13 +97,15 @@ func (s *commandScan) NewReader() columns.Reader {
 // Close implements columns.Scan.
 func (s *commandScan) Close() { s.journal.Close() }
 
+// commandReader reads the blocks of a commandScan.
 type commandReader struct {
 	*commandScan
 	stored columns.Reader
 	log    rangeScan
-	// ahead holds decoded log entries of the current block, which ends at the index end. The
-	// previous gap ended at the index gap.
-	ahead    []decoded
+	// ahead holds log entries of the current block that were decoded in advance.
+	ahead []decoded
+	// gap is the index at which the previous gap ended, and end is the index at which the block
+	// ends.
 	gap, end juno.Index
 	batch    columns.Batch
 	rows     []sql.CommandRow
@@ -131,6 +133,9 @@ func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err er
 		b, err = r.stored.Read(of.journal,
 			1<<columns.LogIndex|1<<columns.CommittedAt|1<<columns.Actor|1<<columns.Captures)
 	}
+	// actor is the previous row's code in the journal's dictionary, at first none. client is the
+	// code of the same name in r.clients. Below, of.from is the first log entry that has no row
+	// yet.
 	actors, actor, client := r.journal.Dictionary(columns.Actor), uint32(math.MaxUint32), uint32(0)
 	for row := 0; err == nil && row < b.Rows; row++ {
 		index := juno.Index(b.Ints[columns.LogIndex][row])
@@ -205,6 +210,7 @@ func (r *commandReader) readLog(from, to juno.Index) error {
 	}
 }
 
+// add appends a row. client is a code of r.clients, and code is the error code of a refusal.
 func (r *commandReader) add(index juno.Index, t int64, client uint32, code string, refused bool) {
 	b, status := &r.batch, uint32(0)
 	if refused {

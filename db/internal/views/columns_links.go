@@ -38,8 +38,9 @@ type linkReader struct {
 	held budget.Buffer
 
 	batch columns.Batch
-	// reverses and reversedBy are for the block with the number linked-1. known says which of the
-	// two have been computed.
+	// reverses and reversedBy are the two link columns of the block that was read last. linked is
+	// the number of that block plus 1, or 0 for none. known says which of the two have been
+	// computed.
 	linked               int
 	known                columns.Set
 	reverses, reversedBy []int64
@@ -57,6 +58,8 @@ func (r *linkReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 	if r.linked != block+1 {
 		r.linked, r.known = block+1, 0
 	}
+	// missing has the link columns that must be computed. stored has the columns to read from the
+	// block, including those from which the links are computed.
 	missing, stored := set&columns.Links&^r.known, set&^columns.Links
 	if missing.Has(columns.ReversesIndex) {
 		stored |= entryKey | 1<<columns.Actor | 1<<columns.Reverses | 1<<columns.Mark
@@ -119,8 +122,8 @@ func (r *linkReader) linkReversed(b *columns.Batch, reversed spans) error {
 		row, _ := slices.BinarySearch(indexes, int64(in.from))
 		for ; row < b.Rows && indexes[row] < int64(in.to); row++ {
 			own, err := r.reference(b, columns.Reference, row)
-			// An entry without a reference has an id, or is reversed with its group; only the log
-			// tells which.
+			// The state has no postings under an empty reference. Such an entry is stored under its
+			// payment id, or is reversed with its group, and only the log tells which.
 			if len(own.Postings) == 0 && err == nil {
 				var entry books.Entry
 				entry, err = r.readLog(b, row)
@@ -176,7 +179,7 @@ func (r *linkReader) Close() {
 }
 
 // reversalTargets holds the log entries that the reversals up to a view name. No other entry is
-// reversed.
+// reversed. A view without the index of reversed entries uses it instead.
 type reversalTargets struct {
 	once  sync.Once
 	found spans

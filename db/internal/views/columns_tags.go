@@ -30,6 +30,8 @@ type tagScan struct {
 func (v *View) newTagScan(
 	stored columns.Scan, table columns.Table, entries juno.Index,
 ) (columns.Scan, error) {
+	// Blocks can be used only with all later tags in memory. Reading those pays off unless there
+	// are far more of them than entries to scan.
 	if ok, err := v.readLaterTags(entries * PointCost); !ok {
 		stored.Close()
 		return nil, err
@@ -60,16 +62,18 @@ func (s *tagScan) NewReader() columns.Reader {
 	return &tagReader{Reader: s.Scan.NewReader(), scan: s, held: budget.Buffer{Account: s.memory}}
 }
 
+// tagReader reads the blocks of a tagScan.
 type tagReader struct {
 	columns.Reader
 	scan *tagScan
 	held budget.Buffer
 
-	batch    columns.Batch
+	batch columns.Batch
+	// retagged is the column TagsJSON with the later tags applied.
 	retagged columns.Texts
 	tags     []journal.Tag
-	// keys and values are the tags of the block with the number cut-1. entries gives the row of
-	// journal that each tag belongs to.
+	// keys and values are the tags of the block that cutTags has split last. cut is the number of
+	// that block plus 1, or 0 for none. entries gives the row of journal that each tag belongs to.
 	cut          int
 	keys, values columns.Texts
 	entries      []uint32
@@ -81,6 +85,7 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 	if r.scan.table == columns.Journal {
 		return r.readJournal(block, set)
 	}
+	// The JSON is read only if the block's tags are not split yet.
 	stored := set &^ (1<<columns.TagsJSON | 1<<columns.Reverses | 1<<columns.Captures |
 		1<<columns.Mark)
 	b, err := r.readJournal(block, stored|when(r.cut != block+1, columns.TagsJSON))
@@ -133,6 +138,8 @@ func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, err
 		return nil, err
 	}
 	b, actors := *stored, r.scan.Dictionary(columns.Actor)
+	// Copy the column. The new JSON of a row is appended to its bytes, and the row is pointed
+	// there.
 	old, all := &stored.Texts[columns.TagsJSON], &r.retagged
 	all.Bytes = append(all.Bytes[:0], old.Bytes...)
 	all.Starts, all.Ends = append(all.Starts[:0], old.Starts...), append(all.Ends[:0], old.Ends...)

@@ -19,8 +19,8 @@ import (
 
 // moduleTables caches the tables of contracts as a statement last saw them.
 type moduleTables struct {
-	// changed is the last entry that changed a module. The projector sets it before that entry
-	// can be read.
+	// changed is the last entry that changed a module. Ledger.NoteProjecting sets it before that
+	// entry can be read.
 	changed atomic.Uint64
 
 	mu       sync.Mutex
@@ -35,8 +35,8 @@ type moduleVersion struct {
 	sql.Contracts
 }
 
-// Contracts implements sql.Source. Modules are read again only after one has changed, and only
-// that one is checked again.
+// Contracts implements sql.Source. It returns the tables that the deployed modules declare. The
+// modules are read again only after one has changed, and only that one is parsed again.
 func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	at := l.Applied()
 	if err := l.options.Await(ctx, at); err != nil {
@@ -109,6 +109,7 @@ func elementRows[Row any](
 			if err != nil || !ok {
 				return nil, err
 			}
+			// The rows of an element are estimated at four times its size.
 			if err := cmp.Or(v.ctx.Err(), hold(&held, 4*int64(len(w.Value)))); err != nil {
 				return nil, err
 			}
@@ -133,6 +134,7 @@ func (v *View) Modules() (sql.Cursor[sql.ModuleRow], error) {
 	deployments := func(w *store.Walk) (found []deployment, err error) {
 		key := slices.Clone(w.Key)
 		_, err = v.l.store.Versions(nil, key, 0, v.at+1, func(c store.Change) bool {
+			// The versions come newest first, so the first one is the current one.
 			found = append(found, deployment{key, c.Index, found == nil})
 			return false // keep no values: the sources are read later, one by one
 		})
@@ -183,7 +185,8 @@ func (v *View) moduleRow(key []byte, c store.Change) (row sql.ModuleRow, err err
 	return row, nil
 }
 
-// Functions returns what programs can call.
+// Functions returns the functions that programs can call: the built-in ones, and then those that
+// the modules define.
 func (v *View) Functions() (sql.Cursor[sql.FunctionRow], error) {
 	var rows []sql.FunctionRow
 	for _, f := range hopper.Functions() {

@@ -40,7 +40,9 @@ type listedAccount struct {
 	tags uint32 // the code of its tags' JSON in directory.tags
 }
 
-// directoryKeeper has the newest directory, and all changes of accounts after the entry since.
+// directoryKeeper has the newest directory of a ledger, and all changes of accounts after the entry
+// since. tooLarge is set once a directory has exceeded directoryBytesMax, and then none is built
+// again.
 type directoryKeeper struct {
 	mu       sync.Mutex
 	newest   *directory
@@ -54,6 +56,8 @@ type accountChange struct {
 	name  string
 }
 
+// noteChange records that an entry has opened or changed an account. If the list is full, it
+// forgets the oldest change.
 func (k *directoryKeeper) noteChange(name []byte, index juno.Index) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -63,7 +67,7 @@ func (k *directoryKeeper) noteChange(name []byte, index juno.Index) {
 	k.changes = append(k.changes, accountChange{index, string(name)})
 }
 
-// directoryUse is the state of a view concerning the directory.
+// directoryUse is the directory that one view uses.
 type directoryUse struct {
 	*directory // may be nil
 	// changed holds the accounts in which the view may differ from the directory.
@@ -73,9 +77,12 @@ type directoryUse struct {
 	asked, next int
 }
 
-// find makes offered the newest directory, unless it is nil. It then gives u the newest directory,
-// if all changes between that and the index at are remembered. It reports whether a new directory
-// for that index would be usable and not too large.
+// find gives u the newest directory for a view at the index at. It does so only if all changes of
+// accounts between the two are remembered, which it lists in u.changed. If offered is not nil, it
+// first becomes the newest directory.
+//
+// The result says whether it is worth building a directory at that index: its later changes are
+// remembered, and no earlier one was too large.
 func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *directory) (keeps bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -95,6 +102,8 @@ func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *director
 // the caller must read them from the store. A new directory is built only once the view has made
 // enough lookups to pay for it.
 func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed bool, _ error) {
+	// The view tries at its fourth lookup, and again whenever it has made four times as many. It
+	// builds a directory only if that has fewer than accountsPerLookup accounts for each lookup.
 	const lookupsMin, accountsPerLookup = 4, 8
 	u := &v.listed
 	u.asked++
@@ -110,15 +119,17 @@ func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed b
 	if code, ok := u.names.Code(name); ok {
 		return u.accounts[code].kind, u.tags.Text(u.accounts[code].tags), true, nil
 	}
+	// The directory is complete, so the account does not exist.
 	return 0, "", true, nil
 }
 
-// seekDirectory gives the view the ledger's directory, or a new one of at most limit accounts.
+// seekDirectory gives the view the ledger's directory, or a new one of fewer than limit accounts.
+// The view may also remain without one.
 func (v *View) seekDirectory(limit int) error {
 	u, keeper := &v.listed, &v.l.directory
-	// There is nothing to build if the view has a directory or gets one from find, if it must not
-	// use caches, or if a new one could not be kept. A ledger without a cache of balances ends with
-	// uncommitted entries.
+	// There is nothing to build in these cases, in the order of the conditions: the view has a
+	// directory; it must not use caches; its ledger ends with uncommitted entries, and so has no
+	// cache of balances; a new directory is not worth building; or find has just supplied one.
 	if u.directory != nil || v.fromLog || v.l.balances == nil ||
 		!keeper.find(u, v.at, nil) || u.directory != nil {
 		return nil

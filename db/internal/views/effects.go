@@ -10,7 +10,9 @@ import (
 	"juno/db/state"
 )
 
-// Operations returns what commands did.
+// Operations returns the rows of the table operations, one for each action of an applied command,
+// such as a transfer or the creation of an account. If kind is not empty, it returns only the
+// operations of that kind.
 func (v *View) Operations(scan sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	return v.operations(scan, kind, nil), nil
 }
@@ -28,6 +30,8 @@ func (v *View) operations(
 			}
 			row := operationRow(i, &all[i])
 			row.LogIndex, row.Actor, row.CommittedAt = e.Index, e.actor, e.Time
+			// The ledger itself has expired these pending entries. Each expiry is one operation,
+			// whose actor is the client that placed the entry.
 			if !e.isCommand && len(e.moves) == 0 { // each expiry is one operation
 				row.Actor = e.statements[i].Target.Client
 			}
@@ -98,7 +102,8 @@ func operationRow(number int, o *hopper.Op) sql.OperationRow {
 	return row
 }
 
-// Diffs returns what commands changed.
+// Diffs returns the rows of the table diffs. Each has one item of the state, such as a balance,
+// with its values before and after an entry that changed it.
 func (v *View) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 	make := func(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
 		did, err := e.effects()
@@ -143,12 +148,15 @@ func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 	if !e.applied() {
 		return nil, nil
 	}
+	// Collect the items that the entry may have changed. The store tells below which of them it
+	// did.
 	var items []hopper.Item
 	switch e.verb {
 	case createVerb:
 		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: e.created})
 	case juno.VerbCreateCurrency:
 		items = append(items, hopper.Item{Kind: hopper.ItemCurrency, Name: e.currency})
+	// This verb sets the rules version.
 	case juno.VerbContracts:
 		items = append(items, hopper.Item{Kind: hopper.ItemParam, Name: state.ParamContracts})
 	}

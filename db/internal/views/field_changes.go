@@ -23,6 +23,8 @@ func (v *View) FieldChanges(r sql.Range, name string) (sql.Cursor[books.FieldCha
 	return v.fieldChanges(r, name, nil)
 }
 
+// fieldChanges implements FieldChanges for the accounts that scope accepts, or for all if it is
+// nil.
 func (v *View) fieldChanges(
 	r sql.Range, name string, scope func(string) bool,
 ) (sql.Cursor[books.FieldChange], error) {
@@ -34,6 +36,7 @@ func (v *View) fieldChanges(
 	if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {
 		return rowsOf[books.FieldChange](v, nil, err)
 	}
+	// Read the retained entries that may have altered the account, and the one that created it.
 	held := span{v.firstEntry(r.From), r.To}
 	entries, err := v.alteringEntries(name, held)
 	if err != nil {
@@ -70,8 +73,8 @@ type fieldChanges struct {
 	created map[string]juno.Index     // a cache of createdAt
 }
 
-// accountStep is a statement or an operation that may change an account. With neither settings nor
-// a guard, it creates the account.
+// accountStep is a statement or an operation that may change an account. It is unrelated to the
+// steps of a transaction. With neither settings nor a guard, it creates the account.
 type accountStep struct {
 	name     string
 	settings *journal.Settings
@@ -82,6 +85,7 @@ type accountStep struct {
 type accountSettings struct {
 	owner string
 	guard *hopper.Guard
+	// floor is set if the account has the default floor of 0.
 	floor bool
 	terms *journal.Terms
 }
@@ -177,7 +181,8 @@ func (c *fieldChanges) createdAt(name string) (juno.Index, error) {
 	return a.Created, err
 }
 
-// trail returns an account as it was before the steps of an entry.
+// trail returns an account as it was before the steps of an entry. If the entry created the
+// account, it returns the default settings, to which the steps then apply.
 func (c *fieldChanges) trail(
 	index juno.Index, name string, steps []accountStep,
 ) (*accountTrail, error) {

@@ -23,9 +23,9 @@ func (v *View) RangeOfPayment(r sql.Range, id string) (sql.Range, error) {
 	return r, err
 }
 
-// entryOfPayment returns the index of the log entry that an id names, or 0 if there is none. An id
-// is either a position in the log, or was chosen by a client; the state's record that prevents the
-// reuse of such an id also holds the index of its entry.
+// entryOfPayment returns the index of the log entry that a payment id names, or 0 if there is none.
+// An id is either a position in the log, such as "4711.0", or was chosen by a client. For a chosen
+// id, the state has a record that prevents its reuse, and that record has the index.
 func (v *View) entryOfPayment(id string) (juno.Index, error) {
 	if index, isPosition := parseTransferID(id); isPosition {
 		return index, nil

@@ -13,9 +13,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// ImportRecords returns the records that the importer of files stores about its imports, as
-// references with a reserved prefix. Records with the same id are consecutive. It removes what a
-// record says about accounts for which its signer did not speak (see speakers.go).
+// ImportRecords returns the records that the importer of files, such as bank statements, stores
+// about its imports. They are references with a reserved prefix, and the records of one import are
+// consecutive.
+//
+// A record can name an account, have statements, which are the balances that the file gives for
+// accounts, and have links, which say that an existing entry accounts for a row of the file. Any
+// client can write such a record. So ImportRecords removes these parts unless the signer spoke for
+// their accounts, which means that it could have asserted their balances (see speakers.go).
 func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	prefix := append([]byte{journal.ReferenceKind}, imports.Prefix...)
 	w := v.walkKeys(prefix, books.Keys{}, v.at)
@@ -49,7 +54,8 @@ func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 // importFilter removes from the records of imports what they say about accounts for which their
 // signer did not speak. It must get the records in the order of their keys.
 type importFilter struct {
-	v  *View
+	v *View
+	// id is the import of the previous record.
 	id string
 	// accounts has, by signer, an account about which the import with that id says something.
 	accounts map[string]string
@@ -57,7 +63,7 @@ type importFilter struct {
 
 // apply removes the statements, the links and the account of a record unless its signer spoke for
 // their accounts. The rest stays, so that the signer can undo the import's payments. keep is false
-// for an undo by a signer who no longer spoke for the account.
+// only for the record of an undo, if its signer no longer spoke for the account.
 func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 	if r.ID != f.id {
 		f.id, f.accounts = r.ID, map[string]string{}
@@ -80,8 +86,9 @@ func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 	return true, err
 }
 
-// subjectsOf returns the accounts that a record says something about. The record's own account may
-// be merely the parent name of the accounts in a file's statements.
+// subjectsOf returns the accounts that a record says something about. The record's own account need
+// not exist: it may be only a common parent, such as "bank" for statements of "bank:checking" and
+// "bank:savings".
 func (v *View) subjectsOf(r *imports.Record) (all []string, _ error) {
 	for i := range r.Statements {
 		all = append(all, r.Statements[i].Account)
@@ -111,6 +118,8 @@ func (v *View) DatedAfter() (juno.Index, error) {
 	if rules, err := v.Rules(); rules < juno.RulesAtomic || err != nil {
 		return v.at, err
 	}
+	// Only an upgrade from rules under which entries have named dates leaves references without
+	// them.
 	raised, _, err := store.Parsed(v.l.store, []byte(journal.RaisedKey), v.at, journal.ParseRaised)
 	if !raised.HidesDates(raised.Index) {
 		return 0, err

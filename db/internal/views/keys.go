@@ -10,7 +10,8 @@ import (
 )
 
 // keyWalk walks the elements whose keys consist of a prefix, a name within a range, and optionally
-// a zero byte and more.
+// a zero byte and more. The key of a balance, for example, has the account as its name, and the
+// currency after the zero byte.
 type keyWalk struct {
 	*store.Walk
 	prefix []byte
@@ -31,6 +32,7 @@ func (w *keyWalk) skipTo(name string) { w.names.From, w.seeks = name, true }
 
 // advance goes to the next element, and reports whether there is one.
 func (w *keyWalk) advance() (more bool, err error) {
+	// more stays false if the walk has ended, or if it would seek beyond the end of its range.
 	switch {
 	case w.over:
 	case !w.seeks:

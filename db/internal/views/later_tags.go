@@ -51,6 +51,8 @@ func (v *View) tagsOf(
 	return retagged(written, later), by, nil
 }
 
+// laterTagsOf returns the later tags of an entry: from memory if the view has read all of them, and
+// otherwise from the store.
 func (v *View) laterTagsOf(name journal.Name) ([]journal.Annotation, error) {
 	if v.later.byEntry != nil {
 		return v.later.of(name), nil
@@ -93,6 +95,7 @@ func (t *laterTags) of(name journal.Name) []journal.Annotation {
 	return t.byEntry[name]
 }
 
+// set makes all the complete later tags, and builds the filter and the keys for them.
 func (t *laterTags) set(all map[journal.Name][]journal.Annotation) {
 	t.byEntry, t.filter, t.keys = all, make([]uint64, len(all)), map[string]bool{}
 	for name, later := range all { // order: sets
@@ -104,7 +107,8 @@ func (t *laterTags) set(all map[journal.Name][]journal.Annotation) {
 	}
 }
 
-// readLaterTags fills v.later, unless more than limit entries have such tags or memory is scarce.
+// readLaterTags reads the later tags of all entries into v.later. It reports false if more than
+// limit entries have such tags, or if memory is scarce.
 func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 	t := &v.later
 	if t.byEntry != nil || !v.l.features.annotations.Load() {

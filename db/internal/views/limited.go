@@ -21,7 +21,10 @@ import (
 // It denies by default. It does not embed the view, so a new method of sql.View does not compile
 // without a decision here, and the engine finds no optional interface that it does not declare. It
 // copies the rows of most tables field by field, so a new column is NULL until it is listed here
-// and in permitted. Records, PendingChanges and the trials pass on whole rows.
+// and in the constant permitted. Records, PendingChanges and the trials pass on whole rows.
+//
+// A scope covers the accounts that the reader may see. It may also name the reader's own client,
+// and then owns what that client has signed.
 type limitedView struct {
 	v     *View
 	scope scope.Scope
@@ -115,13 +118,16 @@ func filtered[Row any](
 			}
 		}
 	}}
+	// Keep a cursor over column blocks recognizable, so that the executor can still narrow it.
 	if blocks, ok := rows.(*blockCursor[Row]); ok {
 		return &blockCursor[Row]{*c, blocks.rows, blocks.always}, nil
 	}
 	return c, nil
 }
 
-// byRanges reads the parts of a range of names that are in the scope, one after the other.
+// byRanges reads the parts of a range of names that are in the scope, one after the other. open
+// returns the rows of one part, and may return more, which name identifies so that they are
+// dropped.
 func byRanges[Row any](
 	l *limitedView, names books.Keys, name func(*Row) string,
 	open func(books.Keys) (sql.Cursor[Row], error),
@@ -455,8 +461,8 @@ func (l *limitedView) Report(
 	return l.v.Report(w, r, add)
 }
 
-// checkSigners refuses a dry run in the name of another client, because that would read the other
-// client's references and quota.
+// checkSigners refuses a trial, or dry run, in the name of another client, because that would read
+// the other client's references and quota.
 func (l *limitedView) checkSigners(signers ...string) error {
 	if slices.ContainsFunc(signers, func(name string) bool { return !l.scope.Owns(name) }) {
 		return scope.Forbid("a dry run in the name of another client")

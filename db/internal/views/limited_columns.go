@@ -18,6 +18,7 @@ const permitted columns.Set = 1<<columns.LogIndex | 1<<columns.Op | 1<<columns.E
 	1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue | 1<<columns.Status |
 	1<<columns.ErrorCode | 1<<columns.Amount | columns.Links
 
+// errNotPermitted is the error of reading a column that is not permitted.
 var errNotPermitted = errors.New("db: a limited reader gets this column only from rows")
 
 // Columns implements columns.Source with the rows of the scope and the permitted columns.
@@ -118,6 +119,7 @@ func (s redactedScan) redact(scoped columns.Reader) columns.Reader {
 	return &redactedReader{Reader: scoped, clients: s.clients}
 }
 
+// redactedReader reads the blocks of a redactedScan.
 type redactedReader struct {
 	columns.Reader
 	clients *maskedNames

@@ -23,9 +23,9 @@ type masker struct {
 // outside the scope.
 type partLines struct{ all, hidden int }
 
-// shown returns a log entry with only the movements that the reader sees. The result is valid until
-// the next call. Its actor is not hidden here, because looking up what is tagged or reversed needs
-// that client's references.
+// shown returns a log entry with only the journal entries, postings and payments that the reader
+// sees. The result is valid until the next call. Its actor is not hidden here, because looking up
+// what is tagged or reversed needs that client's references.
 func (q *lookup) shown(e *decoded) *decoded {
 	if q.reader == nil {
 		return e
@@ -59,9 +59,12 @@ func (s *masker) touches(e *effects.Entry) bool {
 	return false
 }
 
-// mask keeps the postings in the scope, and their payments. If more than two postings in a currency
-// are paired into payments and one of them is hidden, the payments would reveal its amount. Each
-// such posting of the scope then stands for one payment with a hidden counterparty.
+// mask keeps the postings in the scope, and their payments, in which it hides the other accounts.
+//
+// If more than two postings in a currency are paired into payments and one of them is hidden, the
+// payments would reveal its amount. For example, if a visible account pays 100, and two hidden ones
+// get 97 and 3, the payments would show that split. Each such posting of the scope then stands for
+// one payment with a hidden counterparty: here one payment of 100.
 func (s *masker) mask(e effects.Entry) effects.Entry {
 	s.whole = slices.AppendSeq(s.whole[:0], e.Postings())
 	s.countParts(s.whole)
@@ -82,6 +85,8 @@ func (s *masker) mask(e effects.Entry) effects.Entry {
 	}
 	for _, p := range e.Payments {
 		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
+		// found is true if this payment is replaced, and before counts the replaced operations that
+		// precede it.
 		before, found := slices.BinarySearch(replaced, p.Op)
 		// The number in the id would reveal how many payments the hidden amounts made.
 		if before > 0 {

@@ -11,9 +11,11 @@ import (
 )
 
 // paymentMask finds the payments of a column block that a limited reader sees. It reassembles each
-// journal entry for masker, so that blocks and the log are masked by the same rule. Meanwhile each
-// amount is replaced by its row number: the row in transfers for a transfer, and the bitwise
-// complement of the row in postings for a posting.
+// journal entry for masker, so that blocks and the log are masked by the same rule.
+//
+// The masker only copies amounts, so paymentMask passes it row numbers in their place, and so
+// learns from which row each masked payment has its amount. A transfer gets its row in transfers,
+// such as 5. A posting gets the bitwise complement of its row in postings, such as -6 for row 5.
 type paymentMask struct {
 	scan      *scopedScan
 	transfers columns.Reader
@@ -21,7 +23,8 @@ type paymentMask struct {
 	masker    masker
 	entry     effects.Entry
 
-	// The results for the block with the number computed-1.
+	// The fields below are the results for one block. computed is the number of that block plus 1,
+	// or 0 for none.
 	computed   int
 	payments   []effects.Payment
 	entries    []uint32 // for each payment, the row of a posting of its journal entry
@@ -33,7 +36,7 @@ func (m *paymentMask) bytes() int {
 	return cap(m.payments)*(int(unsafe.Sizeof(m.payments[0]))+textBytes) + 8*cap(m.ofPostings)
 }
 
-// compute masks the entries of the postings that a reader has selected.
+// compute masks the journal entries of r.own, the postings of a block that are in the scope.
 func (m *paymentMask) compute(r *scopedReader, block int) error {
 	if m.computed == block+1 {
 		return nil

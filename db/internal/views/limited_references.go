@@ -35,7 +35,7 @@ type maskedDigests struct {
 	sql.Cursor[books.Reference]
 	l *limitedView
 	// plain caches the plain Posts of the log entries that were read, so that a group is decoded
-	// only once.
+	// only once. A Post is plain if it lists its postings, and has no program to compute them.
 	plain map[referenceUse]bool
 }
 

@@ -16,9 +16,10 @@ import (
 // on later days. Lost entries that are dated after their commit day still count at their dates,
 // because the state has the sums of their postings (ADR 0050).
 
-// unindexed finds the log entries that are neither held nor indexed. They are the entries up to the
-// base, and those after indexed up to lost. If there are none of the second sort, both results are
-// the base.
+// unindexed finds the log entries that are neither held nor indexed. The entries up to the base are
+// always among them. There can be a second range, from indexed+1 to lost, if the log begins within
+// the incomplete index block. For example, if that block begins at 1536 and the log at 1550,
+// indexed is 1535 and lost is 1549. Without a second range, both results are the base.
 func (v *View) unindexed() (indexed, lost juno.Index) {
 	start, first := store.BlockStart(store.BlockOf(v.at+1)), v.l.FirstEntry()
 	if start >= first {
@@ -32,7 +33,8 @@ func (v *View) unindexed() (indexed, lost juno.Index) {
 func (v *View) checkDated(date journal.Date) error {
 	_, lost := v.unindexed()
 	if v.l.base == 0 && lost > 0 {
-		// The state at every index is held, so only entries that named a date are an obstacle.
+		// The store has the state at every index. If no entry up to lost has named a date, all are
+		// dated by their commit day, and no balance needs a correction for them.
 		if latest, err := v.latestDate(lost); latest == 0 {
 			return err
 		}
@@ -55,7 +57,7 @@ func (v *View) checkLost(lost juno.Index, date journal.Date) error {
 			"that has the whole history, or restore an export made with --whole", first))
 }
 
-// reportsFrom returns the first date whose balances need no entry up to an index.
+// reportsFrom returns the first date whose balances need no entry up to the index lost.
 func (v *View) reportsFrom(lost juno.Index) (journal.Date, error) {
 	latest, err := v.latestDate(lost)
 	if err != nil {
@@ -73,14 +75,15 @@ func (v *View) ReportsAt(t juno.Millis) (bool, error) {
 }
 
 // latestDate returns the value of journal.LatestKey right after an entry, or 0 if there is none.
-// That is the latest date that an entry has named, apart from the future dates that the sums cover.
+// That is the latest date that an entry has named. Under the newer rules, a date after the entry's
+// commit day counts as that day, because the state has the sums of such postings.
 func (v *View) latestDate(at juno.Index) (journal.Date, error) {
 	latest, _, err := store.Parsed(v.l.store, []byte(journal.LatestKey), at, journal.ParseBooks)
 	return latest, err
 }
 
-// LostAfter returns the sums of the postings with a later date whose entries are not held, or an
-// error if they are unknown. The date 0 is before all others.
+// LostAfter returns the sums of the postings that are dated after the scan's date, and whose
+// entries are not held. It returns an error if they are unknown. The date 0 is before all others.
 func (v *View) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error) {
 	lost := min(v.l.FirstEntry()-1, v.at)
 	if err := v.checkLost(lost, scan.Date); err != nil {
@@ -94,6 +97,8 @@ func (v *View) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error)
 func (v *View) LostTag(key string) (books.LostTag, error) {
 	const searchedMax = 1 << 16
 	first := v.l.FirstEntry()
+	// The index can rule the tag out only if it covers all entries, and lists none before the first
+	// one that is held.
 	if _, lost := v.unindexed(); lost == 0 {
 		q := &lookup{EntryScan: books.EntryScan{TagKey: key}}
 		found, errFound := v.byTag(q, searchedMax)
@@ -114,6 +119,8 @@ func (v *View) LostTag(key string) (books.LostTag, error) {
 // shiftLost subtracts from the scan's balances the postings that are dated after the scan's date,
 // and whose entries are neither held nor indexed. charge counts the memory.
 func (v *View) shiftLost(x *indexedShifts, charge func() error) error {
+	// The sums at an entry cover all entries up to it. So the sums at lost cover both ranges of
+	// unindexed, and the indexed entries between them.
 	indexed, lost := v.unindexed()
 	if err := v.shiftFuture(x, lost, false, charge); err != nil || indexed == v.l.base {
 		return err

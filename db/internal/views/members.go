@@ -14,7 +14,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// epochsAt returns the memberships that are known at the view, oldest first.
+// epochsAt returns the memberships that are known at the view, oldest first. A membership lists the
+// nodes and administrators of the cluster. The last one is in force right after the view's entry.
 func (v *View) epochsAt() []epoch {
 	all := *v.l.epochs.Load()
 	n := len(all)
@@ -137,7 +138,8 @@ func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if err != nil {
 		return nil, err
 	}
-	// unread is not empty while an upgrade of the rules is still scanning the state.
+	// unread is where an upgrade of the rules continues its scan of the state. It is empty unless
+	// such an upgrade is in progress.
 	unread, _, err := store.Parsed(v.l.store, []byte(journal.UpgradeKey), v.at,
 		journal.ParseUpgrade)
 	if err != nil {
@@ -154,6 +156,7 @@ func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if unread != "" {
 		rows = append(rows, sql.SettingRow{Name: "upgrading", Value: "true"})
 	}
+	// While deadlines are held, as after a restore, no pending entry ends at its deadline.
 	if mode.HeldAt != 0 {
 		rows = append(rows, sql.SettingRow{
 			Name: "deadlines_held_at", Value: mode.HeldAt.String(), SetIndex: mode.HeldSet,
@@ -192,7 +195,7 @@ func (v *View) Snapshots() (sql.Cursor[juno.SnapshotInfo], error) {
 	return rowsOf(v, rows, err)
 }
 
-// Evidence returns the misbehaviour found up to the view.
+// Evidence returns the signed proofs of nodes' misbehaviour that were found up to the view.
 func (v *View) Evidence() (sql.Cursor[sql.EvidenceRow], error) {
 	if v.l.options.Tables.Evidence == nil {
 		return rowsOf[sql.EvidenceRow](v, nil, nil)

@@ -37,13 +37,15 @@ func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	return p, p.extend(v.ctx, v.l)
 }
 
-// executeWrites executes the steps of a log and adds the sums. The source is not extended yet.
+// executeWrites executes the steps of a log, and adds the sums that stand in for further commands
+// (pending_sums.go). The caller must call extend on the result.
 func (v *View) executeWrites(log *pendingLog, sums []sqlquery.Sum) (*pendingSource, error) {
 	v.l.shared.steps.Add(int64(len(log.steps)))
 	p := v.newPendingSource(log)
 	held := v.buffer()
 	defer held.Release()
 	err := v.rehearse(p.log, func(r *stepRun) error {
+		// ForReading keeps the bytes of the writes valid, which the overlay refers to.
 		r.ForReading()
 		for i := range p.log.steps {
 			result, err := r.step(i, p.add)
@@ -103,6 +105,8 @@ func (p *pendingSource) addRecord(r store.Record) {
 	p.bytes += overlayRecordBytes + len(r.Key) + len(r.Value)
 }
 
+// addResult notes the result of a step. annotated is true if the step has anything for the indexes
+// of dates and tags.
 func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool) {
 	index := p.log.indexOf(step)
 	if *result != store.Accepted {
@@ -114,7 +118,8 @@ func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool)
 	}
 }
 
-// addPlaced adds the index records of the pending entries that the uncommitted entries place.
+// addPlaced adds the records of the secondary index for the pending entries that the uncommitted
+// entries place.
 func (p *pendingSource) addPlaced() error {
 	for _, r := range p.overlay.Records {
 		name, ok := bytes.CutPrefix(r.Key, []byte(journal.PendingPrefix))
@@ -125,6 +130,7 @@ func (p *pendingSource) addPlaced() error {
 		if err != nil {
 			return err
 		}
+		// Only the version that the placing entry wrote gets index records.
 		if entry.Index == store.IndexOf(r.Version) {
 			for _, placed := range appendPlaced(nil, name, &entry, entry.Index) {
 				p.addRecord(placed)
@@ -163,8 +169,8 @@ func (p *pendingSource) finish() error {
 	return nil
 }
 
-// extend makes the ledger that ends with the uncommitted entries of a finished source. It has only
-// what views read.
+// extend sets p.next to the ledger that ends with the uncommitted entries. That ledger has only the
+// fields that views read. finish must have been called.
 func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	last := p.log.LastIndex()
 	p.next = &Ledger{
@@ -242,6 +248,7 @@ func (p *pendingSource) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The committed list is shared between statements, so it is copied before its first change.
 	shared := all
 	const kind = byte(state.KindModule)
 	o := p.overlay

@@ -7,8 +7,9 @@ import (
 )
 
 // WithDeadlines implements query.View. It returns the ledger as it would be once the deadlines up
-// to the time t are processed, or nil if none is due. It executes empty entries until one finds
-// nothing to do; all is false if it stopped earlier, at bytesMax bytes.
+// to the time t are processed, or nil if none is due. The ledger processes deadlines in log entries
+// without a command, so WithDeadlines executes such entries until one finds nothing to do. all is
+// false if it stopped earlier, because their writes had reached bytesMax bytes.
 func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all bool, _ error) {
 	last, err := v.l.times.At(v.at)
 	if err != nil {
@@ -22,10 +23,13 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 		r.ForReading()
 		for i := 0; p.bytes < bytesMax; i++ {
 			e := juno.Entry{Index: log.indexOf(i), Time: log.time, Type: juno.EntryNoop}
+			// Begin as a new leader does, with the start of a term. Only the older rules process
+			// deadlines in that entry.
 			if i == 0 {
 				e.Type = juno.EntryTermStart
 			}
 			result, err := r.Execute(&e, nil)
+			// The rehearsal refuses an entry that finds nothing due.
 			all = result.Status != juno.StatusOK
 			if all || err != nil {
 				return err

@@ -21,6 +21,7 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 	if err != nil {
 		return nil, err
 	}
+	// The name of a pending entry is its reference, a zero byte and its client.
 	var entries interface {
 		next() (name string, _ journal.Pending, _ error)
 		close()
@@ -46,6 +47,7 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: entries.close}, nil
 }
 
+// parsePending returns the pending entry that a walk stands on.
 func (v *View) parsePending(w *keyWalk) (journal.Pending, error) {
 	p, err := journal.ParsePending(w.Value)
 	if err != nil {
@@ -65,6 +67,7 @@ func pendingOf(st *effects.Applied, actor string) (journal.Name, bool) {
 	switch {
 	case st.Entry.Hold != nil:
 		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
+	// Any other statement with a target acts on a pending entry, except Tag.
 	case st.Target != nil && st.Verb != journal.Annotate:
 		return st.TargetName(actor), true
 	}

@@ -11,8 +11,8 @@ import (
 )
 
 // Every query of a transaction carries all its writes. The node keeps their outcome, so that
-// further queries with the same writes do not execute them again. Unlike keptCache, this cache is
-// invisible to the client.
+// further queries with the same writes do not execute them again. Unlike keptCache, whose entries a
+// client asks for by their hash, this cache is invisible to the client.
 //
 // After another write, all steps are executed again. Each write advances the time at which the
 // steps are executed, and that time decides dates and deadlines, and is stored in references.
@@ -68,7 +68,8 @@ func (v *View) executeOrReuse(log *pendingLog, sums []sqlquery.Sum) (*pendingSou
 			return nil, err
 		}
 		k = &executedWrites{basis, p}
-		// The keys and values lie in buffers that the rehearsal has grown, so they count twice.
+		// The keys and values lie in buffers that have grown during the execution, and may be half
+		// empty. So they count twice.
 		slot.Store(k, int64(2*p.bytes+log.bytes()))
 	}
 	return k.outcome.clone(), v.ctx.Err()

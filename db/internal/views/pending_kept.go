@@ -14,6 +14,7 @@ import (
 // execute all earlier commands again. This is a cache: after a miss the caller sends all commands.
 
 const (
+	// keptBytesMax bounds the memory of the whole cache.
 	keptBytesMax = 128 << 20
 	// keptEntryBytes is the memory counted for a cache entry besides its writes and its modules.
 	keptEntryBytes = 1 << 20
@@ -35,8 +36,9 @@ type keptWrites struct {
 	writes       state.View     // nil before the first trial
 	steps, bytes int            // the number of steps executed, and the entry's memory
 	machine      *state.Machine // has already checked the modules in loaded
-	loaded       map[string]int
-	expiry       *time.Timer
+	// loaded has the length of each module that machine has read, as View.loaded does.
+	loaded map[string]int
+	expiry *time.Timer
 }
 
 // keptCache has the entries in the order of their last use. The zero value is empty.

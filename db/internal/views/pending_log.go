@@ -36,8 +36,10 @@ func (v *View) pendingLog(w *sqlquery.Writes) (*pendingLog, error) {
 	}, err
 }
 
+// indexOf returns the log index of a step.
 func (p *pendingLog) indexOf(step int) juno.Index { return p.head + 1 + juno.Index(p.earlier+step) }
 
+// isPending reports whether an index belongs to one of the uncommitted entries.
 func (p *pendingLog) isPending(index juno.Index) bool {
 	return p.head < index && index <= p.LastIndex()
 }

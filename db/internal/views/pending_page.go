@@ -24,8 +24,10 @@ type placedName struct {
 	name  string
 }
 
-// pendingPage reads pending entries in log order, until its caller has enough. Pending entries of
-// the same log entry come in the order of their names, as from a scan. It must be closed.
+// pendingPage reads pending entries in log order, or in its reverse, for a query that wants only a
+// page of them, such as the newest twenty. It reads their names from the index of placed entries,
+// and looks each one up, until its caller has enough. Pending entries of the same log entry come in
+// the order of their names, as from a scan. It must be closed.
 type pendingPage struct {
 	v      *View
 	scan   books.PendingScan
@@ -84,6 +86,8 @@ func (p *pendingPage) next() (name string, entry journal.Pending, _ error) {
 	return n.name, entry, err
 }
 
+// nextOfRest returns the next pending entry of the scan that the page has not returned yet. These
+// come in the order of their names.
 func (p *pendingPage) nextOfRest() (name string, entry journal.Pending, _ error) {
 	for {
 		name, entry, err := p.rest.next()
@@ -94,6 +98,8 @@ func (p *pendingPage) nextOfRest() (name string, entry journal.Pending, _ error)
 	}
 }
 
+// nextName returns the next record of the index in the page's direction. Its name is empty at the
+// end.
 func (p *pendingPage) nextName() (n placedName, _ error) {
 	if !p.scan.Page.Descending {
 		more, err := p.cursor.next()
@@ -129,6 +135,7 @@ func (p *pendingPage) readLast() error {
 				return cmp.Compare(b.index, a.index)
 			})
 			return err
+		// The names of a single log entry cannot be split, so all are taken.
 		case len(p.ready) < pageNames || c.index == p.ready[0].index:
 			p.ready = append(p.ready, placedName{c.index, string(c.name)})
 		default:

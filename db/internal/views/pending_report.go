@@ -10,9 +10,12 @@ import (
 )
 
 // Report implements query.View. It tries the writes of a transaction, and passes a row for each
-// reported step to add. The steps before r.From are reported only if they are refused. If r.After
-// is set, the trial continues from the writes that an earlier one left in keptCache. If r.Keep is
-// set, it may leave the writes of the steps before r.From there for the next trial.
+// reported step to add. The steps before r.From were tried before, and are reported only if they
+// are refused now. With r.States, it reports the states of accounts instead.
+//
+// A long transaction avoids executing those steps again. If r.Keep is set, Report may leave the
+// writes of the steps before r.From in keptCache. A later trial continues from them by naming them
+// in r.After.
 func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
 	if r.States {
 		return v.states(w.Client, r, add)
@@ -44,6 +47,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 		}
 		return err
 	})
+	// More steps than fit an atomic batch could not be committed, and are not kept.
 	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
 		next.name = keptName{w.Kept(r, v.at), scope.From(v.ctx)}
 		// The cache entry takes over the state machine, so that modules are not checked again.
@@ -62,8 +66,8 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 		sums, err = r.sums()
 	}
 	applied := result.Status == juno.StatusOK
-	// An applied step needs no row if it precedes the reported steps, or if it has the plain result
-	// and the caller wants no keys.
+	// An applied step needs no row if it precedes the reported steps. Nor does it if it has the
+	// plain result, unless the caller wants the keys of the state that each step has used.
 	if err != nil || applied && (i < of.From || result == store.Accepted && !of.Keys) {
 		return true, err
 	}
@@ -88,7 +92,8 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 	return applied || i >= of.From && sqlquery.Continues(result.Code), add(row)
 }
 
-// states reports on those accounts or keys that both the reader and a client may see.
+// states reports on those accounts that both the reader and a client may see. With r.Keys the names
+// are keys of the state, and a row has only a digest, by which the transaction notices a change.
 func (v *View) states(client string, r *sqlquery.Report, add func([]string) error) error {
 	return v.execute(0, func(m *state.Machine, s state.View) error {
 		return m.States(s, client, r.Accounts, func(name string, of state.AccountState) error {

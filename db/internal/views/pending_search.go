@@ -11,11 +11,12 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The index has pending entries in log order, but rows are returned in order of reference. So all
-// names must be read from the index before the first row, which would delay a query that wants a
-// few rows of a busy account. A scan therefore begins with a walk over all pending entries, reads
-// some of the index with every row, and switches to lookups once it has all names. That costs about
-// twice as much as the better of the two ways.
+// The index of placed entries (secondary.go) has the names of pending entries in log order, but
+// rows are returned in order of name. A name is a reference, a zero byte and a client. So all names
+// must be read from the index before the first row, which would delay a query that wants a few rows
+// of a busy account. A scan therefore begins with a walk over all pending entries, reads some of
+// the index with every row, and switches to lookups once it has all names. That costs about twice
+// as much as the better of the two ways.
 
 const (
 	// namesFirst is how many names are read before the first row, and namesPerRow with each row.
@@ -113,12 +114,15 @@ type pendingWalk struct {
 
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
 	w := &pendingWalk{v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
+	// The index helps only if the scan has a condition that it serves. A scan of one reference is
+	// short anyway.
 	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
 	in := v.placedIn(scan)
 	narrows := scan.Account != "" || scan.Open || in != span{1, v.at + 1}
 	if narrows && !byReference && v.hasSecondary() {
 		w.search = v.newNameSearch(scan, in)
-		// One step of the walk may pass over all that was placed after the view.
+		// One step of the walk may pass over all that was placed after the view, so as many names
+		// may be read first at no greater cost.
 		w.ahead = namesFirst + int(v.newest()-v.at)
 	}
 	return w
@@ -168,6 +172,7 @@ func (w *pendingWalk) prefersLookups() bool {
 	return w.looksUp
 }
 
+// lookUp returns the pending entry with the next name of the search.
 func (w *pendingWalk) lookUp() (name string, entry journal.Pending, err error) {
 	s := w.search
 	if len(s.names) == 0 {

@@ -12,18 +12,19 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// PlainCommandBytes is the memory that a command may use while it runs, unless cost.Variable is
-// true for it.
+// PlainCommandBytes is the memory that a command may use while it runs. A command whose cost
+// depends on the state (cost.Variable), such as a program, gets ProgramBytes instead.
 const PlainCommandBytes = decodedFactor * juno.CommandTextBytesMax
 
-// stepRun executes the steps of a pendingLog within the budget of a statement.
+// stepRun executes the steps of a pendingLog within the budget of a statement. A state.Rehearsal
+// executes commands one after the other, and keeps their writes in memory.
 type stepRun struct {
 	*state.Rehearsal
 	ctx  context.Context
 	log  *pendingLog
 	held budget.Buffer
-	// totals holds the last amounts that sums has seen of each element. They must be kept here,
-	// because a later write overwrites the bytes of an earlier one.
+	// totals holds the last amounts that stepRun.sums has seen of each element. They must be kept
+	// here, because a later write overwrites the bytes of an earlier one.
 	totals map[string]totals
 }
 
@@ -50,6 +51,8 @@ func (v *View) rehearse(log *pendingLog, run func(*stepRun) error) error {
 // consists of changes is refused, its earlier changes may remain.
 func (r *stepRun) step(i int, wrote func(juno.Index, []state.Write)) (juno.Result, error) {
 	e, c := r.log.entry(i)
+	// done follows each command or change. It passes on the writes, and checks for cancellation and
+	// memory.
 	done := func(result juno.Result, err error) (juno.Result, error) {
 		if err != nil {
 			return result, err

@@ -16,7 +16,8 @@ import (
 // in the same transaction sends these sums in place of the commands, so its cost does not grow with
 // the transaction.
 
-// totals are the amounts of an account in one currency, by sqlquery.Total.
+// totals are the three amounts of an account in one currency: its balance, its pending debits and
+// its pending credits. They are indexed by sqlquery.Total.
 type totals [3]juno.Amount
 
 // totalsOf reads the element of a balance or of pending sums, which may be missing.
@@ -80,6 +81,7 @@ func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error 
 	for i, record := range p.overlay.Records {
 		records[string(record.Key)] = i
 	}
+	// The sums are written by the entry of the last step, which has no command.
 	e, _ := p.log.entry(len(p.log.steps) - 1)
 	values := make(map[string][]byte)
 	for _, s := range sums {
@@ -114,6 +116,7 @@ func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error 
 func (r *stepRun) elementOf(
 	e *juno.Entry, s sqlquery.Sum, values map[string][]byte,
 ) ([]byte, error) {
+	// Adding nothing to the balance makes the state machine check the account and the currency.
 	result, err := r.Add(e, state.Change{Account: s.Account, Currency: s.Currency})
 	if err != nil {
 		return nil, err
@@ -133,6 +136,7 @@ func (r *stepRun) elementOf(
 	return key, reserve(&r.held, r.Bytes())
 }
 
+// errSums refuses sums that no longer fit the state: they overflow, or make a pending sum negative.
 var errSums = sqlquery.Refusal(juno.CodeConflict, "another command has changed their amounts")
 
 // withSum returns the value of an element after adding a sum to it. A balance's count of changes is

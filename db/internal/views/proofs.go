@@ -9,18 +9,20 @@ import (
 	"juno/db/sql"
 )
 
-// Proofs returns who attested what: one row per vote of a commit certificate. The row's log index
-// is the entry that the certificate commits. The signed hash belongs to the position that the node
-// had prepared then, which is the same entry or a later one.
+// Proofs returns the rows of the table proofs: one row per vote of a commit certificate. A
+// certificate has the signed votes by which a quorum of nodes has committed an entry, and the row's
+// log index is that entry. The signed hash belongs to the entry that the node had prepared, or
+// accepted, when it voted, which is the same entry or a later one.
 //
-// A certificate covers the entries after the previous certificate, up to its own. So the scan must
-// first find where the coverage of its first certificate begins.
+// Not every entry has a certificate. One covers the entries after the previous certificate, up to
+// its own. With certificates at 10 and 25, the second covers 11 to 25. So the scan must first find
+// where the coverage of its first certificate begins.
 func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
 	p := &proofScan{v: v, ProofScan: scan, size: proofChunkMin, stop: func() {}}
 	p.From = v.firstEntry(p.From)
 	if last := v.attested; p.From >= last.From && p.From <= last.To && last.To > 0 {
-		// A join asks for one entry after the other, so the previous scan usually tells where this
-		// certificate's coverage begins.
+		// A join asks for one entry after the other. So the scan usually begins within the entries
+		// that the last certificate read covers, or right after them, and no search is needed.
 		if p.covers = last.From; p.From == last.To {
 			p.covers = last.To
 		}
@@ -62,7 +64,8 @@ func (p *proofScan) next() (*sql.ProofRow, error) {
 	return &p.rows[p.used-1], nil
 }
 
-// loadForward takes the next certificate.
+// loadForward makes the rows of the next certificate. Its arguments are the results of iter.Pull2.
+// It ends the scan at a certificate that covers only entries after CoversTo, unless that is 0.
 func (p *proofScan) loadForward(c *juno.QuorumCertificate, err error, ok bool) (bool, error) {
 	if !ok || err != nil {
 		return false, err
@@ -104,13 +107,15 @@ const proofChunkMin = 64
 
 // loadBackward reads the certificates of the newest log entries that it has not read yet. What the
 // first of them covers is known only from the certificate before it, so that one is left for the
-// next call.
+// next call, unless the part begins where the scan does.
 func (p *proofScan) loadBackward() (bool, error) {
 	if p.From >= p.To {
 		return false, p.v.ctx.Err()
 	}
 	start := p.To - min(p.size, p.To-p.From)
 	p.size *= 2
+	// known is true once covers is right for the next certificate. until is where the part that is
+	// left for the next call ends.
 	covers, known := p.covers, start == p.From
 	until := start
 	for c, err := range p.v.l.options.Log.Certificates(start, p.To) {
@@ -133,8 +138,8 @@ func (p *proofScan) loadBackward() (bool, error) {
 	return true, p.v.ctx.Err()
 }
 
-// lastBefore returns the position of the newest certificate before an entry, or the entry before
-// the first that is held.
+// lastBefore returns the index of the newest certificate before an entry. If there is none, it
+// returns the index before the first entry that is held.
 func (p *proofScan) lastBefore(index juno.Index) (juno.Index, error) {
 	first := p.v.firstEntry(0)
 	for size := juno.Index(proofChunkMin); index > first; size *= 2 {

@@ -8,7 +8,9 @@ import (
 	"juno"
 )
 
-// Find returns the entry in [base+1, to) that holds a client's request, or 0 if there is none.
+// Find returns the entry in [base+1, to) that holds a client's request, or 0 if there is none. A
+// client numbers its commands with request ids. The store has only the range in which a request may
+// be, so that range of the log is searched.
 func (l *Ledger) Find(
 	ctx context.Context, client string, id juno.RequestID, to juno.Index,
 ) (juno.Index, error) {
@@ -26,8 +28,8 @@ func (l *Ledger) Find(
 }
 
 // readings caches, by client, the requests that were found while searching the log. A client that
-// asks for one request usually asks for its neighbours too. One that was cut off asks for
-// thousands, and reading the same entries again for each would keep the node busy for seconds.
+// asks for one request usually asks for its neighbours too. One that has lost its connection asks
+// for thousands, and reading the same entries again for each would keep the node busy for seconds.
 type readings struct {
 	mu  sync.Mutex
 	all map[string]*reading
@@ -57,7 +59,8 @@ func (r *readings) of(client string) *reading {
 	return known
 }
 
-// findRequest reads the log for a request.
+// findRequest searches the log entries [from, until) for a request. It continues where the client's
+// previous search has stopped.
 func (l *Ledger) findRequest(
 	ctx context.Context, client string, id juno.RequestID, from, until juno.Index,
 ) (juno.Index, error) {

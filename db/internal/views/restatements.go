@@ -16,9 +16,11 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// A restatement is a change that alters reports of days that were already closed. Restatements are
-// found from the versions of prices and accounts in the store, and from the index of tags, so the
-// log need not be searched for them (ADR 0092).
+// A restatement is a change that alters reports of days that were already closed. There are three
+// kinds: a new price (exchange rate) for such a day, a new kind for an account with postings on
+// such days, and a change of the tag closing on an entry of such a day. They are found from the
+// versions of prices and accounts in the store, and from the index of tags, so the log need not be
+// searched for them (ADR 0092).
 
 // restatementBytes is about what a restatement takes in memory.
 const restatementBytes = 512
@@ -71,7 +73,8 @@ func (v *View) closeBefore(index juno.Index) (books.Close, error) {
 	return books.Close{}, err
 }
 
-// Restatements returns at least the restatements of some inputs in a range of the log, ascending.
+// Restatements returns the restatements in a range of the log, ascending. in has the days and
+// accounts that a report depends on, and the restatements that do not affect those may be left out.
 func (v *View) Restatements(r sql.Range, in books.Inputs) (sql.Cursor[books.Restatement], error) {
 	return v.restatements(r, in, scope.Scope{})
 }
@@ -90,7 +93,8 @@ func (l *limitedView) Restatements(
 	})
 }
 
-// restatementSearch collects the rows of one scan.
+// restatementSearch collects the rows of one scan. shown is the reader's scope, whose zero value
+// covers all accounts.
 type restatementSearch struct {
 	v *View
 	sql.Range
@@ -142,6 +146,7 @@ func (s *restatementSearch) add(r books.Restatement) (err error) {
 	return hold(&s.held, restatementBytes*int64(len(s.rows)))
 }
 
+// findClosing adds the changes of the tag closing, for the entries with an account in the scope.
 func (s *restatementSearch) findClosing() error {
 	tags, err := s.v.closingTags()
 	for i := 0; err == nil && i < len(tags.restating); i++ {
@@ -209,6 +214,7 @@ func (s *restatementSearch) changes(
 	return all, nil
 }
 
+// findPrices adds the changes of prices whose day was closed when they were made.
 func (s *restatementSearch) findPrices() error {
 	rate := func(value []byte) (string, error) {
 		stated, err := journal.ParseSigned(value)
@@ -237,6 +243,8 @@ func (s *restatementSearch) addPrice(r books.Restatement, p *journal.Price) erro
 	}
 	r.Days = books.Period{From: p.Date, To: r.Close.Through}
 	key := journal.AppendPriceKey(nil, p)
+	// The keys of one pair of currencies are in order of date. The scan meets this price, which has
+	// its signer, and then the next one, which ends its days.
 	pair := key[:bytes.LastIndexByte(key, 0)+1]
 	var failed error
 	err := s.v.l.store.ScanFrom(pair, key, r.LogIndex, func(found, value []byte) bool {
@@ -255,6 +263,7 @@ func (s *restatementSearch) addPrice(r books.Restatement, p *journal.Price) erro
 	return s.add(r)
 }
 
+// findKinds adds the changes of the kinds of accounts.
 func (s *restatementSearch) findKinds() error {
 	prefix := string([]byte{byte(state.KindAccount)})
 	return s.eachChanged(prefix, s.Accounts, func(w *keyWalk) error {

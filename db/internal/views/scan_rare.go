@@ -13,6 +13,7 @@ func rowsOfRare[Row any](
 	v *View, r sql.Range, d depth, find func(span) (spans, error),
 	make func([]Row, *decoded) ([]Row, error),
 ) sql.Cursor[Row] {
+	// Read every entry if the view must not use indexes, or if the range is only one chunk.
 	if v.fromLog || r.To <= r.From+chunkEntries {
 		return rowsOfRange(v, r, d, make)
 	}
@@ -53,6 +54,7 @@ func (s *rareScan) next() (*decoded, error) {
 	}
 }
 
+// search sets s.found to the entries that find returns for the next part.
 func (s *rareScan) search() error {
 	n := min(s.size, s.r.To-s.r.From)
 	s.size *= 2

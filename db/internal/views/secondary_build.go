@@ -91,7 +91,7 @@ func (b *builder) writeIfFull() error {
 }
 
 // addPlaced adds the index records of all pending entries. It also adds the first version of the
-// tree, with the pending entries that were open at the base.
+// tree of open pending entries (secondary_open.go), with those that were open at the base.
 func (b *builder) addPlaced() error {
 	base, w := b.v.l.base, b.v.walkKeys([]byte(journal.PendingPrefix), books.Keys{}, b.v.at)
 	defer w.Close()
@@ -122,8 +122,9 @@ func (b *builder) addPlaced() error {
 // argument key is the key of its element.
 func (b *builder) place(key []byte, p *journal.Pending) error {
 	ended, since := p.Ended, max(p.Index, b.v.l.base)
-	// A forced capture after the expiry has replaced the index of the expiry in p.Ended. The
-	// pending entry was open only until it expired, which its previous version shows.
+	// An expired pending entry can still be captured by force, which replaces the index of the
+	// expiry in p.Ended. The pending entry was open only until it expired, which its previous
+	// version shows.
 	if p.State == journal.StateCaptured && p.Expires != 0 && ended > since {
 		before, _, err := store.Parsed(b.v.l.store, key, ended-1, journal.ParsePending)
 		if err != nil {

@@ -163,7 +163,8 @@ func (w *openWriter) node(place openPlace, at juno.Index) (*openNode, error) {
 	return &node, err
 }
 
-// written tells the writer that all records so far are in the store, so that it may drop its nodes.
+// written must be called when all records so far are in the store. The writer may then drop its
+// nodes.
 func (w *openWriter) written() {
 	if len(w.nodes) > openNodesKept {
 		clear(w.nodes)
@@ -187,6 +188,7 @@ func (r *openReader) next(from juno.Index) (juno.Index, error) {
 	end := store.BlockStart(store.BlockOf(r.at + 1))
 	// Climb while the rest of a node is empty, and descend into the first child that is not.
 	for level := uint8(0); from < end && level < openLevels; {
+		// place is the node of this level that covers from, and first is the child of it that does.
 		shift := openBits * level
 		place, first := openPlace{level, uint64(from) >> shift >> openBits}, from>>shift%openFanout
 		if r.numbers[level] != place.number+1 {

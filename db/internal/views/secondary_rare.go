@@ -31,8 +31,9 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 	if e.Type != juno.EntryCommand {
 		return all, nil
 	}
-	// Few entries need to be parsed. A change of an account spells out its verb in the command, or
-	// its operation in the effects of a program. Cosigners show in the form of the payload.
+	// Few entries need to be parsed. A change of an account spells out SetAccount in the command,
+	// or the operation that rotates (replaces) a guard in the effects of a program. Cosigners, the
+	// further signers of a command, show in the form of the payload.
 	alters := r.Status == juno.StatusOK && (bytes.Contains(e.Payload, setAccountWord) ||
 		strings.Contains(r.Program, string(hopper.OpRotate)))
 	if !alters && !form.Is(e.Payload, form.Several) {
@@ -101,6 +102,7 @@ const rareMax = 1 << 20
 // begins with the entry first. The result may have other entries too: it includes every part of the
 // range for which the index was not read.
 func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found spans, _ error) {
+	// A ledger without the indexes has last 0, so that no part of the range is indexed.
 	indexed := span{max(in.from, first), min(in.to, v.l.secondary.last+1)}
 	c := v.newIndexCursor(prefix, indexed)
 	defer c.close()

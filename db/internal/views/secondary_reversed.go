@@ -12,7 +12,7 @@ import (
 // The element of a journal entry's reference records which entry has reversed it. The secondary
 // index in this file lists the entries that were ever reversed, so that a query looks up only their
 // references. A record stays even if the refund is itself reversed. At worst the index therefore
-// has too many entries, and it is valid for every AS OF.
+// has too many entries, and it is valid for a view at any index.
 
 // hasReference reports whether the element with a key is a journal.Reference. The ids of payments
 // share the kind of references, but have other values.
@@ -20,8 +20,8 @@ func hasReference(key []byte) bool {
 	return store.IsReference(key) && !bytes.HasPrefix(key, []byte(journal.IDPrefix))
 }
 
-// appendReversed takes a reference as the entry at has written it. If that entry has reversed the
-// reference's journal entry, it appends the index record.
+// appendReversed appends the index record for a write of a reference by the log entry at, if that
+// entry has reversed the reference's journal entry.
 func appendReversed(all []store.Record, ref *journal.Reference, at juno.Index) []store.Record {
 	if ref.ReversedBy != at {
 		return all
@@ -85,7 +85,8 @@ func (v *View) byReverses(q *lookup) (found spans, _ error) {
 	if q.Reverses > v.at {
 		return nil, nil
 	}
-	// The names of the references are only in the command, which the log no longer has.
+	// The names of the references are only in the command, which the log no longer has. errTooMany
+	// makes the plan go on without this index.
 	if q.Reverses < v.l.FirstEntry() {
 		return nil, errTooMany
 	}

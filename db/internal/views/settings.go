@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// quotaSettings returns the rows of the table settings for the clients that have had a quota.
+// quotaSettings returns the rows of the table settings for the clients that have had a quota: a
+// limit on the bytes that they store, or on the commands in one of their batches.
 func (v *View) quotaSettings() (rows []sql.SettingRow, err error) {
 	add := func(name, value string) {
 		rows = append(rows, sql.SettingRow{Name: name, Value: value})

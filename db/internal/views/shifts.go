@@ -36,17 +36,20 @@ func (a balanceOf) compare(b balanceOf) int {
 	return strings.Compare(a.currency, b.currency)
 }
 
-// errEnough ends the reading of an index.
+// errEnough ends the reading of the index of shifts once column blocks have supplied the rest.
 var errEnough = errors.New("db: enough of the index")
 
-// shifts returns the corrections for a scan's balances as stored right after the entry cut, in
-// order of account and currency. It reads about indexBytesMax bytes of the index of shifts (see
-// index.go), and then switches to column blocks.
+// shifts returns the corrections for a scan's balances as stored right after the entry cut, which
+// is the last one committed by the scan's date. They are in order of account and currency. It reads
+// about indexBytesMax bytes of the index of shifts (see index.go), and then switches to column
+// blocks. held counts the memory of the result.
 func (v *View) shifts(
 	scan *books.BalanceScan, cut juno.Index, indexBytesMax int, held *budget.Buffer,
 ) ([]correction, error) {
 	x := indexedShifts{scan: scan, places: make(map[string]int)}
 	var summed []correction
+	// stop is an error that ends the reading of the index without being damage, as which scanIndex
+	// would report it.
 	var stop error
 	charge := func() error { return cmp.Or(x.tooLarge, hold(held, x.bytes)) }
 	if err := v.shiftLost(&x, charge); err != nil {
@@ -56,8 +59,8 @@ func (v *View) shifts(
 	err := v.scanIndex([]byte{store.SpaceShift}, func(key, value []byte) error {
 		// The key of a record ends with the number of its block and the number of its part.
 		from, part := blockOfKey(key[:len(key)-8]), binary.BigEndian.Uint64(key[len(key)-8:])
-		// The switch to column blocks happens between index blocks, and waits for entries that the
-		// log holds, because only the index knows the lost ones.
+		// The switch to column blocks is tried once, at the first record of an index block. It also
+		// waits for entries that the log holds, because only the index knows the lost ones.
 		if read += len(value); read > indexBytesMax && part == 0 && !triedColumns &&
 			from >= v.l.FirstEntry() {
 			var ok bool
@@ -111,8 +114,9 @@ func (x *indexedShifts) add(record []byte) error {
 	for d.Rest() > 0 && d.Err() == nil {
 		days := shiftDays{journal.Date(d.Uvarint()), journal.Date(d.Uvarint())}
 		group := juno.NewDecoder(d.Bytes(d.Rest()))
-		// A shift matters only if the scan's date is between its two days. It is then taken out if
-		// it is dated later, and added if it was committed later.
+		// A shift matters only if the scan's date is between its two days. If it is dated later,
+		// the stored balance has it too early, and it is taken out. If it was committed later, the
+		// stored balance lacks it, and it is added.
 		if from, to := days.span(); x.scan.Date < from || x.scan.Date >= to {
 			continue
 		}
@@ -130,6 +134,8 @@ func (x *indexedShifts) add(record []byte) error {
 	return d.Done()
 }
 
+// shift adds an amount to the correction of a balance, if the scan covers its account. key is the
+// account, a zero byte and the currency.
 func (x *indexedShifts) shift(key []byte, amount juno.Amount) {
 	if i, ok := x.places[string(key)]; ok {
 		if x.tooLarge == nil {

@@ -26,6 +26,7 @@ func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]corre
 		return nil, err
 	}
 	r := sql.Range{From: 1, To: v.at + 1}
+	// The limit on the entries to look up grows with the log, as the cost of the other way does.
 	found, err := v.byAccounts(accounts, r, min(int(v.at)/entriesPerPosting, 1024)+4*PointCost)
 	if err != nil {
 		return nil, err
@@ -44,9 +45,9 @@ func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]corre
 	}
 }
 
-// appendShiftsOf appends the corrections of one log entry. A posting needs one if the stored
-// balances after cut include it although it is dated after the scan's date, or lack it although it
-// is not.
+// appendShiftsOf appends the corrections of one log entry. The stored balances are those right
+// after the entry cut. A posting that they count is taken out if it is dated after the scan's date.
+// A posting that they do not count is added if it is dated on or before that date.
 func appendShiftsOf(
 	all []correction, e *decoded, scan *books.BalanceScan, cut juno.Index,
 ) []correction {

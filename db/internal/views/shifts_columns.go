@@ -13,11 +13,12 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// shiftsByColumn returns the corrections that the entries from an index on make to the balances
-// after the entry cut, in no order and maybe several for a balance. ok is false without columns.
+// shiftsByColumn computes corrections from the column blocks of the entries from an index on, on
+// several cores. They are for the balances right after the entry cut, in no order, and there may be
+// several for a balance. ok is false if the view cannot read column blocks.
 //
-// A posting up to cut with a later date is taken out, and one after cut whose date is not later is
-// added. A block is read only if its bounds allow for such a posting.
+// A posting up to cut that is dated after the scan's date is taken out. A posting after cut that is
+// dated on or before it is added. A block is read only if its bounds allow for such a posting.
 func (v *View) shiftsByColumn(
 	scan *books.BalanceScan, cut, from juno.Index,
 ) (all []correction, ok bool, err error) {
@@ -67,12 +68,14 @@ type shiftQuery struct {
 	taken     atomic.Int64 // how many of them the workers have taken
 }
 
+// work adds blocks to one worker's sums until none is left.
 func (q *shiftQuery) work(v *View, sums *unitSums) {
 	const read = 1<<columns.LogIndex | 1<<columns.Date | 1<<columns.Account | 1<<columns.Side |
 		1<<columns.Currency | 1<<columns.Amount
 	reader := q.NewReader()
 	defer reader.Close()
 	debit, hasDebits := q.Dictionary(columns.Side).Code("D")
+	// Without a debit in the dictionary, use a code that no row has.
 	if !hasDebits {
 		debit = math.MaxUint32
 	}
@@ -90,6 +93,8 @@ func (q *shiftQuery) work(v *View, sums *unitSums) {
 	q.taken.Store(int64(len(q.wanted))) // the others need not go on
 }
 
+// add adds the corrections of one block. debit is the code of the side "D". A block stores amounts
+// as units, integers at its scale: 12.50 at scale 2 is 1250.
 func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 	indexes, dates := b.Ints[columns.LogIndex], b.Ints[columns.Date]
 	accounts, currencies := b.Codes[columns.Account], b.Codes[columns.Currency]
@@ -124,7 +129,8 @@ func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 	}
 }
 
-// DenseLanesMax is how many lanes of a worker are arrays over all accounts.
+// DenseLanesMax is how many lanes of a worker are arrays over all accounts. A lane has the sums of
+// one currency at one scale.
 const DenseLanesMax = 4
 
 type laneKey struct {
@@ -132,7 +138,8 @@ type laneKey struct {
 	scale    int
 }
 
-// lane holds the sums in one currency and unit, by account: in an array, or else in a map.
+// lane holds the sums in one currency and scale, by the code of the account: in the array dense, or
+// else in the map sparse.
 type lane struct {
 	laneKey
 	dense  []int64
@@ -141,8 +148,8 @@ type lane struct {
 
 type codedBalance struct{ account, currency uint32 }
 
-// unitSums holds the sums of one worker, in minor units. Amounts that fit no int64 are summed in
-// exact.
+// unitSums holds the sums of one worker, in units. Amounts that have no units, or would overflow an
+// int64, are summed in exact.
 type unitSums struct {
 	accounts int
 	lanes    map[laneKey]*lane

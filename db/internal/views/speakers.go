@@ -13,9 +13,9 @@ import (
 )
 
 // Any client can write the record of an import, or tag its own entry. Such a claim about an account
-// counts only if its author spoke for the account at the time, which means that it could have
-// asserted the account's balance. This file applies the rule of the statement Assert to the state
-// of that time.
+// counts only if its author spoke for the account at the time. That means that the ledger would
+// have accepted an Assert from the author, the statement that vouches for an account's balance.
+// This file applies the rule of that statement to the state of that time.
 
 // author is who signed the command at an index, such as the client "shop" in entry 17.
 type author struct {
@@ -32,7 +32,8 @@ func authorOf(e *decoded) author {
 	return by
 }
 
-// authorAt returns the author of a client's command, with its cosigners if the log has it.
+// authorAt returns the author of a client's command. If the log has the entry, the author is read
+// from it, with its cosigners. Otherwise only the given client is known.
 func (v *View) authorAt(client string, index juno.Index) (author, error) {
 	if index < v.l.FirstEntry() {
 		return author{client: client, index: index}, nil
@@ -95,7 +96,8 @@ func (v *View) speaksFor(by author, name string) (bool, error) {
 	}
 	// The entry is older than the snapshot at the base, which lacks the guards and scopes of that
 	// time. A right that has ended since still leaves traces: the client owns the account, or has
-	// debited it.
+	// debited it. The debits are searched only if the account has a guard, because otherwise its
+	// owner decides.
 	if a.Owner == by.client || a.Guard == nil {
 		return a.Owner == by.client, nil
 	}
@@ -142,6 +144,7 @@ func (v *View) debitedBeforeBase(client, account string) (found bool, _ error) {
 		if !more {
 			break
 		}
+		// Skip the references of other clients, and idempotency keys.
 		if !bytes.HasSuffix(w.Key, suffix) || bytes.HasPrefix(w.rest(), []byte(journal.KeyPrefix)) {
 			continue
 		}

@@ -12,7 +12,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Prices and assertions are read from the state alone, so a ledger without its history has them.
+// A price is an exchange rate for a day, and an assertion is a client's statement of an account's
+// balance on a day. Both are read from the state alone, so a ledger without its history has them.
 
 // statedRows calls row for each element with a prefix and a name in a range, and returns the
 // results that are not nil.
@@ -53,6 +54,8 @@ func (v *View) Assertions(scan books.AssertionScan) (sql.Cursor[books.Assertion]
 	return v.assertions(scan, scope.Scope{}), nil
 }
 
+// assertions returns the assertions about the accounts that shown covers. Their keys begin with the
+// date.
 func (v *View) assertions(scan books.AssertionScan, shown scope.Scope) sql.Cursor[books.Assertion] {
 	const afterNames = "\xff" // no UTF-8 has this byte
 	dates := books.Keys{From: scan.DateFrom, To: scan.DateTo + afterNames}
@@ -67,12 +70,15 @@ func (v *View) assertions(scan books.AssertionScan, shown scope.Scope) sql.Curso
 		})
 }
 
-// assertion compares what was asserted with the daily sums, as the state machine does.
+// assertion returns an assertion together with the actual balance on its day. It computes that as
+// the state machine does: from the present balance and the state's daily sums of postings. Both
+// amounts get the sign that reports show for the account's kind.
 func (v *View) assertion(of journal.BalanceDay, s journal.Signed) (*books.Assertion, error) {
 	a, _, errAccount := store.Parsed(v.l.store, state.AppendAccountKey(nil, of.Account), v.at,
 		state.ParseAccount)
 	present, _, errBalance := store.Parsed(v.l.store,
 		state.AppendBalanceKey(nil, of.Account, of.Currency), v.at, state.ParseBalance)
+	// The daily key without a date has the sum of the postings that are in no daily sum.
 	key := journal.AppendDailyKey(nil,
 		journal.BalanceDay{Account: of.Account, Currency: of.Currency})
 	undated, _, errUndated := store.Parsed(v.l.store, key, v.at, journal.ParseUndated)

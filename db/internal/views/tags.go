@@ -18,7 +18,8 @@ import (
 // laterMark precedes the key of a Tag in the index. No name has it.
 const laterMark = "\x01"
 
-// tagPrefix returns the prefix of the index records of the tags that a lookup asks for.
+// tagPrefix returns the prefix of the index records of the tags that a lookup asks for. mark is
+// empty for the tags that entries were posted with, and laterMark for Tag statements.
 func (q *lookup) tagPrefix(mark string) []byte {
 	switch {
 	case q.TagKey == "":
@@ -29,8 +30,8 @@ func (q *lookup) tagPrefix(mark string) []byte {
 	return AppendTagValuePrefix(nil, mark+q.TagKey, q.TagValue)
 }
 
-// byTag returns the entries that have had a tag at some time, or errTooMany for more than about
-// limit.
+// byTag returns a superset of the log entries whose journal entries have had the lookup's tag at
+// some time, or errTooMany for more than about limit.
 func (v *View) byTag(q *lookup, limit int) (spans, error) {
 	found, err := v.tagged(q.tagPrefix(""), limit)
 	if err != nil || !v.l.features.annotations.Load() {
@@ -79,9 +80,10 @@ func (v *View) addReferenced(found spans, name journal.Name) (spans, error) {
 	return found.add(ref.Entry()), err
 }
 
-// earlyTags lists the scheduled payments that were pending and tagged before the log entry first. A
-// log that begins there can have such a payment although it lacks the Tag, so the index does not
-// lead to it. Any other entry precedes its Tag.
+// earlyTags lists the scheduled payments that were pending and had later tags before the log entry
+// first, with which the log begins. Such a payment is posted in a retained entry although its Tag
+// statement is lost, so the index does not lead to it. Any other entry is posted before its Tag,
+// and so is lost too.
 type earlyTags struct {
 	first juno.Index
 	names []journal.Name
