@@ -6,15 +6,18 @@ import (
 	"juno/internal/access/scope"
 )
 
-// A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine itself
-// only refuses a table or function unless it is declared here to read nothing but that View or
-// public data.
+// A limited reader gets a View that already hides the rows outside its scope (docs/PRIVACY.md), so
+// the engine filters nothing. Its only task is to refuse the tables and functions that could read
+// past that View. It allows those that are declared here to read nothing but the View or public
+// data.
 
 // access says what a table or a native function gives to a limited reader.
 type access uint8
 
 const (
-	accessUndeclared access = iota // refused, and a test fails
+	// accessUndeclared is the access of a name that accessOf does not list. A limited reader is
+	// refused, and a test fails.
+	accessUndeclared access = iota
 	accessRefused
 	accessFiltered // it reads the ledger through a View alone
 	accessPublic   // it reads positions of the log, the schema, or nothing of the ledger
@@ -35,6 +38,7 @@ var accessOf = declare(map[access]string{
 	accessRefused: scope.Refused,
 })
 
+// declare turns lists of names, separated by spaces, into a function that looks up one name.
 func declare(names map[access]string) func(string) access {
 	byName := map[string]access{}
 	for a, list := range names { // order: each has its own names

@@ -28,7 +28,7 @@ const (
 // read returns the accounts of one name, and of one currency if the scan has it.
 func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], error) {
 	c.reads++
-	// The reference executor of the tests must not depend on the cache.
+	// The substitute executor of the tests must not depend on the cache.
 	if c.reads <= readsBefore || r.plan.substitute != nil {
 		return v.Accounts(s)
 	}
@@ -52,6 +52,7 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 		}
 		rows = append(rows, *row)
 	}
+	// A full cache is emptied and begins again.
 	if c.rows == nil || c.bytes > readBytesMax {
 		r.drop(c.bytes)
 		c.rows, c.bytes = map[accountRead][]AccountRow{}, 0
@@ -61,6 +62,7 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 	for i := range rows {
 		n += int64(len(rows[i].Tags) + len(rows[i].Currencies))
 	}
+	// The cache only saves time, so it takes memory only while there is plenty.
 	if r.memory.Spare() && r.take(n) == nil {
 		c.rows[key] = rows
 		c.bytes += n

@@ -27,6 +27,8 @@ func (p *plan) arguments(env *types.Env, args []juno.Arg) ([]types.Value, error)
 		if !ok {
 			return nil, err
 		}
+		// Name the parameter in the error, and point to its first use. A parameter that the
+		// statement does not use has no position, and is called by its number.
 		placed := *q
 		first := cmp.Or(p.firstUses[i], &tree.Expr{Name: "$" + strconv.Itoa(i+1), Offset: -1})
 		placed.Message, placed.Offset = "parameter "+first.Name+": "+q.Message, first.Offset
@@ -62,7 +64,8 @@ func convertArgument(env *types.Env, arg *juno.Value, to types.Type) (v types.Va
 	if from == to || err != nil {
 		return v, err
 	}
-	// A cast to an integer would round. Converting through the text refuses a fraction instead.
+	// The argument is converted through its text if there is no cast, or if the cast would round it
+	// to an integer. Reading the text refuses a fraction instead.
 	cast := builtin.Cast(env.Profile, from, to)
 	if cast == nil || v.Class != types.Integer && schema.KindOf(to) == juno.Integer {
 		text, err := env.Output(from, v)
@@ -71,6 +74,7 @@ func convertArgument(env *types.Env, arg *juno.Value, to types.Type) (v types.Va
 		}
 		return env.Input(to, text)
 	}
+	// A cast without a function leaves the representation as it is.
 	if cast.Convert == nil {
 		return v, nil
 	}

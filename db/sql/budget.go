@@ -6,10 +6,13 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// allowance tracks the time, memory and disk that one statement uses. Everything that works for a
-// statement draws on it: the executor, scans, SQLite's memory (package heap), and every function
-// and aggregate in Go. Functions call tick after each call. A function whose work grows faster than
-// its arguments counts its steps with work, and one that keeps values counts their bytes with take.
+// allowance tracks the time, memory and disk that one statement uses. It is embedded in run, which
+// has the methods. Everything that works for a statement draws on it: the executor, scans, SQLite's
+// memory (package heap), and every function and aggregate in Go. A function is counted in three
+// ways:
+//   - The executor calls tick after each call, to notice a cancellation.
+//   - A function whose work grows faster than its arguments counts its steps with work.
+//   - It counts the bytes that it keeps with take, and temporary ones with borrow.
 type allowance struct {
 	steps     int             // steps since the last check for cancellation
 	memory    *budget.Account // shared with SQLite
@@ -64,8 +67,8 @@ func (r *run) drop(n int64) {
 	}
 }
 
-// borrow counts n bytes until the function that is being called returns. Amounts are collected
-// until they reach smallBytes.
+// borrow counts n bytes until the function that is being called returns. Small requests are added
+// up, and reach the memory account only once they total smallBytes.
 func (r *run) borrow(n int) error {
 	if r == nil {
 		return nil
@@ -99,5 +102,5 @@ func (r *run) Work(steps int) error { return r.work(steps) }
 // Borrow implements types.Budget.
 func (r *run) Borrow(bytes int) error { return r.borrow(bytes) }
 
-// Keep implements types.Budget.
+// Keep implements types.Budget. A negative number releases nothing.
 func (r *run) Keep(bytes int) error { return r.take(int64(max(bytes, 0))) }

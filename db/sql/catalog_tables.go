@@ -48,8 +48,8 @@ var relations = sync.OnceValue(func() map[string]*execute.Table {
 	return all
 })
 
-// openRelation opens a relation of the catalog, using the indexed bound that leaves the fewest
-// rows.
+// openRelation opens a relation of the catalog. Of the equalities that have an index, it uses the
+// one that finds the fewest rows. Without any, it reads all rows.
 func (r *run) openRelation(name string, bounds []execute.Bound) reader {
 	rows := &relationRows{session: r.session, at: -1}
 	if r.session != nil {
@@ -70,8 +70,11 @@ type relationRows struct {
 	session *pgcatalog.Session
 	table   *pgcatalog.Table
 	indexed bool
-	found   []int32
-	at      int
+	// found has the numbers of the rows that are still to be read. It counts only if indexed is
+	// set.
+	found []int32
+	// at is the number of the current row, or -1 before the first.
+	at int
 }
 
 func (r *relationRows) next() (bool, error) {

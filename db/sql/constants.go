@@ -24,12 +24,14 @@ func evaluate(
 		return e.Value, true, nil
 	case e.Op == tree.OpParam && e.Index < len(params):
 		return params[e.Index], true, nil
-	// A comparison of numbers is computed by its function. IS and IS NOT begin with 'I', and 'N' is
-	// PostgreSQL's category of the numeric types.
+	// A comparison of numbers, such as 1 < 2, is turned into a call of the function that implements
+	// it. Two letters select this case: a name that begins with 'I' is IS or IS NOT, which are left
+	// out, and 'N' is PostgreSQL's category of the numeric types.
 	case e.Op == tree.OpCompare && e.Name[0] != 'I' && e.Args[0].Type.Category() == 'N':
 		test := *e
 		test.Op, test.Func = tree.OpCall, arrays.Comparison(e.Name, e.Args[0].Type)
 		return evaluate(env, &test, params)
+	// Concatenation is a native function and has no Scalar, so it is computed here for texts.
 	case e.Op == tree.OpCall && e.Func.Native == "||":
 		a, errA := constantValue(env, e.Args[0], params)
 		b, errB := constantValue(env, e.Args[1], params)

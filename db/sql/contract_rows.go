@@ -2,7 +2,7 @@ package sql
 
 import "juno"
 
-// ModuleRow is one version of a module of contracts.
+// ModuleRow is one version of a module, the unit in which the code of contracts is deployed.
 type ModuleRow struct {
 	Name          string
 	Version       int
@@ -24,7 +24,8 @@ type FunctionRow struct {
 	Doc       string
 }
 
-// GuardRow is a guard that has a name.
+// GuardRow is a guard that has a name. A guard is a rule that says whose signatures authorize an
+// action.
 type GuardRow struct {
 	Name     string
 	Guard    string

@@ -67,7 +67,8 @@ func (s *contractSet) namesIn(in scope.Scope) []string {
 	return slices.DeleteFunc(slices.Clone(s.names()), hidden)
 }
 
-// contracts returns the tables of contracts as they are now.
+// contracts returns the tables of contracts as they are now. The source returns the same pointer
+// until a module changes, so another pointer means that the set must be rebuilt.
 func (e *Engine) contracts(ctx context.Context) (*contractSet, error) {
 	now, err := e.source.Contracts(ctx)
 	if err != nil {
@@ -101,11 +102,13 @@ func newContractSet(of *Contracts) *contractSet {
 	return s
 }
 
-// moduleName returns the name of a module as SQL writes it without quotes: _ for /, and __ for -. A
-// / that follows one of these two becomes $, so that no two modules get the same name. Otherwise
-// whoever deploys a module could take the name of somebody else's tables. Letting the older module
-// keep the name would not work: a node that began with a snapshot does not know which is older, and
-// all nodes have to give the same answer.
+// moduleName returns the name of a module as SQL writes it without quotes: / becomes _, and -
+// becomes __. For example, acme/pay-roll becomes acme_pay__roll.
+//
+// A / that directly follows a / or a - becomes $, so that no two modules get the same name.
+// Otherwise whoever deploys a module could take the name of somebody else's tables. Letting the
+// older module keep the name would not work: a node that began with a snapshot does not know which
+// is older, and all nodes have to give the same answer.
 func moduleName(module string) string {
 	var b strings.Builder
 	separated := false

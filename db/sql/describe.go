@@ -50,6 +50,8 @@ func DescribeFor(
 	})
 }
 
+// describeWith implements the Describe functions. planFor plans the statement for a shape, which is
+// the list of the kinds of its arguments.
 func describeWith(
 	text string, given []juno.ValueKind, planFor func([]resolve.Argument) (*plan, error),
 ) (args []juno.ValueKind, columns []juno.Column, err error) {

@@ -30,8 +30,8 @@ type DiskFile interface {
 }
 
 const (
-	// diskBytesMaxDefault is the default limit for all temporary files together. A transfer that is
-	// grouped takes 20 to 50 bytes, so a statement, which gets a half, can group 150 million.
+	// diskBytesMaxDefault is the default limit for all temporary files together. One statement may
+	// take half of it. That is enough to group about 150 million transfers, of 20 to 50 bytes each.
 	diskBytesMaxDefault = 16 << 30
 	// diskShare divides that limit: one statement may take one share, so that it leaves some to
 	// others.

@@ -5,7 +5,8 @@
 // working, but it gets no new ones.
 //
 // The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
-// Read engine.go first, then table.go, which shows how a table is defined.
+// Read engine.go first, then table.go, which shows how a table is defined. In the files tables*.go,
+// each call of f defines one column.
 //
 // # Dialects
 //
@@ -21,21 +22,45 @@
 // (scan*.go), which return columns one by one (table*.go), and for native functions (natives.go).
 // The conditions that a scan can use are pushed down to it as bounds.
 //
-// A log entry is held if the node still has it; a ledger that begins with a snapshot lacks the
-// earlier ones. A limited reader is a client with a scope, which sees only some accounts
-// (access.go). In the files pending*.go, "pending" means the uncommitted writes of a SQL
-// transaction; in tables_pending.go it means journal entries that reserve money.
+// # Terms
 //
-// The code uses these further terms:
-//   - A moment is a log index at which a table is read, and a view is the ledger at one moment.
+// The ledger (docs/GLOSSARY.md has more):
+//   - An entry is one record of the log, and mostly holds one command of a client. The state is the
+//     accounts, balances and other tables that result from executing the entries.
+//   - A journal entry is a set of postings, debits and credits, with an accounting date that its
+//     sender chooses. One log entry can hold several. A reference is the name that a client gives
+//     to a journal entry, and a tag is a key and a value on it.
+//   - An atomic batch is a run of entries that apply all or none.
+//   - A contract is code in the ledger. It is deployed as a module, which can declare tables.
+//   - The rules version is the version of the rules by which a ledger executes commands.
+//   - An entry is held if the node still has it; a ledger that begins with a snapshot lacks the
+//     earlier ones. An answer that needs those is refused, or records that it lacks them.
+//   - A limited reader is a client with a scope, which sees only some accounts (access.go).
 //   - A column block stores a range of the log column by column (package columns). Long scans read
-//     blocks instead of the log.
+//     blocks instead of the log. Package vector computes over them.
+//
+// A statement:
+//   - Its answer is its result, and a run is one execution of it.
+//   - It is pinned if the caller has chosen its head, as when several nodes must agree.
+//   - A moment is a log index at which a table is read, and a view is the ledger at one moment.
+//   - In a SQL transaction it also reads that transaction's uncommitted writes, as entries after
+//     the head. Its present is the last of these, or else the head. Their log indexes are
+//     provisional, because another writer may take them. The tables of evidence, such as log and
+//     commands, vouch for a commit and never show them.
+//   - In the files pending*.go, "pending" means those uncommitted writes. In tables_pending.go it
+//     means a pending entry, a journal entry that reserves money until it is captured (paid), is
+//     voided or expires at its deadline.
+//   - It computes only while it has a slot, and a lane is a set of such slots (lane.go).
+//
+// The engine:
+//   - A bound is a condition on one column that narrows a scan. A scan may return more rows, since
+//     the executor checks the condition again.
 //   - A page is the first rows in some order, as for ORDER BY … LIMIT (execute.Page).
+//   - A hidden column is one that * leaves out.
 //   - A native scalar function is one that the resolver only declares, and that this package
 //     computes, in Go or by calling SQLite.
-//   - A statement computes only while it has a slot, and a lane is a set of such slots (lane.go).
+//   - The catalog in catalog_tables.go is PostgreSQL's system catalog, which its clients query.
 //   - The substitute is a simple executor that tests compare the engine with (substitute.go).
-//   - A reference is the name that a client gives to a journal entry.
 //
 // # Time
 //

@@ -108,7 +108,10 @@ type Engine struct {
 	slots   *budget.Slots // one for each statement that may compute at a time
 	quick   *budget.Slots // one for each statement that may be tried beside them, see quick.go
 
-	besideWrites *budget.Slots // see turn.nextLane
+	// besideWrites are the further slots that long statements need while the ledger is being
+	// written (see turn.nextLane). writes and load tell when the ledger is being written and when
+	// the machine is overloaded.
+	besideWrites *budget.Slots
 	writes       writeWatch
 	load         loadWatch
 
@@ -200,7 +203,7 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 
 // schedule starts a statement once it has a slot. If that fails with juno.ErrBusy, as when
 // suspended statements hold the memory that it needs, it tries once more, queuing behind the
-// others. A report on a transaction's writes is not tried again.
+// others. A query.Report is not tried again.
 func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err error) {
 	running, quick := e.lanes(budget.ClientOf(ctx))
 	if running.tryEnter() {
@@ -218,14 +221,15 @@ func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err 
 	return e.start(ctx, q, t)
 }
 
-// start plans a statement and runs it to its first row. The caller has already entered the lane of
-// the turn in.
+// start plans a statement and runs it to its first row. The argument in holds a slot that the
+// caller has taken, and start releases it.
 func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Partial, err error) {
 	defer in.release()
 	if q.Report != nil {
 		return e.answerReport(ctx, q)
 	}
 	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
+	// The statement reads uncommitted entries after its head (pending.go).
 	if q.Writes != nil || q.clock.Deadlines != 0 {
 		if b, err = e.pendingBasis(ctx, q); err != nil {
 			return nil, err
@@ -244,7 +248,8 @@ func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Parti
 	return a, nil
 }
 
-// planKey is the key of the plan cache. The values of arguments are not part of it.
+// planKey is the key of the plan cache. It has the statement's text, its shapeKey, and the fields
+// of the basis that a plan depends on. The values of arguments are not part of it.
 type planKey struct {
 	text, shape string
 	pending     bool
@@ -252,7 +257,8 @@ type planKey struct {
 	scope       scope.Scope // decides which tables of contracts exist
 }
 
-// plan returns the plan of a statement at the head.
+// plan returns the plan of a statement at the head. It first assumes the rules version that was
+// seen last, and looks up the true one only if the plan depends on it (rules.go).
 func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument) (*plan, error) {
 	b := basis{contracts: e.contracts, rules: uint8(e.lastRules.Load())}
 	p, err := e.planWith(ctx, text, shape, b)
@@ -384,12 +390,13 @@ func (e *Engine) begin(
 	return a, nil
 }
 
-// headOf returns the moment that a statement takes for the present.
+// headOf returns the head of a statement: the entry q.At, or the newest entry if that is 0.
 func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	head := e.source.Head()
 	if q.At == 0 || q.At == head.Index {
 		return head, nil
 	}
+	// This run exists only to check q.At in the way that an index after AS OF is checked.
 	r := run{source: e.source, head: head}
 	r.low, _ = e.source.Held()
 	r.rebuilding = rebuildingError(e.source)

@@ -33,7 +33,7 @@ func refuseAs(code, hint, format string, args ...any) error {
 }
 
 // named turns the error of a function into an error of the statement, with the function's name in
-// front.
+// front. Errors that callers recognize, such as a cancellation, are returned unchanged.
 func named(name string, err error) error {
 	if _, ok := errors.AsType[*juno.QueryError](err); ok || isContextError(err) ||
 		errors.Is(err, juno.ErrBusy) || errors.Is(err, juno.ErrMissing) {

@@ -31,6 +31,7 @@ func mul64(a, b int64) (product int64, ok bool) {
 	return int64(lo), true
 }
 
+// magnitude returns the absolute value of a. It is unsigned, so that it also fits math.MinInt64.
 func magnitude(a int64) uint64 {
 	if a < 0 {
 		return -uint64(a)

@@ -33,6 +33,7 @@ func (a *answer) warnOfImpossible(p *plan) {
 	}
 	d := domainChecker{engine: a.engine, run: a.run, env: a.run.env, sentinels: p.sentinels}
 	d.env.Budget, d.env.Warnings = &checkBudget{left: checkCostMax}, nil
+	// A check must not fix the statement's time, which the first use of the real clock would do.
 	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
 		if warning := d.check(&p.domainTests[i]); warning != "" {
@@ -109,6 +110,7 @@ func (d *domainChecker) hasSentinel(e *tree.Expr) bool {
 // texts returns the text of an expression, or the texts of an array, without NULL.
 func (d *domainChecker) texts(e *tree.Expr) (all []string) {
 	v, err := constantValue(&d.env, e, d.run.params)
+	// There are no texts to check in an expression that fails or is not constant.
 	switch {
 	case err != nil || v.IsNull():
 	case e.Type.Element() != 0:
@@ -152,11 +154,15 @@ func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) str
 		return d.unlessCurrency(test, matches)
 	case slices.ContainsFunc(domain.Values(), matches):
 		return ""
+	// A regular expression (w is nil) cannot be shortened as below, and may match whatever follows
+	// a prefix.
 	case w == nil && len(prefixes) > 0: // a regular expression may match the key after tag/
 		return ""
 	}
-	// Any text may follow a prefix such as tag/. So the pattern can match if one of its beginnings
-	// matches the prefix. Shorten it element by element, and try each.
+	// Some domains have, besides their fixed values, every text with a prefix such as "tag/". The
+	// pattern can match such a text if a beginning of the pattern matches the prefix: for
+	// tag/cost%, that beginning is tag/. So shorten the pattern element by element, and try each
+	// beginning. The function matches reads w, and sees the shortened pattern.
 	for ; w != nil && len(w.elements) > 0; w.elements = w.elements[:len(w.elements)-1] {
 		if slices.ContainsFunc(prefixes, matches) {
 			return ""
@@ -166,11 +172,14 @@ func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) str
 }
 
 // matcher returns a function that tests a text against a pattern, or nil if the pattern cannot be
-// checked. The function reports true if matching fails. The wildcards are nil for a regular
+// checked. If the test ends with an error, the function reports a match, so that there is no
+// warning. The first result is the compiled pattern of LIKE, ILIKE or GLOB, and nil for a regular
 // expression.
 func (d *domainChecker) matcher(
 	test *tree.DomainTest, pattern string,
 ) (*wildcards, func(string) bool) {
+	// A negated operator, such as !~, has a leading "!". The question is still whether the pattern
+	// matches.
 	name, negated := strings.CutPrefix(test.Matcher.Name, "!")
 	args := []types.Value{{Class: types.String}, {Class: types.String, Text: pattern}}
 	subject, match := 0, test.Matcher.Scalar
@@ -227,8 +236,8 @@ type currencyList struct {
 	since juno.Index // the entry that created the newest one
 }
 
-// unlessCurrency returns a list of the ledger's currencies, or "" if wanted accepts one of them. It
-// reads them only if no earlier statement has seen an accepted one.
+// unlessCurrency returns a text that lists the ledger's currencies, or "" if wanted accepts one of
+// them. It reads them only if no earlier statement has seen an accepted one.
 func (d *domainChecker) unlessCurrency(test *tree.DomainTest, wanted func(string) bool) string {
 	if test.Table == "currencies" { // the query asks whether the currency exists
 		return ""
@@ -241,6 +250,8 @@ func (d *domainChecker) unlessCurrency(test *tree.DomainTest, wanted func(string
 		d.currencies = d.readCurrencies()
 	}
 	codes := d.currencies.codes
+	// Share the list with later statements if it is longer than theirs, and has no currency that an
+	// uncommitted write has created.
 	if d.currencies.since <= committed && (seen == nil || len(codes) > len(seen.codes)) {
 		d.engine.currencies.Store(d.currencies)
 	}

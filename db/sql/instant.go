@@ -41,7 +41,8 @@ type instant struct {
 // millisBytes is the length of a time without microseconds.
 const millisBytes = len("2026-03-31T23:59:59.000Z")
 
-// isStored reports whether text is the canonical form of t as a value of type timestamptz.
+// isStored reports whether text is the canonical form of t as a value of type timestamptz. That
+// form has three decimal places, and more only for a time between two milliseconds.
 func (t instant) isStored(text string) bool {
 	return text[:min(len(text), millisBytes)] == t.at.String() &&
 		t.finer == (len(text) > millisBytes)

@@ -9,7 +9,8 @@ import (
 )
 
 // lane bounds how many statements compute at once. A statement takes a slot of its client first and
-// then one of the engine, so one client's backlog never stands before another's statement.
+// then one of the engine. The backlog of one client therefore waits for that client's own slots,
+// and does not fill the engine's queue.
 type lane struct {
 	client *budget.Slots // nil: only the engine's slots bound it
 	engine *budget.Slots
@@ -41,7 +42,8 @@ func (l lane) tryRest() bool {
 	return false
 }
 
-// enter takes the lane's slots, after the statements that are due earlier.
+// enter waits for the lane's slots. due is the statement's place in the queue: waiters with an
+// earlier due time are preferred (see budget.Slots).
 func (l lane) enter(ctx context.Context, due time.Time) error {
 	if err := l.first().Acquire(ctx, due); err != nil {
 		return err

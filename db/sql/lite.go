@@ -29,6 +29,7 @@ const transient = ^uintptr(0)
 // conn is a connection to an empty SQLite database, on which its functions are called. No text of a
 // user's statement reaches it. One goroutine uses it at a time.
 type conn struct {
+	// tls is the state of the translated C runtime, which every call of SQLite takes.
 	tls *libc.TLS
 	db  uintptr
 	// idle has the prepared statements that are not running, by their texts.
@@ -59,7 +60,8 @@ func openConn() (*conn, error) {
 	return c, nil
 }
 
-// create calls a function that makes an object from a text.
+// create calls a function of SQLite that makes an object from a text, such as a prepared statement.
+// f is called with the text as a C string, and with the address at which to store the object.
 func (c *conn) create(text string, f func(text, out uintptr) int32) (object uintptr, rc int32) {
 	const wordBytes = 8
 	n := wordBytes + len(text) + 1
@@ -92,6 +94,7 @@ func (c *conn) reusable() bool { return c.account.Bytes() <= 2<<20 }
 
 // errorOf returns the error of a call, or nil.
 func (c *conn) errorOf(rc int32) error {
+	// The low byte is SQLite's primary result code.
 	switch rc & 0xff {
 	case lite.SQLITE_OK, lite.SQLITE_ROW, lite.SQLITE_DONE:
 		return nil
@@ -101,6 +104,8 @@ func (c *conn) errorOf(rc int32) error {
 		return errValueTooLong
 	}
 	message := libc.GoString(lite.Xsqlite3_errmsg(c.tls, c.db))
+	// SQLite has no result code for malformed JSON. 22P02 is PostgreSQL's SQLSTATE for invalid
+	// input syntax.
 	if strings.Contains(message, "JSON") {
 		return refuseAs("22P02", "", "%s", message)
 	}
@@ -137,6 +142,7 @@ func (c *conn) query(text string, args []types.Value) (liteRows, error) {
 	return s, err
 }
 
+// bind sets the n-th parameter, counted from 1. A parameter that is not set is NULL.
 func (s *liteRows) bind(n int32, v *types.Value) int32 {
 	tls := s.conn.tls
 	switch v.Class {
@@ -189,11 +195,14 @@ func (s *liteRows) Cell(column int) (v types.Value, _ error) {
 		v.Class = types.Blob
 	default:
 		v.Class = types.String
+		// SQLite marks the results of its JSON functions with a subtype. The mark is kept in the
+		// otherwise unused Int, so that liteCall can pass the text on as JSON.
 		if lite.Xsqlite3_value_subtype(tls, cell) == jsonSubtype {
 			v.Int = types.JSONText
 		}
 	}
 	n, p := lite.Xsqlite3_value_bytes(tls, cell), lite.Xsqlite3_value_blob(tls, cell)
+	// SQLite has found no memory to return the value in.
 	if p == 0 && n > 0 {
 		return v, s.conn.account.Refusal()
 	}

@@ -14,7 +14,9 @@ import (
 // clock get nothing else by which to find the statement.
 var connections sync.Map
 
-// clockVFS returns the name of a VFS that has no files, and the clock of the statement.
+// clockVFS registers a VFS, SQLite's interface to the operating system, and returns its name as a C
+// string. It is a copy of the built-in VFS memdb, which has no files on disk. Only its clock is
+// replaced, so that SQLite's date functions read the time of the statement.
 var clockVFS = sync.OnceValues(func() (uintptr, error) {
 	tls := libc.NewTLS()
 	defer tls.Close()

@@ -31,7 +31,8 @@ type patterns struct {
 	held int
 }
 
-// hold sets the memory that is counted for the pattern.
+// hold records that the pattern of this call site now takes the given memory, and charges the
+// statement for the growth since the previous pattern.
 func (c *caller) hold(bytes int) error {
 	bytes, c.patterns.held = bytes-c.patterns.held, bytes
 	return c.env.Keep(bytes)
@@ -70,8 +71,8 @@ func regexpFunc(c *caller, a arguments, o *result) error {
 	return r.err
 }
 
-// expressionBytes returns the most that parsing a regular expression takes: a node for each byte,
-// and a table for each Unicode class.
+// expressionBytes returns the most memory that parsing a regular expression takes: a node for each
+// byte, and a table for each Unicode class.
 func expressionBytes(pattern string) int {
 	const nodeBytes, classBytes = 256, 32 << 10
 	classes := strings.Count(pattern, `\p`) + strings.Count(pattern, `\P`)
@@ -114,7 +115,8 @@ func (p *patterns) matches(text string) bool {
 	return (p.literal == "" || vector.MayContain(text, p.literal)) && p.expression.MatchString(text)
 }
 
-// foldedLiteral returns the ASCII beginning of an expression that is a literal in any case.
+// foldedLiteral returns the leading ASCII characters of an expression that consists of one literal
+// and ignores case, such as (?i)rent. For any other expression it returns "".
 func foldedLiteral(re *syntax.Regexp) string {
 	if re.Op != syntax.OpLiteral || re.Flags&syntax.FoldCase == 0 {
 		return ""
@@ -165,7 +167,8 @@ func (t *watchedText) ReadRune() (rune, int, error) {
 	return r, size, nil
 }
 
-// folding says how runes are compared.
+// folding says how runes are compared. It also chooses the syntax of a pattern: foldNone stands for
+// the wildcards of GLOB, and the others for the wildcards of LIKE.
 type folding uint8
 
 const (
@@ -194,7 +197,9 @@ type wildcards struct {
 	elements []wildcard
 }
 
-// wildcard matches one rune, or with many any number of them.
+// wildcard is one element of a pattern. With many it matches any number of runes (% or *), and with
+// any it matches one arbitrary rune (_ or ?). With a set it matches one rune in the set, or with
+// invert one outside it. Otherwise it matches the rune r.
 type wildcard struct {
 	many   bool
 	any    bool
@@ -248,6 +253,8 @@ func globFunc(c *caller, a arguments, o *result) error {
 	return err
 }
 
+// match matches a text against a pattern of LIKE, ILIKE or GLOB. It compiles the pattern unless
+// this call site has just used it.
 func (c *caller) match(pattern, text string, escape rune, f folding) (bool, error) {
 	w := c.patterns.wildcards
 	if w == nil || w.pattern != pattern || w.escape != escape || w.folding != f {
@@ -263,7 +270,7 @@ func (c *caller) match(pattern, text string, escape rune, f folding) (bool, erro
 	return w.match(c.env, text)
 }
 
-// wildcardBytes returns the most that a compiled pattern takes.
+// wildcardBytes returns the most memory that a compiled pattern takes.
 func wildcardBytes(pattern string, f folding) int {
 	const elementBytes, rangeBytes = 64, 16
 	n := min(len(pattern), wildcardsMax)*elementBytes + len(pattern)

@@ -13,7 +13,9 @@ import (
 
 // matcher describes a function that matches a text against a pattern.
 type matcher struct {
-	textAt int // which argument is the text, 0 or 1; the other is the pattern
+	// textAt says which argument is the text, 0 or 1. The other one is the pattern.
+	textAt int
+	// prefix is the SQL function that computes the prefix of a pattern (see prefixFunction).
 	prefix *types.Signature
 	// folding and escape say how it reads a pattern with wildcards.
 	folding folding
@@ -34,7 +36,9 @@ func matcherOf(name, native string) (m matcher, ok bool) {
 	return m, ok
 }
 
-// The matchers that are native functions, and those in Go, by name.
+// These are the matchers by name. nativeMatchers has the native functions. goMatchers has the
+// functions that the resolver implements itself: PostgreSQL's ~~ is LIKE, ~~* is ILIKE, and ^@ is
+// starts_with.
 var (
 	nativeMatchers = map[string]matcher{
 		"is_like":   patternMatcher(0, foldASCII, 0),
@@ -70,6 +74,7 @@ func prefixFunction(of func(pattern string, rest []types.Value) keyPrefix) *type
 	}
 }
 
+// literalPrefix is the prefix function of starts_with, whose pattern has no wildcards.
 var literalPrefix = prefixFunction(func(text string, _ []types.Value) keyPrefix {
 	// RuneError also stands for any invalid byte.
 	if end := strings.IndexRune(text, utf8.RuneError); end >= 0 {
@@ -78,6 +83,9 @@ var literalPrefix = prefixFunction(func(text string, _ []types.Value) keyPrefix 
 	return keyPrefix{foldCase, text}
 })
 
+// patternPrefix returns the prefix function for a pattern with wildcards. The prefix ends at the
+// first wildcard: it is "inv-" for inv-%. An invalid pattern or escape character gives the empty
+// prefix, which does not narrow the scan.
 func patternPrefix(f folding, escape rune) *types.Signature {
 	return prefixFunction(func(pattern string, rest []types.Value) keyPrefix {
 		w := wildcards{pattern: pattern, escape: escape, folding: f}

@@ -23,7 +23,8 @@ func newMeter(ctx context.Context) *meter {
 
 func (m *meter) close() { m.account.End() }
 
-// Spend counts n bytes.
+// Spend counts n bytes. It charges the account in portions of at least smallBytes, and checks the
+// context after each.
 func (m *meter) Spend(n int) error {
 	if m.unpaid += n; m.unpaid < smallBytes {
 		return nil

@@ -16,9 +16,13 @@ import (
 // allows for a time that comes from another machine's clock.
 const aheadMax juno.Millis = 1000
 
-// settleAll settles t, the latest time that a statement names, before it runs, and moves the head
-// up to it. If the caller has pinned the head, all nodes must choose the same head: the pinned one,
-// or the last entry at or before t if that is later.
+// settleAll settles t, the latest time that a statement names, before the statement runs. t is 0 if
+// it names none. If entries up to t have been committed meanwhile, the head moves forward to
+// include them:
+//   - An ordinary statement takes the newest entry.
+//   - A pinned statement must get the same head on all nodes, so it takes the last entry at or
+//     before t.
+//   - A statement that reads uncommitted entries keeps its head.
 func (r *run) settleAll(ctx context.Context, t juno.Millis) error {
 	r.ctx = ctx
 	if t == 0 || t < r.head.Time {
@@ -58,7 +62,8 @@ func (r *run) settle(t juno.Millis) error {
 }
 
 // indexAt returns the last entry with a time at or before t, once t is settled. For a pinned
-// statement, every time from the head's up to now() stands for the head.
+// statement that has read its clock (r.timed), every time from the head's up to that clock's stands
+// for the head, as in AS OF TIMESTAMP now().
 func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
 	if r.pinned && r.head.Time <= t && t <= r.timed {
 		return r.head.Index, nil
@@ -105,7 +110,8 @@ func (r *run) late(t juno.Millis) error {
 		"entries of %s came while the statement ran: ask again", t)
 }
 
-// entryAt returns the last committed entry with a time at or before t, for conditions on times.
+// entryAt returns the last entry with a time at or before t, but none after the statement's head.
+// It serves conditions on committed_at, and unlike indexAt it does not wait until t is settled.
 func (r *run) entryAt(t juno.Millis) (juno.Index, error) {
 	if t >= r.head.Time {
 		return r.head.Index, nil

@@ -73,8 +73,9 @@ func (r *run) Returned(name string, err error) error {
 	return named(name, err)
 }
 
-// liteFunction returns a function or a binary operator of SQLite. The statement that calls it is
-// rebuilt whenever other arguments are JSON than before.
+// liteFunction returns a function or a binary operator of SQLite, which it calls through a
+// statement such as SELECT f(?, json(?)). The text of that statement depends on which arguments are
+// JSON, so it is rebuilt when that changes from one call to the next.
 func (r *run) liteFunction(name string) types.Scalar {
 	var text string
 	var marks []bool
@@ -123,6 +124,7 @@ func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 		Context: r.ctx, Env: r.env, Params: r.params, Native: r.sharedNative, Memory: r.memory,
 		BytesMax: r.workBytes() / 4 * 3, Workers: 1,
 	}
+	// The workers share the statement's clock, which stores its time at the first use.
 	locked := func(clock func() time.Time) func() time.Time {
 		return func() time.Time {
 			r.native.Lock()
@@ -141,8 +143,9 @@ func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 	}
 }
 
-// sharedNative is Native for one of several goroutines. It locks the functions that change the run:
-// SQLite's, and among the Go functions that package vector calls, index_at and account_*.
+// sharedNative is Native for one of several goroutines. It serializes the calls of functions that
+// change the run. These are all functions of SQLite, which share one connection, and index_at,
+// account_kind and account_tags. The other Go functions that package vector calls need no lock.
 func (r *run) sharedNative(name string) types.Scalar {
 	f := r.Native(name)
 	if scalars[name] != nil && name != "index_at" && !strings.HasPrefix(name, "account_") {

@@ -8,9 +8,10 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// A query may carry the uncommitted writes of a transaction (package query). They are read as the
-// entries after the head. The last of them is the statement's present. The head stays the last
-// committed entry, and AS OF and the tables of evidence go by it.
+// A query may carry the uncommitted writes of a transaction (package query). They are read as
+// entries that follow the head, and the last of them is the statement's present. For example, with
+// the head 100 and two writes, the present is 102. The head stays the last committed entry. AS OF
+// cannot go beyond it, and the tables of evidence are read at it.
 
 // request is a query whose clock settings have been moved into clock.
 type request struct {
@@ -33,8 +34,10 @@ type basis struct {
 	overdue     bool // more deadlines have passed than those entries process
 }
 
-// prepare calls f with the view that the writes of a request follow, within the time of one
-// statement and the memory of an account. It returns the basis of that view.
+// prepare builds the basis that the writes of a request follow: the head, and then the entries of
+// passed deadlines if the request asks for them. If the request has writes, it calls f with the
+// view at the end of that basis. The work is limited to Options.Timeout, and its memory is charged
+// to account.
 func (e *Engine) prepare(
 	ctx context.Context, q *request, account *budget.Account, f func(query.View[Source]) error,
 ) (b basis, err error) {
@@ -63,7 +66,8 @@ func (e *Engine) prepare(
 	return b, b.withView(ctx, f)
 }
 
-// pendingBasis executes the passed deadlines and the writes of a request.
+// pendingBasis executes the passed deadlines and the writes of a request, and returns a basis that
+// ends with their entries.
 func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
 	var account budget.Account
 	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)

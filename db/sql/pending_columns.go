@@ -6,8 +6,9 @@ import (
 	"juno/db/internal/columns"
 )
 
-// pendingScan shows run.pendingTime in the blocks of uncommitted entries, as pendingRows does in
-// their rows. No block has both committed and uncommitted entries.
+// pendingScan replaces the commit times in the column blocks of uncommitted entries by
+// run.pendingTime, as pendingRows does in their rows. No block has both committed and uncommitted
+// entries, so a block is uncommitted if its first log index is after the head.
 type pendingScan struct {
 	columns.Scan
 	head, time int64
@@ -33,6 +34,7 @@ func (s *pendingScan) Summary(block int) *columns.Summary {
 // NewReader implements columns.Scan.
 func (s *pendingScan) NewReader() columns.Reader { return pendingReader{s.Scan.NewReader(), s} }
 
+// pendingReader makes that replacement in the columns that it reads.
 type pendingReader struct {
 	columns.Reader
 	scan *pendingScan

@@ -10,10 +10,12 @@ var lastIndex = &types.Signature{
 	Name: "last_index", Native: "last_index", Result: types.Int8, Flags: types.ReadsLedger,
 }
 
-// ownRows rewrites log_index IS NULL so that it finds the rows of the transaction, whose log index
-// results show as NULL (pending_output.go). If an outer join can make the column NULL, the test
-// asks for unmatched rows and keeps that meaning. Tests of columns such as reversed_by keep their
-// meaning too.
+// ownRows rewrites the tests log_index IS NULL and log_index IS NOT NULL. Results show the log
+// index of the transaction's own rows as NULL (pending_output.go), so a user expects IS NULL to
+// find those rows, although the engine has a provisional index for them.
+//
+// If an outer join can make the column NULL, the test asks for unmatched rows and keeps that
+// meaning. Tests of other columns, such as reversed_by, keep their meaning too.
 type ownRows struct {
 	nullable map[*tree.Source]bool // whether an outer join adds rows of NULL to the source
 	returns  map[output]bool       // the results of returnsRowIndex
@@ -27,8 +29,10 @@ func (o *ownRows) rewriteNullTests(p *treeParts) {
 	for _, test := range p.nullTests {
 		index := test.Args[0]
 		switch {
+		// The test is about something other than a row's own log index, and stays as it is.
 		case !o.isRowIndex(index):
-		// Compare with the head instead, since such a range can narrow the scan.
+		// The column is never NULL in the table, so IS NULL means log_index > last_index(). Unlike
+		// a mask, that range can narrow the scan.
 		case index.Source.Columns[index.Index].NotNull:
 			operator := ">"
 			if test.Name == "IS NOT" {
@@ -42,6 +46,7 @@ func (o *ownRows) rewriteNullTests(p *treeParts) {
 	}
 }
 
+// noteJoins fills o.nullable for a source and for the sources that it joins.
 func (o *ownRows) noteJoins(s *tree.Source, nullable bool) {
 	if s == nil {
 		return
@@ -69,6 +74,7 @@ func (o *ownRows) isRowIndex(e *tree.Expr) bool {
 	return t != nil && t.isProvisional(t.column(indexColumn))
 }
 
+// returnsRowIndex is isRowIndex for the i-th result of a query.
 func (o *ownRows) returnsRowIndex(q *tree.Query, i int) bool {
 	key := output{q, i}
 	if known, ok := o.returns[key]; ok {

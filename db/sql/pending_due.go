@@ -8,11 +8,13 @@ import (
 	"juno/internal/query/substitute"
 )
 
-// With query.Clock.Deadlines, a statement reads the entries that would end the overdue pending
-// entries of a stopped ledger. They are uncommitted, like the writes of a transaction, which follow
-// them. Their positions are not provisional, because a node appends them before any command.
+// A running node appends an entry when the deadline of a pending entry passes, to expire or capture
+// it. A stopped ledger lacks those entries. With query.Clock.Deadlines, a statement computes them
+// and reads them after its head. They are uncommitted, like the writes of a transaction, which
+// follow them. But their log indexes are not provisional, because a node would append them before
+// any command.
 
-// deadlinesShare is the part of a statement's memory that the writes of these entries may take.
+// deadlinesShare divides a statement's memory: the writes of these entries may take an eighth.
 const deadlinesShare = 8
 
 const warnDeadlines = "more deadlines have passed than one query can process, so the later " +
@@ -45,6 +47,7 @@ func (b *basis) withView(ctx context.Context, f func(query.View[Source]) error) 
 	if !ok {
 		return refuse("", "this source cannot read the writes of a transaction")
 	}
+	// The substitute of the tests, like a request with FromLog, must not depend on derived data.
 	if !b.fromLog && substitute.From(ctx) == nil {
 		able.UseBlocks() // which also allows the caches
 	}

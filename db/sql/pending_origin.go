@@ -8,7 +8,9 @@ import (
 )
 
 // origin says how a value depends on provisional log indexes, which are the indexes of uncommitted
-// entries. The values are ordered: trace only ever raises the origin of a node.
+// entries. For example, count(*) is independent, log_index and max(log_index) are isIndex, and
+// log_index + 1 is computed. pending_output.go needs this to decide which results to mask, that is,
+// to show as NULL. The values are ordered: trace only ever raises the origin of a node.
 type origin uint8
 
 const (
@@ -137,6 +139,8 @@ func queryOf(s *tree.Source) *tree.Query {
 	return s.Query
 }
 
+// isExtreme reports whether e is the aggregate min or max, which returns one of its inputs
+// unchanged.
 func isExtreme(e *tree.Expr) bool {
 	return e.Aggregate != nil && (e.Func.Name == "min" || e.Func.Name == "max")
 }

@@ -9,9 +9,12 @@ import (
 )
 
 // The log index of an uncommitted entry is provisional, because the next writer takes it. So a
-// result shows NULL for such an index, and for values computed from it. The statement itself keeps
-// computing with the indexes: an outer SELECT masks them. A computed value cannot be recognized
-// there, so the query that computes it gets an additional column with its masked copy.
+// result shows NULL for such an index, and for values computed from it. This is called masking.
+//
+// The statement itself keeps computing with the indexes, and an added outer SELECT masks its
+// results. An index is recognized there by its value, which is after the head. A computed value,
+// such as log_index * 2, is not. So the query that computes it gets an additional column with its
+// masked copy, here mask_index(log_index) * 2, and the outer SELECT shows that column.
 
 var (
 	// maskIndex returns NULL for a provisional index, and any other integer unchanged.
@@ -19,6 +22,7 @@ var (
 		Name: "mask_index", Native: "mask_index", Args: []types.Type{types.Int8},
 		Result: types.Int8, Flags: types.ReadsLedger,
 	}
+	// countValues is the aggregate count(x), for unlessMasked.
 	countValues = &types.Signature{
 		Name: "count", Native: "count", Args: []types.Type{types.Any}, Result: types.Int8,
 		Role: types.AggregateRole,
@@ -94,6 +98,8 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 			}
 			return e
 		}
+		// Refer to the subquery's masked copy instead, and let the source list the columns that the
+		// subquery has gained.
 		c.Index = m.maskedColumn(q, e.Index)
 		e.Source.Columns = slices.Concat(e.Source.Columns, q.Columns[len(e.Source.Columns):])
 		return &c
@@ -120,7 +126,10 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 	return &c
 }
 
-// maskCoalesce chooses the alternative as IS NOT NULL would, and shows its masked copy.
+// maskCoalesce returns the masked copy of COALESCE(a, b), whose masked arguments are given. It is
+// CASE WHEN a IS NOT NULL THEN masked a ELSE masked b END, so that masking does not change which
+// alternative is chosen. A row's own log index is the exception: it is tested in its masked form,
+// as ownRows does for IS NULL.
 func (m *masker) maskCoalesce(e *tree.Expr, masked []*tree.Expr) *tree.Expr {
 	choice, last := &tree.Expr{Op: tree.OpCase, Type: e.Type}, len(masked)-1
 	for i, a := range e.Args[:last] {
@@ -138,8 +147,11 @@ func collects(f *types.Signature) bool {
 	return f.Name == "array_agg" || strings.HasPrefix(f.Name, "json")
 }
 
-// unlessMasked returns an expression for the value of a group or a window that is NULL if an input
-// of any of its rows is masked. Aggregating the masked inputs would silently leave out that row.
+// unlessMasked takes e, the value of a group or a window, and returns an expression that is NULL if
+// masking changes an input in any of its rows, and otherwise e. Aggregating the masked inputs would
+// silently leave out that row. The expression is:
+//
+//	CASE WHEN count(CASE WHEN input IS NOT masked THEN 0 END) = 0 THEN e END
 func unlessMasked(e *tree.Expr, inputs, masked []*tree.Expr) *tree.Expr {
 	differs := &tree.Expr{Op: tree.OpOr, Type: types.Bool}
 	for i, input := range inputs {
@@ -212,7 +224,7 @@ func addColumn(q *tree.Query, c tree.Column) int {
 // fillColumn sets the result column at to the masked copy of the i-th.
 func (m *masker) fillColumn(q *tree.Query, i, at int) {
 	if s := q.Select; s != nil {
-		// this can add results, so s.Results is indexed afterwards
+		// m.masked can append to s.Results, so the slice is indexed only afterwards.
 		masked := m.masked(s.Results[i], s)
 		s.Results[at] = masked
 	}
@@ -236,12 +248,14 @@ func selectFrom(q *tree.Query) *tree.Query {
 	return &tree.Query{Select: s, Columns: slices.Clone(q.Columns)}
 }
 
+// maskByValue returns mask_index(e).
 func maskByValue(e *tree.Expr) *tree.Expr {
 	return &tree.Expr{Op: tree.OpCall, Type: e.Type, Func: maskIndex, Args: []*tree.Expr{e}}
 }
 
 func nullLike(e *tree.Expr) *tree.Expr { return &tree.Expr{Type: e.Type} }
 
+// nullUnless returns CASE WHEN test THEN e END.
 func nullUnless(test, e *tree.Expr) *tree.Expr {
 	return &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: []*tree.Expr{test, e, nullLike(e)}}
 }

@@ -17,7 +17,8 @@ import (
 const (
 	indexColumn      = "log_index"
 	transferIDColumn = "transfer_id"
-	// paymentIDColumn is a position only where it equals transfer_id.
+	// paymentIDColumn derives from the entry's position only if the client chose no id. It then
+	// equals transfer_id.
 	paymentIDColumn = "payment_id"
 )
 
@@ -29,8 +30,11 @@ var positionColumns = map[string]string{
 	"tagged_at": "tagged_index",
 }
 
-// isProvisional reports whether a column can hold the log index of an uncommitted entry.
+// isProvisional reports whether a column can hold the log index of an uncommitted entry. A column
+// of -1, for a name that the table lacks, cannot.
 func (t *tableInfo) isProvisional(column int) bool {
+	// Only a table that reads the ledger at a moment can show uncommitted entries. The function
+	// statement does so too, although it has no column as_of.
 	switch ofLedger := t.timeTravel || t.pastArgs || t.name == "statement"; {
 	case column < 0 || !ofLedger || t.evidence || t.local:
 		return false
@@ -58,7 +62,9 @@ func (r *run) pendingIDPrefix() string {
 	return fmt.Sprintf("uncommitted:%d:", int64(r.pendingTime()))
 }
 
-// storedID returns the id under which the views know a transfer.
+// storedID returns the id under which the views know a transfer, which is "INDEX.OP". It undoes the
+// replacement of pendingRows: with the head 100, "uncommitted:TIME:2.0" becomes "102.0". Any other
+// id is returned unchanged.
 func (r *run) storedID(id string) string {
 	if !r.pending {
 		return id
@@ -130,6 +136,7 @@ func (r *pendingRows) text(column int) string {
 	return r.peeked.Text
 }
 
+// restart and inner pass on the optional methods of the wrapped reader (scan.go).
 func (r *pendingRows) restart(s *scan) bool {
 	again, ok := r.reader.(interface{ restart(*scan) bool })
 	return ok && again.restart(s)

@@ -12,7 +12,10 @@ import (
 // reportCellBytes is what a cell of a query.Report takes besides its text.
 const reportCellBytes = 24
 
-// reportAnswer is the answer to a query.Report. It is computed at once.
+// reportAnswer is the answer to a query.Report. That is a request with which a transaction tries
+// its writes, or asks for the states of accounts, instead of running a statement. It has nothing to
+// do with the accounting reports of report.go. All rows are computed at once, and all cells are
+// texts.
 type reportAnswer struct {
 	columns []juno.Column
 	rows    [][]string
@@ -21,6 +24,7 @@ type reportAnswer struct {
 	account budget.Account // counts the rows until Close
 }
 
+// answerReport has the view at the head of a request compute the request's report.
 func (e *Engine) answerReport(ctx context.Context, q *request) (_ query.Partial, err error) {
 	e.mu.Lock()
 	closed := e.closed

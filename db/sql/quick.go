@@ -33,8 +33,8 @@ const (
 var errNotQuick = errors.New("sql: the statement is not quick")
 
 // startLater starts a statement for which there is no slot. It waits for an ordinary slot or a
-// quick one, whichever comes first. If it gets its client's ordinary slot but not the engine's, it
-// is tried in the quick lane too.
+// quick one, whichever comes first. In the quick lane the statement is tried, and if it is not
+// quick, it waits for an ordinary slot.
 func (e *Engine) startLater(
 	ctx context.Context, q *request, running, quick lane,
 ) (juno.Rows, error) {
@@ -46,6 +46,8 @@ func (e *Engine) startLater(
 		err = quick.enterRest(ctx, now)
 	case running.tryRest():
 		return e.start(ctx, q, e.newTurn(running))
+	// The client had an ordinary slot, but the engine has none. tryRest has released the client's
+	// slot, and the statement is tried in the quick lane.
 	default:
 		err = quick.enter(ctx, now)
 	}

@@ -9,7 +9,8 @@ import (
 	"juno/db/internal/books"
 )
 
-// report is one call of a function that package books computes.
+// report is one call of an accounting report, such as balance_sheet('2026-03-31'), which package
+// books computes. The embedded scan has the arguments.
 type report struct {
 	*scan
 	view   *openView
@@ -92,7 +93,8 @@ func streamTable[R any](
 	return info
 }
 
-// rates returns the rates to the currency that the n-th argument names, nil if that is NULL.
+// rates returns the exchange rates into the reporting currency, which the n-th argument names. It
+// returns nil if that argument is left out or NULL, and the report then converts nothing.
 func (r *report) rates(n int) (*books.Rates, error) {
 	if !r.arguments[n].given {
 		return nil, nil

@@ -9,10 +9,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// turnoversShare is the part of a statement's memory that the sums of a report may take.
+// turnoversShare divides a statement's memory: the sums of a report may take a quarter.
 const turnoversShare = 4
 
-// EachTurnover implements books.Source with the column executor.
+// EachTurnover implements books.Source. A turnover is the sum of an account's debits or credits in
+// a period. The sums are computed from column blocks. It returns false, so that the caller reads
+// the postings itself, if the log is short, if there are no blocks, or if the summing fails.
 func (r *reportSource) EachTurnover(
 	t books.TurnoverScan, use func(sum *books.Posting, terms int64) error,
 ) (ok bool, _ error) {
@@ -34,6 +36,8 @@ func (r *reportSource) EachTurnover(
 		return false, nil // the scan of rows will meet the error again, if it matters
 	}
 	defer r.run.drop(sums.Bytes)
+	// A row has the account, the currency, the side, the period, the sum, and the number of
+	// postings in the sum.
 	var row [6]types.Value
 	var p books.Posting
 	for i := range sums.Rows {
@@ -55,26 +59,30 @@ func (r *reportSource) EachTurnover(
 // postingsPerBalance is how many postings are summed in the time that a stored balance is read.
 const postingsPerBalance = 32
 
-// PrefersTurnovers implements books.Source. Computing a balance by date reads every stored balance,
-// and the blocks in which the commit days and the accounting dates lie on different sides of that
-// day. Turnovers read the blocks that overlap the period.
+// PrefersTurnovers implements books.Source. It estimates which of two ways reads fewer rows:
+//   - The balances at the end of the period. This reads every stored balance, and corrects it by
+//     the postings that were committed on one side of that day but are dated on the other.
+//   - The turnovers of the period. This reads the blocks whose dates overlap the period.
 func (r *reportSource) PrefersTurnovers(p books.Period) bool {
 	source, ok := r.view.View.(columns.Source)
 	if !ok || r.at < r.run.limits.EntriesMin {
 		return false
 	}
-	// reading the balances would meet any error again
+	// An error is ignored, because reading the balances would meet it again.
 	scan, _ := source.Columns(columns.Postings, 1, r.at+1)
 	if scan == nil {
 		return false
 	}
 	defer scan.Close()
-	// saved is the number of rows that balances would cost, less the rows that turnovers would.
+	// saved is the number of rows that balances would cost, less the rows that turnovers would. It
+	// begins with the cost of the stored balances, counted as one for each account.
 	saved, last := postingsPerBalance*scan.Dictionary(columns.Account).Len(), int64(p.To)
 	day := func(millis int64) int64 { return int64(journal.DateOf(juno.Millis(millis))) }
 	for block := range scan.Blocks() {
 		s := scan.Summary(block)
 		first, end := s.Min[columns.Date], s.Max[columns.Date]
+		// The balances need this block if it may have a posting that is dated up to the last day
+		// but committed later, or dated later but committed by then.
 		if first <= last && day(s.Max[columns.CommittedAt]) > last ||
 			end > last && day(s.Min[columns.CommittedAt]) <= last {
 			saved += s.Rows

@@ -10,9 +10,13 @@ import (
 	"juno/internal/sql/resolve"
 )
 
-// In a few statements, names refer to other columns from rules version 3 on (package resolve). The
-// version at the statement's head decides, so that all nodes agree. That head is final only after
-// the statement has been planned and has waited for its times, so the first plan uses a guess.
+// The rules version of a ledger can change the meaning of a statement. Release 0.3.0 added columns
+// such as postings.date. They can hide an alias of the same name, but only from rules version 3 on,
+// so that older ledgers keep their results (package resolve).
+//
+// The version at the statement's head decides, so that all nodes agree. That head is final only
+// after the statement has been planned and has waited for the times that it names (moment.go). So
+// the first plan uses the version that was seen last, and is made again if that was wrong.
 
 // otherRules is the error for a plan that was made for the wrong rules version. Its value is the
 // right version.
@@ -58,6 +62,7 @@ func (e *Engine) rulesAt(ctx context.Context, at juno.Index, fromLog bool) (uint
 		return 0, err
 	}
 	defer v.Close()
+	// The views of package db have a direct method. For any other view, read the table settings.
 	own, ok := v.(query.View[Source])
 	if !ok {
 		return statedRules(v)

@@ -30,7 +30,8 @@ type run struct {
 	head    juno.Head   // the last committed entry that the statement sees
 	pending bool        // whether uncommitted entries follow head; see pending.go
 	written juno.Millis // the time of the uncommitted entries
-	// provisional is whether other entries can take the positions of the uncommitted entries.
+	// provisional is set if the uncommitted entries include the writes of a transaction, whose log
+	// indexes another writer can take. It is false for passed deadlines alone (pending_due.go).
 	provisional bool
 	limited     bool        // its reader has a scope, see access.go
 	settled     juno.Millis // no further entry of this time or before can be committed
@@ -46,8 +47,10 @@ type run struct {
 	lacking     bool        // the answer lacks the entries before first
 	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
 	// entries during the statement.
-	skippedTo      atomic.Uint64
-	scatteredReads int // see ScatteredReads
+	skippedTo atomic.Uint64
+	// scatteredReads counts how often the scans have read the log at a new place. The executor uses
+	// it to estimate the cost of lookups.
+	scatteredReads int
 	// rebuilding is not nil while the source is still rebuilding the entries before first. It is
 	// the error of an answer that needs them.
 	rebuilding error
@@ -73,7 +76,8 @@ type run struct {
 	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }
 
-// openView is an open view with its reference count.
+// openView is an open view with its reference count. It stays open while unused, in case the
+// statement reads that moment again.
 type openView struct {
 	View
 	at   juno.Index
@@ -130,7 +134,8 @@ func (r *run) checkDropped() error {
 }
 
 // heldIndex checks that a log index that a user wrote can be read, and returns the index to read.
-// An index inside an atomic batch stands for the batch's end.
+// An index inside an atomic batch stands for the batch's end, because no reader may see a part of
+// such a batch.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
 	if at, known := r.moments[n]; known {
 		return at, nil
@@ -145,6 +150,7 @@ func (r *run) heldIndex(n int64) (juno.Index, error) {
 	return at, err
 }
 
+// findIndex is heldIndex without the cache.
 func (r *run) findIndex(n int64) (juno.Index, error) {
 	switch {
 	case r.isPending(n):
@@ -187,6 +193,9 @@ func (r *run) view(at juno.Index) (*openView, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The views of package db have further, optional methods. Such a view reads the log until
+	// UseBlocks allows column blocks, and calls the function of OnSkip if retention has dropped
+	// entries that it was about to read.
 	if own, ok := opened.(query.View[Source]); ok && r.transit {
 		own.UseTransit()
 	} else if ok && !r.fromLog {
@@ -195,7 +204,8 @@ func (r *run) view(at juno.Index) (*openView, error) {
 	if own, ok := opened.(interface{ OnSkip(func(juno.Index)) }); ok {
 		own.OnSkip(func(first juno.Index) { r.skippedTo.Store(uint64(first)) })
 	}
-	// The view of a limited reader counts none, since its plans must not depend on hidden entries.
+	// The view of a limited reader counts no scattered reads, since its plans must not depend on
+	// hidden entries.
 	if own, ok := opened.(interface{ CountScatteredReads(*int) }); ok {
 		own.CountScatteredReads(&r.scatteredReads)
 	}

@@ -17,9 +17,9 @@ func balanceFunc(c *caller, a arguments, o *result) error {
 	return showBalance(c, a, o, func(amount juno.Amount, _ string) { o.amount(amount) })
 }
 
-// balanceCurrencyFunc is the currency of balance(account [, index]), for the resolver's checks.
-// They may evaluate it for rows that the statement itself does not, so it is NULL rather than an
-// error for an account with several currencies.
+// balanceCurrencyFunc is the currency of balance(account [, index]). The resolver adds calls of it,
+// to check that no sum mixes currencies. Those checks may evaluate it for rows that the statement
+// itself does not, so it is NULL rather than an error for an account with several currencies.
 func balanceCurrencyFunc(c *caller, a arguments, o *result) error {
 	err := showBalance(c, a, o, func(_ juno.Amount, currency string) { o.text(currency) })
 	if errors.Is(err, errSeveralCurrencies) {
@@ -82,6 +82,7 @@ func (r *run) balance(
 	}
 	defer cursor.Close()
 	var found juno.Amount
+	// held lists the currencies in which the account has a balance, for the error.
 	var held []string
 	for {
 		row, err := cursor.Next()

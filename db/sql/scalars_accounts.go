@@ -7,7 +7,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// These functions take the place of a join with accounts; see foldKeyJoins in package execute.
+// The executor replaces a join with accounts by calls of account_kind(name) and account_tags(name),
+// if the query reads nothing else from that table (foldKeyJoins in package execute).
 
 func accountKindFunc(c *caller, a arguments, o *result) error {
 	kind, _, err := c.run.accountTerms(a.text(0))
@@ -21,7 +22,8 @@ func accountTagsFunc(c *caller, a arguments, o *result) error {
 	return err
 }
 
-// directoryView is a View that may have the kinds and tags of all accounts in memory.
+// directoryView is a View that may have the kinds and tags of all accounts in memory. If listed is
+// false, it does not have this answer, and the account must be read from the table.
 type directoryView interface {
 	ListedAccount(name string) (kind journal.Kind, tags string, listed bool, _ error)
 }
@@ -31,6 +33,8 @@ func (r *run) accountTerms(name string) (kind, tags string, _ error) {
 	if name == "" {
 		return "", "", nil
 	}
+	// The head is the right moment, because no join is replaced in a statement that reads a
+	// transaction's writes.
 	v, err := r.view(r.head.Index)
 	if err != nil {
 		return "", "", err

@@ -65,8 +65,9 @@ func lastIndexFunc(c *caller, _ arguments, o *result) error {
 	return nil
 }
 
-// batchEndFunc returns the index at which AS OF reads. It returns a value that names no state
-// unchanged, for the scan to refuse.
+// batchEndFunc is batch_end(index), which the resolver puts around the value in as_of = value. It
+// maps an index inside an atomic batch to the batch's end, since that is what the column as_of
+// shows. A value that names no state is returned unchanged, for the scan to refuse.
 func batchEndFunc(c *caller, a arguments, o *result) error {
 	o.Value = a[0]
 	if n := a[0].Int; a[0].Class == types.Integer && int64(c.run.low) <= n &&

@@ -8,8 +8,9 @@ import (
 	"juno/db/internal/books"
 )
 
-// backwardReferences reads the index of references from its end. The index can only be read
-// forward, so a range is halved until its last part is short.
+// backwardReferences reads the index of references in descending order. The index can only be read
+// forward, so a range is halved until its upper part has few rows. Those are read into memory and
+// returned in reverse, and then the next lower range follows.
 type backwardReferences struct {
 	open   func(keyRange) (Cursor[books.Reference], error)
 	ranges []keyRange        // the ranges that are still to be read, ascending
@@ -48,8 +49,9 @@ func (c *backwardReferences) readLast() error {
 		switch {
 		case row == nil || err != nil:
 			return err
-		// Skip a row before the range. It appears if a zero byte in the bound has matched the
-		// separator before the client's name.
+		// Skip a row before the range. A key of the index is a reference, a zero byte and a
+		// client's name, so a bound that contains a zero byte can fall inside the keys of a lower
+		// reference.
 		case row.Reference < keys.nameFrom:
 		case len(c.rows) < shortRows || row.Reference == c.rows[0].Reference:
 			c.rows = append(c.rows, *row)

@@ -19,13 +19,15 @@ type listView interface {
 	TransfersIn(TransferScan, *books.Lists) (Cursor[TransferRow], error)
 }
 
-// A list may have Limits.ListMin items, plus one for every so many log entries of the scan.
+// A list is short enough if it has at most one item for every so many log entries of the scan, plus
+// Limits.ListMin references or half as many accounts.
 const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
-// listsFor returns the lists that the scan's tag and its ranges of references and accounts amount
-// to, or nil if they do not narrow it.
+// listsFor returns the restrictions that the view can use for this scan: the entries of its range
+// of references, the accounts of its range of accounts, its tag, and whether it wants only reversed
+// entries. It returns nil if there are none, or if the scan is too short to need them.
 func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 	own, ok := v.(listView)
 	entries, listMin := int(s.To-s.From), s.run.limits.ListMin
@@ -42,7 +44,8 @@ func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 		}
 	}
 	names := books.Keys{From: s.accounts.nameFrom, To: s.accounts.nameTo}
-	// The transit account has postings, but no history.
+	// The transit account, through which several accounts pay several others, has postings but no
+	// history of its own. So a range that includes it cannot be turned into a list.
 	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
 		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},
 			onlyBalances(AccountScan{NameTo: names.To}))
@@ -67,8 +70,9 @@ func (s *scan) referencesIn(v listView, names keyRange) (Cursor[books.Reference]
 		})
 }
 
-// shortList returns item of each row, without immediate repetitions, or nil if there are more than
-// limit. err is the error of opening the cursor.
+// shortList applies item to each row, and returns the results without immediate repetitions. It
+// returns nil if there are more than limit, and an empty list that is not nil if there are none.
+// err is the error of opening the cursor.
 func shortList[R any, T comparable](
 	rows Cursor[R], err error, limit int, item func(*R) T,
 ) ([]T, error) {

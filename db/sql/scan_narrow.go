@@ -14,6 +14,7 @@ import (
 // scanOf turns the bounds of a request into a scan of a table.
 func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	s := &scan{run: r, at: r.presentOf(t), ofLog: t.ofLog(), needs: t.needsOf(q.Columns)}
+	// AS OF is applied first, because the range of the log ends at that moment.
 	for _, b := range q.Bounds {
 		if t.columns[b.Column].push == pushAsOf {
 			if err := s.setMoment(r, b.Value); err != nil {
@@ -41,9 +42,11 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 }
 
 // wants compares the range of the log that the conditions leave with the range that is held. An
-// answer must not look as if nothing had happened before the held entries. If a condition
-// explicitly asks for entries that are not held, the statement is refused. Otherwise the answer
-// records what it lacks.
+// answer must not look as if nothing had happened before the held entries. Suppose that they begin
+// at 100:
+//   - log_index >= 50 and log_index < 80 explicitly ask for missing entries, and are refused.
+//   - Without a condition, or with log_index < 200, the scan is cut to begin at 100, and the answer
+//     records that it lacks entries.
 func (s *scan) wants(r *run) error {
 	if s.From >= min(s.To, r.first) || !s.ofLog {
 		return nil
@@ -76,8 +79,9 @@ func (s *scan) setMoment(r *run, v types.Value) error {
 
 // narrow applies one bound to the scan. In op, 'l' stands for <= and 'g' for >=.
 func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
-	// Two cases do nothing. scanOf has already applied AS OF, and the last three cases can use only
-	// an integer that is not negative.
+	// The two empty cases do nothing. The first is AS OF, which scanOf has already applied. The
+	// second is a value that the last three cases cannot use, because it is no integer or is
+	// negative.
 	switch {
 	case c.push == pushAsOf:
 	case c.push == pushArg:
@@ -232,7 +236,8 @@ func (s *scan) narrowTime(r *run, op byte, v types.Value) error {
 
 // narrowText sets an equality, or a bound on the name.
 func (s *scan) narrowText(by push, op byte, text string) {
-	// The first switch handles dates and ranges. An equality goes on to the second.
+	// The first switch handles dates and ranges. An equality goes on to the second, which finds the
+	// field of the scan that stores it.
 	switch {
 	case by == pushDate:
 		s.narrowDate(op, text)

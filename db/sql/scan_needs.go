@@ -3,6 +3,9 @@ package sql
 import "slices"
 
 // needs is a set of the parts of a row that a source computes only if the statement reads them.
+// Each column declares the parts that it needs, and each table translates the parts that no column
+// needs into options of its scan, such as AccountScan.NoDetails. The same bit can mean different
+// parts in different tables.
 type needs uint16
 
 const (
@@ -46,7 +49,8 @@ func (t *tableInfo) needsOf(read []int) (all needs) {
 // omits reports whether the statement reads none of the parts n.
 func (s *scan) omits(n needs) bool { return s.needs&n == 0 }
 
-// omitted implements execute.Table.Omits.
+// omitted implements execute.Table.Omits. It returns the words with which EXPLAIN says that a scan
+// of these columns leaves out a costly part.
 func (t *tableInfo) omitted(read []int) []string {
 	switch needed := t.needsOf(read); {
 	case t.costly == "" || needed&needCostly != 0:

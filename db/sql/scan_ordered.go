@@ -10,22 +10,26 @@ import (
 
 // orderedRows reads a page of a table of the log in the order of references, as for ORDER BY
 // reference LIMIT n. It follows the index of references, and opens a scan for one reference at a
-// time.
+// time, until the page has enough rows. The executor still sorts them. It can end in two ways:
+//   - If that takes too many scans, or only rows without a reference are left, it reads the
+//     remaining rows in one full scan.
+//   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can warn
+//     that text order differs from numeric order (see skipToWitness).
 type orderedRows struct {
-	reader // the rows with the reference last; may be nil
-	table  *tableInfo
-	scan   scan
-	page   *execute.Page
-	// rest is set once reader has become a scan of all rows. The rows up to the reference last were
-	// returned before, and are skipped.
+	// reader reads the rows of the reference in the field last. It may be nil.
+	reader
+	table *tableInfo
+	scan  scan
+	page  *execute.Page
+	// rest is set once reader is the full scan.
 	rest  bool
 	view  *openView
 	index Cursor[books.Reference]
 	ahead *books.Reference // the next reference of the index; nil at its end
 	last  string           // the reference that was opened last
 	left  int              // how many more references may be opened before a full scan is faster
-	// Once the page has enough rows, series is the last reference without its trailing digits, and
-	// witnessed is page.Found at the last skip (see skipToWitness).
+	// These fields serve the witnesses. series is the page's last reference without its trailing
+	// digits, such as "INV-". witnessed is page.Found at the last skip, and 0 before the first.
 	series    string
 	witnessed int64
 }
@@ -72,6 +76,7 @@ func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) 
 	return c.scan.referencesIn(c.view.View.(listView), keys)
 }
 
+// seek continues the index at the first reference that is not before from.
 func (c *orderedRows) seek(from string) error {
 	keys := c.scan.references
 	keys.narrowName('g', from)
@@ -119,7 +124,7 @@ func (c *orderedRows) next() (bool, error) {
 func (c *orderedRows) goOn() (more bool, err error) {
 	c.left--
 	// Once the page has enough rows, only witnesses are still read (see skipToWitness), and only as
-	// long as c.left allows.
+	// long as c.left allows. After that, the empty first case ends the scan.
 	switch enough := c.page.Found >= c.page.Wanted; {
 	case enough && c.left < 0:
 	case enough && c.page.Descending:
@@ -141,15 +146,18 @@ func (c *orderedRows) goOn() (more bool, err error) {
 	return true, c.openNext()
 }
 
-// skipToWitness moves to the next witness: one more row for each later first digit of the last
-// series. A witness does not get into the page, but lets the sort notice that text order differs
-// from numeric order. The sort warns if it meets both INV-1000 and INV-999.
+// skipToWitness moves to the next witness, and reports whether there is one. Suppose that the page
+// ends with INV-1000. The sort would warn of the text order if it also met INV-999, but the index
+// would stop long before that. So one more row is read for each later first digit: the first from
+// INV-2 on, then from INV-3 on, and so on up to INV-9. These rows sort after the page, and do not
+// get into it.
 func (c *orderedRows) skipToWitness() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series = strings.TrimRight(c.last, "0123456789")
 	}
-	// Once the previous row has counted as found, go on with the next first digit. A reference
-	// without trailing digits has no series, and needs no witness.
+	// Skip to the next first digit only once a row has met the query's conditions, which raises
+	// page.Found. Until then, the following references are tried. A reference without trailing
+	// digits has no series, and needs no witness.
 	if ranked := c.page.Found; ranked > c.witnessed {
 		if c.series == c.last {
 			return false, nil
@@ -159,7 +167,8 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 	return c.ahead != nil && c.ahead.Reference < books.PrefixEnd(c.series+"9"), err
 }
 
-// skipToLonger is skipToWitness for a descending page: after INV-999 it finds INV-1000.
+// skipToLonger is skipToWitness for a descending page. If that ends with INV-999, it reads forward
+// from INV-1000, until one row has met the query's conditions.
 func (c *orderedRows) skipToLonger() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series, c.witnessed = strings.TrimRight(c.last, "0123456789"), c.page.Found
@@ -169,7 +178,8 @@ func (c *orderedRows) skipToLonger() (_ bool, err error) {
 	return c.ahead != nil && c.page.Found == c.witnessed, err
 }
 
-// openNext opens the rows of the reference ahead, which several clients may have used.
+// openNext opens the rows of the reference in c.ahead. Several clients may have used that
+// reference, so the scan covers the log from the first of their entries to the last.
 func (c *orderedRows) openNext() (err error) {
 	s, from, to := c.scan, c.ahead.LogIndex, juno.Index(0)
 	for c.last = c.ahead.Reference; c.ahead != nil && c.ahead.Reference == c.last; {

@@ -9,8 +9,9 @@ import (
 )
 
 // keyPrefix is the prefix of all keys that a pattern can match. If case is ignored, those keys lie
-// in many ranges, one for each spelling. A scan covers all of them, and skips from a key without
-// the prefix to the next spelling, so it never visits the ranges that are empty.
+// in many ranges, one for each spelling: ILIKE 'ab%' has AB, Ab, aB and ab. A scan covers all of
+// them, and skips from a key without the prefix to the next spelling, so it never visits the ranges
+// that are empty.
 type keyPrefix struct {
 	folding folding
 	text    string // folded, and valid UTF-8
@@ -22,6 +23,8 @@ type keyRange struct {
 	prefix           keyPrefix // set only if the prefix has several spellings
 }
 
+// encode returns the prefix as a SQL text, the value of a bound: a digit for the folding, and then
+// the text.
 func (p keyPrefix) encode() string { return string('0'+rune(p.folding)) + p.text }
 
 func decodeKeyPrefix(s string) keyPrefix {
@@ -37,8 +40,9 @@ func (t *tableInfo) isOrderedKey(column int) bool {
 	return c.push == pushName && len(t.order) > 0 && t.order[0] == c.name
 }
 
-// takesPrefix reports whether a prefix or a range of a column narrows a scan. The reference of a
-// transfer may be a label, and those have no order.
+// takesPrefix reports whether a prefix or a range of a column narrows a scan. The column reference
+// of transfers does not qualify. It may show a label, which programs and the prototype's commands
+// give to a single transfer, and the ordered index of references has no labels.
 func (t *tableInfo) takesPrefix(column int) bool {
 	push := t.columns[column].push
 	return t.isOrderedKey(column) || push == pushAccount && t.name == "postings" ||
@@ -78,16 +82,20 @@ func (f folding) spell(text string, last bool) string {
 }
 
 // follow reports whether a key has the prefix. If not, next is the first spelling after the key,
-// and empty if there is none.
+// and empty if there is none. For the prefix ab in any case, the key "Ac" gives "aB".
 func (p keyPrefix) follow(key string) (has bool, next string) {
+	// last is the latest point at which a spelling can leave the key upward: the first inKey bytes
+	// of the key, then the rune r, and then p.text from inText on. inKey is -1 while there is no
+	// such point.
 	var last struct { // the last position at which a later spelling branches off
 		inKey, inText int
 		r             rune
 	}
 	last.inKey = -1
 	at := 0
-	// Match the key rune by rune. at is the length matched so far. On a mismatch, the next spelling
-	// keeps the key up to the last branch, and continues with the lowest spelling.
+	// Match the key rune by rune. at is the length matched so far, so the empty case below means
+	// that this rune has matched. On a mismatch, the next spelling branches off at last, and
+	// continues with the lowest spelling of the rest.
 	for i, r := range p.text {
 		start := at
 		for _, spelling := range p.folding.appendSpellings(make([]rune, 0, spellingsMax), r) {
@@ -131,7 +139,8 @@ func (s *scan) keysFrom(from string) books.Keys {
 	return books.Keys{From: from, To: s.nameTo}
 }
 
-// firstWithPrefix returns the first key from one on that has the prefix, "" if there is none.
+// firstWithPrefix returns the first key at or after from that has the prefix, or "" if there is
+// none. The function first returns the first key of a range.
 func (s *scan) firstWithPrefix(
 	from string, first func(books.Keys) (string, error),
 ) (string, error) {
@@ -148,7 +157,7 @@ func (s *scan) firstWithPrefix(
 	return "", nil
 }
 
-// skipper is a Cursor that goes on at a later key for less than it costs to open another.
+// skipper is a Cursor that can continue at a later key, which is cheaper than opening another.
 type skipper interface{ SkipTo(key string) }
 
 // byPrefix opens the scan of a table with an ordered key. open reads from a key up to s.nameTo.

@@ -9,9 +9,13 @@ import (
 )
 
 // warnOfTextOrder warns if comparing references with a number as texts leaves out a row that a
-// numeric comparison would include. The scan never reads the rows outside its bound, so this looks
-// for such a row, a witness, in the index of references. In a series of numbers, the shorter ones
-// come first among those with the same first digit, and the longer ones begin at a power of ten.
+// numeric comparison would include. For example, reference > '999' misses '1000'. The scan never
+// reads the rows outside its bound, so this looks for such a row, a witness, in the index of
+// references.
+//
+// It looks in ten places. A number with fewer digits than the bound is likely to be among the first
+// references that begin with one of the digits 1 to 9. The numbers with one more digit begin at a
+// power of ten, which is 1000 in the example.
 func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 	v, err := s.run.view(s.at)
 	if err != nil {
@@ -26,8 +30,9 @@ func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 	return err
 }
 
-// findWitness checks the first few references from a text on. The index has the references of all
-// clients, so a reference counts only if the scan would show it but for its bounds on references.
+// findWitness checks the first few references that are at or after from and have its first digit,
+// and warns if one is a witness. The index has the references of all clients, so a reference counts
+// only if the scan, without its bounds on references, returns a row for it.
 func (s *scan) findWitness(t *tableInfo, v listView, from string, bound types.Value) error {
 	const triesMax = 8
 	index, err := v.ReferenceIndex(books.Keys{From: from, To: books.PrefixEnd(from[:1])})

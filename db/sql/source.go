@@ -10,7 +10,7 @@ import (
 // from many goroutines at once. None of them ever writes.
 //
 // The engine pins one log index per statement: it takes the index from Head, opens a View there,
-// and one more View for every other instant that the statement names. A View must stay readable and
+// and one more View for every other moment that the statement names. A View must stay readable and
 // unchanged, whatever is committed meanwhile, until it is closed.
 type Source interface {
 	// Head returns the newest entry that every table already shows. It must be cheap, because a
@@ -79,8 +79,9 @@ type View interface {
 	Commands(scan CommandScan) (Cursor[CommandRow], error)
 	// Log returns the entries in order of log index.
 	Log(scan Range) (Cursor[LogRow], error)
-	// Proofs returns the attestations in order of (log index, node): only those whose entry is at
-	// or before the view, though they may have been signed later.
+	// Proofs returns the attestations, the nodes' signatures over positions of the log, in order of
+	// (log index, node). It returns only those whose entry is at or before the view, though they
+	// may have been signed later.
 	Proofs(scan ProofScan) (Cursor[ProofRow], error)
 
 	// Keys returns all keys known at the view, revoked ones too, in order of key id.

@@ -103,8 +103,9 @@ type PostingRow struct {
 	Reference    string
 	Memo         string
 	Entry        uint32 // position of its journal entry within the command, from 0
-	// TransferShift is the Op of the posting's transfer minus its own Op. NoTransfer is set if the
-	// posting belongs to no single transfer.
+	// TransferShift is the Op of the posting's transfer minus its own Op: a posting with Op 3 and
+	// TransferShift -1 belongs to the transfer "INDEX.2". NoTransfer is set if the posting belongs
+	// to no single transfer.
 	TransferShift int32
 	NoTransfer    bool
 }

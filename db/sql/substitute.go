@@ -6,7 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// This file connects the reference executor of the tests; see package substitute.
+// This file connects the substitute, the simple executor that tests compare the engine with
+// (package substitute). It scans whole tables, without any bounds except those that are parameters.
 
 // startSubstitute computes all rows of the statement.
 func (r *run) startSubstitute() (execution, error) {

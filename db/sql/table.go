@@ -28,8 +28,8 @@ type tableInfo struct {
 	keepsTies bool       // even then, rows that are equal in those columns keep their order
 	unique    [][]string // equality on all of one of these leaves at most one row
 	costly    string     // column that a source may leave out if it is not read
-	// timeTravel is set if the table has a hidden column as_of, and foreign if SQLite implements
-	// it.
+	// timeTravel is set for a table with a hidden column as_of. foreign is set for a table that
+	// SQLite implements (tables_json.go).
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
@@ -60,11 +60,14 @@ type columnInfo struct {
 type push uint8
 
 const (
-	pushNone     push = iota
-	pushIndex         // bounds the range of the log
-	pushTime          // bounds it by commit time
-	pushName          // equality, and bounds in byte order: scan.name
-	pushCurrency      // the others: equality on one field of scan
+	pushNone  push = iota
+	pushIndex      // bounds the range of the log
+	pushTime       // bounds it by commit time
+	// pushName takes an equality (scan.name) and bounds in byte order (scan.keyRange).
+	pushName
+	// The pushes from here to pushState take an equality, which is stored in a field of scan.
+	// pushAccount and pushReference can also take a range.
+	pushCurrency
 	pushTransfer
 	pushPayment
 	pushSource
@@ -78,33 +81,37 @@ const (
 	pushEntry
 	pushTagKey
 	pushTagValue
-	pushParty  // an account of a pending entry
-	pushState  // the state of a pending entry
-	pushPlaced // the entry that placed a pending entry; only pages are in its order
-	pushDate   // bounds the accounting date
-	pushCovers // bounds the first entry of what is attested, from above
-	pushAsOf   // which moment is read
-	pushArg    // argument of a table-valued function
+	pushParty // an account of a pending entry
+	pushState // the state of a pending entry
+	// pushPlaced bounds the index of the entry that placed a pending entry. Those tables are not in
+	// log order, except when they are read for a page.
+	pushPlaced
+	pushDate // bounds the accounting date
+	// pushCovers sets an upper bound on proofs.covers_from.
+	pushCovers
+	pushAsOf // which moment is read
+	pushArg  // argument of a table-valued function
 )
 
 // scan holds the bounds that a statement's conditions put on a table. The scans that a View takes
 // are built from it.
 type scan struct {
 	Range
-	run                  *run
-	at                   juno.Index // the moment that is read
-	name, currency       string
-	keyRange             // bounds the name
-	transfer             string
-	payment              string
-	source, target       string
-	account, client      string
-	state                string
-	request              juno.RequestID
-	entries              books.EntryScan
-	tag                  journal.Tag // see books.Lists
-	references, accounts keyRange    // bound those columns in a table of the log
-	coversTo             juno.Index  // 0: any
+	run             *run
+	at              juno.Index // the moment that is read
+	name, currency  string
+	keyRange        // bounds the name
+	transfer        string
+	payment         string
+	source, target  string
+	account, client string
+	state           string
+	request         juno.RequestID
+	entries         books.EntryScan
+	// tag is a tag that every wanted entry has; its Key is empty if there is none.
+	tag                  journal.Tag
+	references, accounts keyRange   // bound those columns in a table of the log
+	coversTo             juno.Index // 0: any
 	arguments            [argumentsMax]argument
 	none                 bool // the conditions contradict each other
 	low, high            bool // whether a condition bounds the log from below, and from above
@@ -148,7 +155,8 @@ type field[R any] struct {
 	get func(out *result, row *R)
 }
 
-// rows implements reader over a Cursor of a View.
+// rows implements reader over a Cursor of a View. The columns are, in this order: the fields up to
+// asOf, the arguments of a table-valued function, as_of, and the remaining, hidden fields.
 type rows[R any] struct {
 	cursor Cursor[R]
 	fields []field[R]
@@ -182,6 +190,7 @@ func (r *rows[R]) column(i int, out *result) {
 
 func (r *rows[R]) close() { r.cursor.Close() }
 
+// show gives the value of the argument's hidden column.
 func (a *argument) show(out *result) {
 	switch {
 	case !a.given:
@@ -197,7 +206,7 @@ func (a *argument) show(out *result) {
 
 // table builds a table with a hidden column as_of from a description, fields and a function that
 // opens its cursor. as_of comes before the other hidden columns, because a value in brackets after
-// the table's name is for the first hidden column.
+// the table's name is for the first hidden column: accounts(1200) is accounts AS OF 1200.
 func table[R any](t tableInfo, fields []field[R],
 	open func(v View, s *scan) (Cursor[R], error),
 ) *tableInfo {
@@ -251,7 +260,8 @@ func (r *viewRows[R]) close() {
 	r.run.release(r.view)
 }
 
-// f defines one column.
+// f defines one column: its name, its type, how a condition on it narrows a scan, its description
+// for users, and the function that shows its value.
 func f[R any](name string, k kind, p push, doc string, get func(*result, *R)) field[R] {
 	return field[R]{columnInfo{name: name, kind: k, push: p, doc: doc}, get}
 }

@@ -8,7 +8,9 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// rareColumns names, for some tables, the one column in which few rows have a value.
+// rareColumns names, for some tables, the one column in which few rows have a value. A view can
+// find those rows without reading the others, so IS NOT NULL on that column narrows a scan
+// (scan.rare).
 var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
 
 // selectivities estimates how many rows an equality leaves, for each push that has an index.
@@ -35,6 +37,10 @@ func (t *tableInfo) describe() *tableInfo {
 		d.Position = d.Order[0]
 	}
 	for i, c := range t.columns {
+		// Three of these fields need a word. The table trial cannot be read without its command and
+		// signers, which it passes as pushAccount and pushClient (trial.go). A Historic column can
+		// reveal missing history (unheld.go). A column with Pages can serve ORDER BY … LIMIT
+		// without a full scan.
 		column := execute.Column{
 			Operators: t.operators(i), Index: selectivities[c.push],
 			Parameter:       c.push == pushAsOf || c.push == pushArg,
@@ -44,6 +50,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Pages:           c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
 			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
+		// In a table of the log, one name has a row for each of its changes.
 		if c.push == pushName && t.ofLog() {
 			column.Index = execute.ManyRows
 		}

@@ -110,6 +110,8 @@ func accountsByPrefix(v View, s *scan, accounts AccountScan) (Cursor[AccountRow]
 	name := func(r *AccountRow) string { return r.Name }
 	return byPrefix(s, name, func(from string) (Cursor[AccountRow], error) {
 		accounts.NameFrom = from
+		// Find the first name with the prefix by names alone, which reads no balances of other
+		// accounts.
 		if names, ok := v.(nameView); ok && s.prefix.text != "" && s.name == "" {
 			first, err := s.firstWithPrefix(from, names.FirstAccount)
 			if accounts.NameFrom = first; first == "" {
@@ -126,6 +128,8 @@ type nameView interface {
 	FirstAccount(names books.Keys) (string, error)
 }
 
+// accountChangesTable defines accounts_history, the changes of balances. The table account_changes,
+// the changes of settings, is fieldChangesTable.
 func accountChangesTable() *tableInfo {
 	type row = AccountChangeRow
 	fields := accountFields(func(r *row) *AccountRow { return &r.AccountRow })
@@ -143,6 +147,8 @@ func accountChangesTable() *tableInfo {
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 	)
+	// Here needCostly stands for the running balance, and the time of the change counts as a
+	// detail.
 	allNeeding(needDetails, fields, "updated_index", "updated_at")
 	allNeeding(needCostly, fields, "balance", "version")
 	allNeeding(needEntry, fields, "actor", "committed_at")

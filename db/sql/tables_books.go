@@ -17,7 +17,7 @@ func balancesTable() *tableInfo {
 		takes: []kind{kindDate, kindText},
 		doc:   "the balances that are not zero at the end of an accounting date",
 		order: []string{"account", "currency"},
-		// A condition on the account narrows the scan, so row numbers cannot identify the rows.
+		// This key has a hidden column, the date, so Tables reports no key.
 		key: "account, currency, argument1, as_of",
 	}, []field[row]{
 		f("account", kindText, pushName, "name of the account",
@@ -59,6 +59,7 @@ const (
 	bookBalanceDoc = "debits less credits for an asset or an expense, otherwise credits less debits"
 )
 
+// lineFields returns the columns of a line of a balance sheet or an income statement.
 func lineFields() []field[books.Line] {
 	type row = books.Line
 	return []field[row]{
@@ -146,6 +147,7 @@ func accountStatementTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("entry", kindInteger, pushNone, "place of its journal entry in the command",
 			func(o *result, r *row) {
+				// An opening or a closing line belongs to no entry.
 				if r.LogIndex == 0 {
 					o.null()
 				} else {

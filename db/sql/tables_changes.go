@@ -2,6 +2,8 @@ package sql
 
 import "juno/db/internal/books"
 
+// fieldChangesTable defines account_changes, the history of the settings of accounts. The history
+// of their balances is accounts_history.
 func fieldChangesTable() *tableInfo {
 	type row = books.FieldChange
 	return table(tableInfo{

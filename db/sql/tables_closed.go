@@ -2,6 +2,9 @@ package sql
 
 import "juno/db/internal/books"
 
+// restatementsTable defines the table of restatements. A restatement is a change that alters the
+// reports of days for which the books were already closed, such as a new exchange rate for one of
+// those days.
 func restatementsTable() *tableInfo {
 	type row = books.Restatement
 	return table(tableInfo{
@@ -39,6 +42,8 @@ func restatementsTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
+		// Ask for all three sorts of change, on any date: of the tag closing, of an account's kind,
+		// and of a price.
 		ever := books.Period{To: books.LastDate}
 		rows, err := b.Restatements(s.Range, books.Inputs{Closing: ever, Kinds: ever, Prices: ever})
 		return &restatementRows{rows, s.run, s.entries.DateFrom}, err
@@ -62,6 +67,8 @@ func (c *restatementRows) Next() (*books.Restatement, error) {
 	return r, err
 }
 
+// closingPostingsTable defines closing_postings. A closing entry is a journal entry that moves the
+// income and expenses of a period to equity.
 func closingPostingsTable() *tableInfo {
 	type row = books.ClosingPosting
 	return reportTable(tableInfo{

@@ -199,7 +199,7 @@ func freeName(name string, taken map[string]bool) string {
 	return string(b)
 }
 
-// kindOf returns the kind of a column whose values are of a kind.
+// kindOf returns the kind of the SQL column for a field of a contract's table.
 func kindOf(k juno.ValueKind) kind {
 	switch k {
 	case juno.Exact:
@@ -212,5 +212,6 @@ func kindOf(k juno.ValueKind) kind {
 	return kindText
 }
 
-// isContractTable reports whether a name can belong to a table of a contract.
+// isContractTable reports whether a name can belong to a table of a contract, which is
+// "module.table".
 func isContractTable(name string) bool { return strings.Contains(name, ".") }

@@ -26,6 +26,8 @@ func functionTables() []*tableInfo {
 	}
 }
 
+// verifyTable defines the table-valued function for one check. args has the fewest and the most
+// arguments.
 func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tableInfo {
 	type row = juno.Finding
 	fields := []field[row]{
@@ -54,6 +56,8 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 		if err != nil {
 			return nil, err
 		}
+		// A check of entries that are not all held covers only the held ones. The check of a
+		// snapshot names one index, which verifyRequest has accepted.
 		if k != VerifySnapshot && r.first > 1 && request.From < r.first {
 			// A result without findings would look like a result without faults.
 			if request.To <= r.first {
@@ -196,7 +200,7 @@ func tablesTable() *tableInfo {
 		})
 }
 
-// columnRow is one column of one table.
+// columnRow is a row of the table columns.
 type columnRow struct {
 	table  string
 	column juno.ColumnInfo
@@ -229,7 +233,8 @@ func (r *run) tables() (*tableRows, error) {
 	return &tableRows{own: catalog(), contracts: contracts, names: names}, nil
 }
 
-// tableRows describes tables one by one, because clients decide how many there are.
+// tableRows describes tables one by one instead of all in memory, because clients can deploy any
+// number of tables of contracts.
 type tableRows struct {
 	own       []*tableInfo
 	contracts *contractSet

@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// sumOfImport adds up a count over the records of one import.
+// sumOfImport adds up a count over the records of one import. An import, one run of juno import,
+// sends its commands in batches, and leaves records about them in the state.
 func sumOfImport(r books.ImportRun, count func(*books.ImportRecord) int) (n int64) {
 	for i := range r {
 		n += int64(count(&r[i]))
@@ -18,8 +19,9 @@ func sumOfImport(r books.ImportRun, count func(*books.ImportRecord) int) (n int6
 	return n
 }
 
-// batchesOfImport returns the log entries of an import as a JSON array of inclusive ranges, such as
-// [[18,25]]. Each record is followed by the commands that it counts.
+// batchesOfImport returns the log entries of an import as a JSON array of inclusive ranges. Each
+// record is directly followed by the commands that it counts, so a record at entry 17 with 8
+// commands gives [[18,25]].
 func batchesOfImport(r books.ImportRun) string {
 	var all []string
 	for i := range r {
@@ -42,6 +44,8 @@ func openImports(v View, _ *scan) (Cursor[books.ImportRun], error) {
 func importsTable() *tableInfo {
 	type row = books.ImportRun
 	type record = books.ImportRecord
+	// A column either shows a field of the import's first record, or sums a count over all its
+	// records.
 	first := func(name string, k kind, doc string, get func(*result, *record)) field[row] {
 		return f(name, k, pushNone, doc, func(o *result, r *row) { get(o, &(*r)[0]) })
 	}
@@ -85,7 +89,8 @@ func importsTable() *tableInfo {
 	}, openImports)
 }
 
-// linkRow is the nth link of a record.
+// linkRow is the link number n of the record of. A link says that a row of a bank statement is the
+// same payment as a journal entry that the books already had.
 type linkRow struct {
 	*imports.Link
 	of *books.ImportRecord

@@ -40,16 +40,18 @@ type bookView interface {
 	FieldChanges(r Range, account string) (Cursor[books.FieldChange], error)
 	// Closes returns the changes of the closing date.
 	Closes() (books.Closes, error)
-	// Restatements returns at least the restatements of some inputs in a range, ascending.
+	// Restatements returns the changes in a range of the log that alter the reports of closed days,
+	// ascending. It includes those that concern the inputs in, and may return others.
 	Restatements(r Range, in books.Inputs) (Cursor[books.Restatement], error)
-	// CountedClosing lists the entries whose tags do not decide whether they count as closing
-	// entries, with the answer for each.
+	// CountedClosing reports, for each entry whose tag "closing" was set or removed after it was
+	// posted, whether it counts as a closing entry.
 	CountedClosing() (map[books.Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at books.Position) (bool, error)
 	// SpeaksFor reports whether the signers of a retained entry could assert an account's balance.
 	SpeaksFor(index juno.Index, account string) (bool, error)
-	// DatedAfter returns the last entry whose references lack their accounting dates.
+	// DatedAfter returns the entry after which the state records the accounting date of each
+	// reference.
 	DatedAfter() (juno.Index, error)
 }
 
@@ -167,7 +169,8 @@ type tagRow struct {
 	journal.Tag
 }
 
-// tagging returns who gave the tag its value, and when.
+// tagging returns who gave the tag its value, and when. Unless a later command has set it, that is
+// the entry itself.
 func (r *tagRow) tagging() books.Tagging {
 	for _, by := range r.Taggings {
 		if by.Key == r.Key {
@@ -267,8 +270,8 @@ func referencesTable() *tableInfo {
 	})
 }
 
-// datedReferences clears the date of the references whose date the state lacks: those up to the
-// entry undated, and those without postings.
+// datedReferences clears the date of the references whose date the state lacks. These are the
+// references of the entries up to the index undated, and those without postings.
 type datedReferences struct {
 	Cursor[books.Reference]
 	undated juno.Index

@@ -37,6 +37,9 @@ func jsonTables() []*tableInfo {
 // jsonRows is a scan of such a table.
 type jsonRows struct{ liteRows }
 
+// openJSON runs the function in SQLite. Columns that the query does not read are selected as NULL,
+// so that all keep their positions. The bounds are the function's arguments, which SQLite takes as
+// equalities on hidden columns.
 func (r *run) openJSON(t *tableInfo, q *execute.Request) (execute.Rows, error) {
 	results := slices.Repeat([]string{"NULL"}, len(t.columns))
 	for _, i := range q.Columns {

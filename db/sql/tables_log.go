@@ -34,7 +34,7 @@ func logTable() *tableInfo {
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Log(s.Range) })
 }
 
-// ofPayload makes a column NULL where the payload is hidden.
+// ofPayload makes a column NULL where the payload is hidden from a limited reader.
 func ofPayload(get func(*result, *LogRow)) func(*result, *LogRow) {
 	return func(o *result, r *LogRow) {
 		if r.PayloadHash == (juno.Hash{}) {

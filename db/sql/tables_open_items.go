@@ -2,6 +2,8 @@ package sql
 
 import "juno/db/internal/books"
 
+// openItemsTable defines open_items, for the reconciliation of a bank account. An item is open on a
+// date if the books have it by then and no imported bank statement does, like an uncashed cheque.
 func openItemsTable() *tableInfo {
 	type row = books.OpenItem
 	return reportTable(tableInfo{

@@ -6,8 +6,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// pendingKey identifies a pending entry even if its actor is hidden, because a log entry has only
-// one sender.
+// pendingKey is the key of a pending entry. A reference is unique only for one client, but the
+// client may be hidden from a limited reader. The log index serves instead, because a log entry has
+// only one sender.
 const pendingKey = "reference, log_index"
 
 func openPending(v View, s *scan) (Cursor[books.Pending], error) {
@@ -25,7 +26,9 @@ func openPending(v View, s *scan) (Cursor[books.Pending], error) {
 	})
 }
 
-// pendingPage returns nil unless the rows are for a page in the order of log_index.
+// pendingPage returns nil unless the rows are for a page in the order of log_index, as for ORDER BY
+// log_index LIMIT n. A scan that skips between the spellings of a prefix needs the order of
+// references, and gets no page.
 func (s *scan) pendingPage() *books.PendingPage {
 	page := s.page
 	if page == nil || page.Wanted == 0 || s.prefix.text != "" {
@@ -79,6 +82,8 @@ func pendingEntriesTable() *tableInfo {
 		key: pendingKey + ", as_of", order: []string{"reference"},
 		unique: [][]string{{"reference", "actor"}},
 	}, append(fields, pendingAmountFields(func(r *row) books.PendingPosting {
+		// The amount columns show the only debit, or else the only credit. With several postings on
+		// both sides, both are zero values and the columns are NULL.
 		debit, credit := r.Payment()
 		if debit.Account == "" {
 			return credit
@@ -135,6 +140,7 @@ func (c *pendingPostingRows) Next() (*pendingPostingRow, error) {
 		}
 		c.row.PendingPosting = c.row.entry.Posting(c.next)
 		c.next++
+		// A posting that is hidden from the reader has no account.
 		if c.row.Account != "" {
 			return &c.row, nil
 		}

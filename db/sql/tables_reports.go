@@ -5,10 +5,11 @@ import (
 	"juno/db/internal/books"
 )
 
-// This file has the reports that every audit begins with: trial_balance and statement. An account
-// statement fails if its movements and its balances do not agree.
+// This file has the two reports that go by log index and commit time: trial_balance and statement.
+// The reports by accounting date are in tables_books.go.
 
-// trialBalanceTable lists balances as bookkeepers do: what an account owes, and what it is owed.
+// trialBalanceTable lists balances in the two columns of a trial balance: a negative balance as a
+// debit, and any other as a credit.
 func trialBalanceTable() *tableInfo {
 	type row = AccountRow
 	return table(tableInfo{
@@ -361,7 +362,7 @@ func (r *run) boundary(a argument) (juno.Index, error) {
 		return juno.Index(a.value), nil
 	}
 	before := juno.Millis(a.value) - 1
-	// The time is after the uncommitted entries too.
+	// The time is after the uncommitted entries too, so the boundary is the end of all entries.
 	if r.pending && before >= max(r.pendingTime(), r.head.Time) {
 		return r.present().Index + 1, nil
 	}

@@ -2,6 +2,7 @@ package sql
 
 import "juno/db/internal/books"
 
+// pricesTable defines prices, the exchange rates that the command Price has set.
 func pricesTable() *tableInfo {
 	type row = books.Price
 	return table(tableInfo{
@@ -30,6 +31,9 @@ func pricesTable() *tableInfo {
 	})
 }
 
+// assertionsTable defines assertions. An assertion is a client's statement that an account had some
+// balance at the end of a day. It ceases to hold if a later entry is dated on or before that day
+// and changes the balance.
 func assertionsTable() *tableInfo {
 	type row = books.Assertion
 	return table(tableInfo{

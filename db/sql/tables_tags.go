@@ -24,6 +24,7 @@ func withTags[R any](t *tableInfo, entryOf func(*R) (juno.Index, uint32)) *table
 		}
 		tagged := &taggedRows[R]{viewRows: rows.(*viewRows[R]), entryOf: entryOf, place: column}
 		tagged.tags.source, _ = tagged.view.View.(bookView)
+		// Only a scan of column blocks is long enough for entryTags to read the journal alongside.
 		if _, ok := tagged.cursor.(columns.Cursor); ok {
 			tagged.tags.long, tagged.tags.lookupsMin = s.Range, r.limits.RowsMin/4
 		}
@@ -74,7 +75,8 @@ type entryTags struct {
 
 	// long is the range of a scan of column blocks, which asks for the entries in the direction of
 	// that range. For any other scan it is empty.
-	long                Range
+	long Range
+	// lookups counts the entries that were looked up singly. The first lookupsMin always are.
 	lookups, lookupsMin int
 	// journal is the cursor over the rest of long, or nil. ahead is its current entry.
 	journal Cursor[books.Entry]

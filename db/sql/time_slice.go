@@ -28,7 +28,9 @@ const (
 	writingTime = 250 * time.Millisecond
 )
 
-// turn is one statement's use of a lane, over all its time slices.
+// turn is one statement's use of a lane, over all its time slices. The statement holds a slot while
+// it computes. After each slice it offers the slot to waiting statements (answer.yield) and queues
+// again. The longer it has computed, the further back it queues.
 type turn struct {
 	lane
 	of   *Engine
@@ -47,6 +49,8 @@ func (e *Engine) newTurn(in lane) *turn {
 	return &turn{lane: in, of: e, held: true, began: time.Now()}
 }
 
+// due returns the statement's place in the queue for a slot: waiters with an earlier due time are
+// preferred. The delay ends at budget.Horizon, within which a waiter cannot starve.
 func (t *turn) due(now time.Time) time.Time {
 	if !t.last.IsZero() {
 		return t.last
@@ -54,9 +58,10 @@ func (t *turn) due(now time.Time) time.Time {
 	return now.Add(min(delayFactor*t.used, budget.Horizon))
 }
 
-// nextLane returns the lane of the next slice. While the ledger is being written, the long
-// statements of this process keep to half of the cores, as the statements of a node's client always
-// do.
+// nextLane returns the lane of the next slice. While the ledger is being written, long statements
+// must leave half of the cores to the writes. A statement of a node's client always does, through
+// the client's slots. A statement without a client gets the slots besideWrites in their place, once
+// it has used a whole slice.
 func (t *turn) nextLane(now time.Time) lane {
 	next, e := t.lane, t.of
 	if next.client == e.besideWrites {
@@ -69,7 +74,8 @@ func (t *turn) nextLane(now time.Time) lane {
 	return next
 }
 
-// isOver reports whether the statement should release its slot and queue again.
+// isOver reports whether the statement should release its slot and queue again. If the current
+// slice is used up, it also begins the next one. A statement in the quick lane is never suspended.
 func (t *turn) isOver() bool {
 	if !t.held || time.Since(t.began) < timeSlice || t.engine == t.of.quick {
 		return false
@@ -86,9 +92,10 @@ func (t *turn) isOver() bool {
 	return t.awaited(before) || t.nextLane(now) != t.lane
 }
 
-// rest leaves the slot unused for a moment if long statements queue on an overloaded machine while
-// the ledger is written. The cores that the slots leave to writes then do not exist, as with a CPU
-// quota, or several nodes on one host.
+// rest leaves the slot unused for restTime, to give the CPU to writes. It does so only if all of
+// these hold: other statements are waiting, the ledger is being written, the process gets less than
+// one core, and this statement has used two slices. The half of the cores that nextLane leaves to
+// writes then does not really exist, as with a CPU quota, or several nodes on one host.
 func (t *turn) rest(ctx context.Context) {
 	e, now := t.of, time.Now()
 	if !t.awaited(now.Add(budget.Horizon)) || !e.writes.recent(e.source.Head().Index, now) ||
@@ -133,6 +140,7 @@ func (t *turn) linger() {
 	}
 }
 
+// stopLingering takes the slot back from linger, unless the timer has already freed it.
 func (t *turn) stopLingering() {
 	if t.lingering == nil {
 		return

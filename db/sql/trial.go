@@ -11,8 +11,9 @@ import (
 	"juno/internal/sql/writes"
 )
 
-// trialTable defines the table that EXPLAIN CALL reads. The command and its signers are passed as
-// conditions on hidden columns.
+// trialTable defines the table that EXPLAIN CALL reads, which shows what a command would do without
+// committing it. The command and its signers are passed as conditions on hidden columns. They
+// borrow the pushes of an account and a client, so they arrive as scan.account and scan.client.
 func trialTable() *tableInfo {
 	type row = trialRow
 	return table(tableInfo{
@@ -71,14 +72,17 @@ func (t *trialRows) Next() (*trialRow, error) {
 // Close implements Cursor.
 func (t *trialRows) Close() { t.cursor.Close() }
 
-// explainCall turns EXPLAIN CALL command [AS client, …] into a query.
+// explainCall turns EXPLAIN CALL command [AS client, …] into a query of the table trial. Any other
+// text is returned unchanged.
 func explainCall(text string) (string, error) {
 	_, start, err := query.Cut(text)
 	command, clients, ok := juno.CutTrial(text[start:])
 	if !ok || err != nil {
 		return text, nil
 	}
-	// The call has SQL values, which must be turned into a command first.
+	// If the call is written with SQL values, it must be turned into a command first. An error of
+	// that step counts only if the text begins like a built-in command. Anything else is passed on
+	// as it is, for the trial to accept or refuse.
 	if call := text[:start] + "CALL " + command; !writes.IsCommand(call) {
 		w, err := writes.Parse(call, nil)
 		if err == nil {

@@ -8,14 +8,16 @@ import (
 )
 
 // The state has the value of a balance or a setting, but only the history has the entry that set
-// it. In a ledger that begins with a snapshot, such cells are therefore NULL. A statement that only
-// shows such a cell reports what it lacks, and is not refused, because that is how every client
-// lists the accounts. A statement that computes with such a cell is as incomplete as one that lacks
-// rows.
+// it. In a ledger that begins with a snapshot, a cell such as accounts.updated_at is therefore NULL
+// if that entry is not held. What follows depends on the statement:
+//   - If it only shows the cell, as SELECT * FROM accounts does, the answer records that it lacks
+//     entries. It is never refused for that, because every client lists the accounts this way.
+//   - If it computes with the cell, as in WHERE updated_at > …, its rows may be wrong. It is treated
+//     like a statement that lacks rows (run.lack).
 
 // changeColumns lists the columns that name the entry that last changed a row of the state. The
-// corresponding columns of the table modules are left out, so that they never cause a refusal: juno
-// deploy of every release computes with them.
+// corresponding columns of the table modules are left out, so that they never cause a refusal. The
+// subcommand juno deploy of every release computes with them, and must keep working.
 var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.
@@ -135,13 +137,15 @@ func computesWithChanges(list ...*tree.Expr) bool {
 	})
 }
 
+// isChange reports whether an expression is a plain reference to one of changeColumns.
 func isChange(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && e.Index >= 0 && e.Index < len(e.Source.Columns) &&
 		slices.Contains(changeColumns, e.Source.Columns[e.Index].Name)
 }
 
 // heldModules marks the answer as lacking entries if versions are missing. A snapshot has only the
-// newest version of each module.
+// newest version of each module, so the earlier ones are missing if a version after the first comes
+// from an entry that is not held.
 type heldModules struct {
 	Cursor[ModuleRow]
 	run *run
