@@ -31,8 +31,8 @@ type patterns struct {
 	held int
 }
 
-// hold records that the pattern of this call site now takes the given memory, and charges the
-// statement for the growth since the previous pattern.
+// hold records that the pattern of this call site now takes the given memory. It passes the
+// difference from the previous pattern, which may be negative, to the statement's budget.
 func (c *caller) hold(bytes int) error {
 	bytes, c.patterns.held = bytes-c.patterns.held, bytes
 	return c.env.Keep(bytes)

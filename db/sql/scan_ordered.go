@@ -13,8 +13,8 @@ import (
 // time, until the page has enough rows. The executor still sorts them. It can end in two ways:
 //   - If that takes too many scans, or only rows without a reference are left, it reads the
 //     remaining rows in one full scan.
-//   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can warn
-//     that text order differs from numeric order (see skipToWitness).
+//   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can
+//     warn that text order differs from numeric order (see skipToWitness).
 type orderedRows struct {
 	// reader reads the rows of the reference in the field last. It may be nil.
 	reader

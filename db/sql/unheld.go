@@ -12,8 +12,8 @@ import (
 // if that entry is not held. What follows depends on the statement:
 //   - If it only shows the cell, as SELECT * FROM accounts does, the answer records that it lacks
 //     entries. It is never refused for that, because every client lists the accounts this way.
-//   - If it computes with the cell, as in WHERE updated_at > …, its rows may be wrong. It is treated
-//     like a statement that lacks rows (run.lack).
+//   - If it computes with the cell, as in WHERE updated_at > …, its rows may be wrong. It is
+//     treated like a statement that lacks rows (run.lack).
 
 // changeColumns lists the columns that name the entry that last changed a row of the state. The
 // corresponding columns of the table modules are left out, so that they never cause a refusal. The

@@ -18,7 +18,9 @@ const accountStateTag = "juno1/account-state"
 // part of juno.RulesAtomic.
 const stateCost = 100
 
-// AccountState is the state of an account, as the preconditions of a group can refer to it.
+// AccountState is the state of an account, as the preconditions of a group can refer to it. A
+// client reads the state, and sends it back in "expect state" or "expect … version". The group is
+// then refused if the account has changed meanwhile.
 type AccountState struct {
 	Exists bool
 	// Digest changes whenever the account does. It is the journal.Digest, in hex, of these parts: a
@@ -51,8 +53,9 @@ func (m *Machine) States(
 	}
 	sameScope := r.scope.For(client) == reader
 	r.scope = r.scope.Intersect(reader)
-	// A digest includes the entries that r.client has signed. A limited reader may see only its
-	// own.
+	// The digest of a reference includes the entries that r.client has signed, even outside the
+	// scope. A limited reader must not learn of another client's entries that way, so it takes the
+	// client's place.
 	if reader.Limited() && !sameScope {
 		r.client = reader.Client()
 	}

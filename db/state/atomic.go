@@ -28,7 +28,9 @@ func refuseAtomicBudget(budget uint64) *Refusal {
 	return refuse(juno.CodeBatch, "the atomic batch needs more than its budget of %d gas", budget)
 }
 
-// verdict is the decision whether an atomic batch applies.
+// verdict is the decision whether an atomic batch applies. Each command of the batch is an entry
+// with its own result, and Apply sees only one entry at a time. So Decide first tries the whole
+// batch, and Apply then follows its verdict.
 type verdict struct {
 	// head is the entry of the batch's head, and budget is the gas of the whole batch.
 	head   juno.Index
@@ -110,6 +112,8 @@ type attempt struct {
 // verdict of m.
 func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	v := &m.verdict
+	// The first entry is the head of the batch. If the batch has more commands than its client may
+	// send, its first command gets the refusal.
 	if v.head == 0 {
 		h, err := juno.ParseBatchHead(e.Payload)
 		if err != nil || e.Type != juno.EntryBatchHead || !h.Atomic {

@@ -28,9 +28,10 @@ func (r *run) restate(c *juno.Command, result juno.Result) juno.Result {
 	case !alone || !r.progress.follows(juno.RulesParties):
 		r.restated = nil
 	case v.retry.entry != 0:
-		// The batch is known to be a retry, so the command is a replay. If the account was created
-		// at the same position of the original batch, it replays that entry. Otherwise it names the
-		// same entry as the first replay does.
+		// The batch is known to be a retry, so the command is a replay. Which entry it replays is
+		// not stored, and is inferred from the positions. Suppose that entry 20 repeats entry 12,
+		// and this is entry 19. If entry 11 has created the account, this command replays entry 11.
+		// Otherwise it names entry 12, as the first replay does.
 		r.fx.Reset()
 		if a.Created+v.retry.entry == v.retry.of+r.entry.Index {
 			return replay.Result(a.Created, a.Opened, "")

@@ -8,9 +8,9 @@ import (
 	"juno/internal/command/effects"
 )
 
-// batchKeeper is a View that takes the effects of an atomic batch while Decide executes it, so that
-// a batch that applies is executed only once. Its Get must show the effects that it has kept, and
-// its Scan must not.
+// batchKeeper is a View that takes the effects of an atomic batch while Decide executes it. If the
+// batch applies, its owner can use those effects, and need not execute the batch a second time. Its
+// Get must show the effects that it has kept, and its Scan must not.
 type batchKeeper interface {
 	// Keep copies the effects of the next entry, and reports whether it has memory for more.
 	Keep(e *juno.Entry, result *juno.Result, fx *Effects) (more bool, err error)
@@ -97,6 +97,7 @@ func (v *attemptView) Get(key []byte) ([]byte, error) {
 
 // Scan implements View.
 func (v *attemptView) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
+	// The keeper's Scan does not show its writes, so they must be in the overlay.
 	v.complete()
 	return v.overlay.Scan(prefix, from, yield)
 }

@@ -75,6 +75,8 @@ func (r *run) costOf(c *juno.Command, result *juno.Result) uint64 {
 	bytes, created := r.written()
 	used := uint64(r.cost) + result.Gas +
 		uint64(len(c.Text)+len(result.Value)+bytes/writtenBytesPerUnit+created*createdCost)
+	// Since juno.RulesAtomic, a command costs at least the price of the bytes that it keeps in
+	// storage (kept.go).
 	if r.unified() {
 		return max(used, uint64(bytes+r.resultBytes(result))/keptBytesPerGas)
 	}
@@ -138,8 +140,9 @@ func (r *run) chargeElement(value []byte) error {
 	return nil
 }
 
-// chargeReversal charges for postings that come from the state and not from the command's text. It
-// also gives their guards more gas.
+// chargeReversal charges for postings that come from the state and not from the command's text, as
+// in a Reverse or a forced Capture. It also gives their guards more gas, because the usual
+// allowance follows the length of the text.
 func (r *run) chargeReversal(postings []journal.Posting) {
 	n := int64(postingCost * len(postings))
 	r.guardGas, r.cost = r.guardGas+n, r.cost+n

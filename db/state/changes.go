@@ -30,6 +30,7 @@ type change struct {
 	afterBytes, afterCap  int32
 }
 
+// Full reports true at these numbers of elements and bytes.
 const (
 	changesElementsMax = 128 << 10
 	changesBytesMax    = 8 << 20

@@ -13,8 +13,8 @@ import (
 // that records who has the right to a name. Claims exist since juno.RulesJournal. The value of a
 // claim is a name.
 const (
-	// claimAccount maps a skeleton, which is equal for names that look alike (package lookalike),
-	// to the first account whose name has that skeleton.
+	// claimAccount maps a skeleton to the first account whose name has that skeleton. Names that
+	// look alike have the same skeleton (package lookalike).
 	claimAccount = 'a'
 	// claimClient maps the name of a client to itself, or to nameSettled (see
 	// claimUnenrolledClients).

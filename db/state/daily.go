@@ -16,6 +16,10 @@ import (
 // An account has daily sums if it is an asset. Any other account has them from its first Assert, or
 // from its first journal entry that is not dated by its commit day. Payments between the remaining
 // accounts neither read nor write any (ADR 0056).
+//
+// The postings from before an account had daily sums are called undated. The state keeps only their
+// total, and the first and the last date that they can have. The balance on a day from the first of
+// these dates until before the last is therefore unknown.
 
 var keyRaised = []byte(journal.RaisedKey)
 
@@ -27,7 +31,8 @@ func (a *Account) sumsDaily() bool {
 // today returns the day of the entry's commit.
 func (r *run) today() journal.Date { return journal.DateOf(r.entry.Time) }
 
-// noteRaised writes the element journal.Raised, during an upgrade from juno.RulesJournal.
+// noteRaised records when the ledger was upgraded from juno.RulesJournal, in the element
+// journal.Raised. Entries before that could have any date, but have no daily sums.
 func (r *run) noteRaised() error {
 	value, err := r.view.Get(keyLatest)
 	if err != nil {
@@ -105,6 +110,8 @@ func (r *run) undated(
 	}
 	balance, errBalance := ParseBalance(element)
 	since, errSince := r.dailySince(of.Account, a)
+	// The postings so far are dated between the opening of the account and the beginning of its
+	// daily sums.
 	raised, errRaised := r.raised()
 	u = journal.Undated{First: journal.DateOf(a.Opened), Last: since, Sum: balance.Amount}
 	// Under juno.RulesJournal, entries could have any date, which the state did not keep.

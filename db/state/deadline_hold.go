@@ -7,6 +7,9 @@ import (
 	"juno"
 )
 
+// Administrators can hold deadlines when they resume or recover a ledger, so that clients have time
+// to send lost commands again. No pending entry ends at its deadline meanwhile.
+//
 // While deadlines are held, they are compared with the time of the last command before the hold,
 // and not with the current time. After an outage or a halt, commands therefore have the outcome
 // that they would have had before it.
@@ -14,13 +17,15 @@ import (
 var errHoldRules = fmt.Errorf("holding deadlines needs rules version %d: an administrator raises "+
 	"the ledger to it with juno upgrade", juno.RulesHold)
 
-// isResume reports whether a change of mode resumes the ledger.
+// isResume reports whether a change of mode resumes the ledger, which it does unless it is a halt,
+// an upgrade or a change of client protection.
 func isResume(c *juno.ModeChange) bool {
 	return !c.Halted && c.Rules == 0 && c.ProtectClients == nil
 }
 
-// checkResume refuses, under earlier rules, a resume that needs juno.RulesHold: one that holds
-// deadlines, and one that voters have approved in place of administrators.
+// checkResume refuses, under earlier rules, a resume that needs juno.RulesHold. That is one that
+// holds deadlines, and one that voters have approved because the ledger needs no administrators
+// (AdminThreshold is 0).
 func (p *Prefix) checkResume(c *juno.ModeChange) error {
 	if isResume(c) && p.rules < juno.RulesHold &&
 		(c.HoldDeadlines || p.config.AdminThreshold == 0) {

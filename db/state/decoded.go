@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A view may offer two shortcuts: the entry's command already decoded, parsed and hashed, and the
-// classes of accounts. Each function in this file returns the same with and without them.
+// A view may offer two shortcuts. It may have decoded the entry's command ahead, which means that
+// it has parsed and hashed it before its execution. And it may cache each balance together with the
+// class of its account. Each function in this file returns the same with and without them.
 type (
 	decodedCommand = decoded.Command[Statement]
 	decodedSource  = decoded.Source[Statement]

@@ -34,8 +34,21 @@
 //   - A reference is a name that a client gives to a payment. A command that repeats an applied one
 //     under the same reference is a replay: it gets the first result, and moves no money.
 //   - An idempotency key names a whole group. Unlike a reference, it also remembers a refusal.
+//   - A payment id is a name that is unique among all clients, whereas a reference is unique for
+//     one. A label is a free text on one transfer, such as the last argument of #transfer, which
+//     tables show as its reference.
+//   - The value of a command is the text that its result returns, such as an observed balance or a
+//     warning. A notice is a further message of an applied command (program_unclaimed.go).
+//   - A journal entry has an accounting date, by default the day of its commit. Once the books are
+//     closed through a day, no new entry may have that date or an earlier one. An assertion states
+//     the balance of an account at the end of a day.
+//   - A Reverse takes back all or a part of a journal entry, and is also called a refund. A forced
+//     payment may go below the payer's floor. A Do wraps a built-in command or a program as a
+//     statement of a group.
 //   - A pending entry is a hold or a scheduled payment. It reserves money until it is captured, is
-//     voided or expires. Its holder is the client who may capture it.
+//     voided or expires. Its holder is the client who may capture it, which means to pay it. At
+//     its deadline, a hold expires and a scheduled payment is captured. Administrators can also
+//     "hold" all deadlines, which suspends them (deadline_hold.go).
 //   - The signers of a command are its sender and its cosigners. A guard is a condition on the
 //     signers, such as who may debit an account.
 //   - A deal is a command with a reference and a deadline, which other clients cosign before its
@@ -46,7 +59,9 @@
 //     commands must reveal nothing about other accounts (scope.go).
 //   - The terms of an account are its kind, status, limits and tags. Its floor is the lowest
 //     balance that a payment may leave, and its ceiling is the highest.
-//   - A claim records who has the right to a name (claims.go).
+//   - A claim records who has the right to a name (claims.go). The skeleton of a name is what it
+//     shares with all names that look like it. A reserved name belongs to the system: to one of its
+//     own accounts ("sys:…"), to a vault ("v:…"), or to the account that a key owns by itself.
 //   - Gas measures the work of a command. The commands of a client's batch share a budget of gas
 //     (budget.go).
 //   - A trial executes one command without keeping its effects, and a [Rehearsal] does so for the
@@ -61,7 +76,8 @@
 //   - A side is the debits, or the credits, of one account in one currency. The lines of a journal
 //     entry are its postings as they were written, which may repeat a side.
 //   - The pending sums of an account are its totals in open pending entries (pending_held.go). Its
-//     daily sums are its net changes by accounting date (daily.go).
+//     daily sums are its net changes by accounting date (daily.go). In the code, the pending sums
+//     are called held.
 //   - The stored name of a statement is its reference. A statement without one may get a name from
 //     its payment id, or from the pending entry that it captures.
 //   - A state key names a part of the state on which a SQL transaction can depend, such as one
@@ -81,7 +97,14 @@
 //     within it. run.unified reports whether the ledger has juno.RulesAtomic or later rules.
 //   - A slot is the working copy of one balance (ledger.go). The class of an account is the part of
 //     it that a payment checks (decoded.go).
-//   - A run that is staged reads its own writes (staged.go).
+//   - A run that is staged reads its own writes (staged.go). staged.put takes a key, the value that
+//     was read, and the new value.
+//   - progress.follows(v) reports whether the ledger has at least the rules version v, and
+//     progress.Journal() does so for juno.RulesJournal.
+//   - m.key[:0] and m.value[:0] are the machine's buffers for building one key and one value.
+//   - run.currency(code, amount, false) checks that an amount fits its currency. With true, the
+//     command also issues or redeems that currency.
+//   - A view may have decoded a command ahead, before its execution (decoded.go).
 //
 // # Rules versions
 //

@@ -59,7 +59,7 @@ func (k Kind) Admits() bool {
 
 // Session reports whether elements of the kind change with every entry or every command. They are
 // part of the state and of its hash like all others, but nobody reads them as of a past index. A
-// store keeps their newest values in memory, and writes them only at its sync points.
+// store keeps their newest values in memory, and writes them only when it makes its state durable.
 func (k Kind) Session() bool { return k == KindProgress || k == KindWindow }
 
 // KindOf returns the kind of an element from its key, 0 for an empty key.
@@ -232,7 +232,8 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	return k, nil
 }
 
-// validBooksKey reports whether a key of the kind kindBooks is well formed.
+// validBooksKey reports whether a key of the kind kindBooks is well formed. Its first two bytes say
+// what it holds; the package comment lists them.
 func validBooksKey(key []byte) bool {
 	var err error
 	switch prefix := string(key[:min(len(key), len(journal.QuotaPrefix))]); prefix {

@@ -8,6 +8,8 @@ import (
 )
 
 // ParseRecord parses a row of a module's table. It returns nil for a row that was deleted.
+//
+// Like the other functions in this file, it serves readers of the state, such as the SQL tables.
 func ParseRecord(value []byte) (*hopper.Record, error) {
 	if string(value) == string(valueGone) {
 		return nil, nil

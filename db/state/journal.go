@@ -18,8 +18,8 @@ const journalOpsMax = 10_000
 type journalRun struct {
 	*run
 	parsed *journal.Command
-	// lead is the command's first reference, which decides whether the command is a replay. It is
-	// empty if there is none.
+	// lead is the command's first reference: the group's own, or else the first that a statement
+	// has. It decides whether the command is a replay. It is empty if there is none.
 	lead string
 	// group is the digest of the command if that is a group with a reference, and otherwise nil.
 	group *journal.Digest
@@ -72,7 +72,8 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	return j.result(err)
 }
 
-// result returns the result of the command, after its statements have ended with err.
+// result returns the result of the command, after its statements have ended with err. That is nil,
+// errProgram, a refusal, or a failure of the store.
 func (j *journalRun) result(err error) (result juno.Result, _ error) {
 	// An error belongs to the last statement that began. The refusal of a group names that
 	// statement.
@@ -190,6 +191,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	case journal.SetScope:
 		return j.setScope(i, st.Client, st.Scope)
 	}
+	// The remaining statements, such as Post, Reverse and Capture, may have a reference.
 	return j.book(i, st)
 }
 
@@ -197,7 +199,8 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 // for a statement whose effects do not follow from its text, such as a program or a Reverse, so
 // that readers of the log need not execute it again.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
-	// The heading is usually one operation.
+	// The operations of a statement follow a heading, which gives the statement's position and what
+	// it has resolved. The heading is usually one operation.
 	j.did.Ops = j.fx.statements[i].AppendHeading(slices.Grow(j.did.Ops, 1+len(ops)), i)
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+

@@ -28,7 +28,8 @@ func (j *journalRun) existing(name string) (*Account, error) {
 var refuseMarkedName = refuse(juno.CodeName, "%s is not allowed in the name of an account",
 	juno.CodeMark)
 
-// openAccount executes an Open, the i-th statement.
+// openAccount executes an Open, the i-th statement. Unlike CreateAccount, it gives the account
+// terms, and reserves the names under the account's own (see namespace).
 func (j *journalRun) openAccount(i int, st *effects.Applied) error {
 	s := &st.Account
 	if reserved(s.Name) {
@@ -60,8 +61,9 @@ func (j *journalRun) openAccount(i int, st *effects.Applied) error {
 	return j.configure(&a, s)
 }
 
-// openExisting executes the i-th statement, an Open of an account that exists. Even "if not exists"
-// requires the same owner. Otherwise the sender would go on to pay whoever took the name first.
+// openExisting executes the i-th statement, an Open of an account that exists. That is refused,
+// unless the statement has "if not exists". Even then the account must have the owner that the Open
+// would give it. Otherwise the sender would go on to pay whoever took the name first.
 func (j *journalRun) openExisting(i int, st *effects.Applied, a *Account) error {
 	s := &st.Account
 	if !s.IfNotExists {

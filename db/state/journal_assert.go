@@ -8,7 +8,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// assert executes an Assert statement. It replaces any assertion of the same balance and day.
+// assert executes an Assert statement, such as Assert "bank" 100 USD on 2026-03-31. It is refused
+// unless the account had that book balance at the end of that day. Otherwise it is stored, and
+// replaces any assertion of the same balance and day.
 func (j *journalRun) assert(asserted *journal.Assertion) error {
 	of := asserted.BalanceDay
 	a, err := j.existing(of.Account)
@@ -59,6 +61,7 @@ func (j *journalRun) checkMayAssert(name string, a *Account) error {
 	return refuse(juno.CodeAuth, "only its owner or an operator may assert a balance of %s", name)
 }
 
+// refuseUndated returns the refusal of an assertion for a day whose balance is unknown (daily.go).
 func refuseUndated(of journal.BalanceDay, u *journal.Undated) *Refusal {
 	why := "from before its first Assert, its first dated entry or the kind asset"
 	if u.First == 0 {

@@ -10,10 +10,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The cleared balance of an account is the balance that its bank has confirmed. The state has no
-// postings, so it cannot compute that from the open items. Instead an import of a bank statement
-// records the cleared balance beside the book balance. The cleared balance stays valid as long as
-// the book balance of that day is unchanged (ADR 0090).
+// The cleared balance of an account is the balance that its bank has confirmed. It differs from the
+// book balance by the payments that only the books have so far, such as an uncashed cheque. The
+// state has no list of postings, so it cannot compute that difference. Instead an import of a bank
+// statement records the cleared balance beside the book balance. The cleared balance stays valid as
+// long as the book balance of that day is unchanged (ADR 0090).
 
 // Reading the record of an import costs importRecordCost gas, and one more for every
 // importBytesPerGas bytes.
@@ -83,8 +84,9 @@ func (j *journalRun) clearedOn(
 	return last, nil
 }
 
-// counts reports whether a bank statement counts. Since juno.RulesParties, a statement that another
-// client has imported counts only if that client may speak for its account (speakers.go). The state
+// counts reports whether a bank statement is taken into account by clearedOn. The sender's own
+// always is. Since juno.RulesParties, one that another client has imported counts only if that
+// client may speak for its account (speakers.go), with a key that it had at the import. The state
 // does not keep earlier guards, so the account's current guard decides.
 func (j *journalRun) counts(s *importedStatement) (bool, error) {
 	if s.client == j.client || !j.progress.follows(juno.RulesParties) {

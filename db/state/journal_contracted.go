@@ -30,8 +30,8 @@ func isContracted(st *effects.Applied) bool {
 	})
 }
 
-// contractedPayment identifies a payment by the two things that both the contract's row and the
-// reference know of it.
+// contractedPayment identifies a payment by its log entry and its payee. The contract's row has
+// both, and so does the payment's reference.
 type contractedPayment struct {
 	entry juno.Index
 	payee string

@@ -7,13 +7,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// do executes a Do, the i-th statement of a group. The text inside it has the same effect as it
-// would have as a command of its own.
+// do executes a Do, the i-th statement of a group. A Do wraps the text of a built-in command or a
+// program, so that it can be part of a group. That text has the same effect as it would have as a
+// command of its own.
 func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: j.languageOf(st.Text), Text: st.Text}
 	if err := j.checkLanguage(&c); err != nil {
 		return err
 	}
+	// A journal command is refused in any case. If it is malformed, its own error takes precedence.
 	if c.Language == juno.LanguageJournal {
 		if err := new(journal.Command).ParseUnder(j.progress.knownRules(), c.Text); err != nil {
 			return refuse(err.Code, "%v", err)

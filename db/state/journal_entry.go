@@ -21,12 +21,14 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		}
 	}
 	var err error
+	// The value of this statement will begin at this offset in the value of the command.
 	valueAt := len(j.value)
 	switch {
 	case e.Program != "":
 		err = j.runProgram(i, st, juno.LanguageHopper, e.Program)
 	case st.Verb == journal.Reverse:
 		err = j.reverse(i, st)
+	// This is a Post that places a pending entry.
 	case e.Hold != nil:
 		err = j.place(i, e)
 	case st.Verb == journal.Annotate:
@@ -35,6 +37,7 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		err = j.setPrice(st.Price)
 	case st.Verb == journal.Assert:
 		err = j.assert(st.Assertion)
+	// The remaining statements with a target are Capture, Adjust and Void.
 	case st.Target != nil:
 		err = j.settle(i, st)
 	case e.Force:

@@ -8,7 +8,10 @@ import (
 )
 
 // checkExpectations refuses a group if one of its preconditions does not hold in the state before
-// it.
+// it. There are three forms:
+//   - expect "alice" USD version 7: that balance has changed exactly 7 times.
+//   - expect "alice" state "DIGEST": the account is as the client has read it (account_state.go).
+//   - expect unchanged since 120: nothing has changed after entry 120. It has no account.
 func (j *journalRun) checkExpectations() error {
 	for i := range j.parsed.Expect {
 		e, check := &j.parsed.Expect[i], j.checkVersion
@@ -55,6 +58,7 @@ func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 	switch {
 	case err != nil:
 		return err
+	// This happens only in a trial, whose view may be older than the progress (see lastChange).
 	case changed > last:
 		return refuse(juno.CodeConflict, "the ledger has changed after entry %d, and a trial "+
 			"cannot tell whether it had by entry %d", e.Since, last)

@@ -12,8 +12,9 @@ import (
 )
 
 // A limited payee sees the reference and the log index of a payment, but not the client who sent
-// it. Since juno.RulesParties those two are enough to name the payment. The functions in this file
-// search the references for it, so a payment stores nothing more.
+// it. Since juno.RulesParties those two are enough to name the payment, as in Reverse "order-1"
+// index 128. The functions in this file find it among the uses of that reference by all clients, so
+// a payment stores nothing more.
 
 // findReversed returns the journal entry that a Reverse names, or a refusal.
 func (j *journalRun) findReversed(st *effects.Applied) (*storedEntry, error) {

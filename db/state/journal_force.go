@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// payForced applies the postings of a forced journal entry. Its payers may go below their floors,
-// and may have the status blocked.
+// payForced applies the postings of a forced journal entry. It books a payment that has already
+// happened outside the ledger, so its payers may go below their floors, and may have the status
+// blocked. In return, the signers need the authority to lift those limits.
 func (j *journalRun) payForced(postings []journal.Posting) error {
 	if err := checkBalanced(postings); err != nil {
 		return err
@@ -41,10 +42,10 @@ func (j *journalRun) payForced(postings []journal.Posting) error {
 	return j.writeSlots()
 }
 
-// checkMayLift refuses signers who could not, by a SetAccount, open an account and give it a
-// negative floor. It ignores the balance, so that missing authority shows at the first forced
-// payment, and not only at the first overdraft. pay has already checked that the signers may debit
-// the account.
+// checkMayLift refuses signers who could not, by a SetAccount, give an account the status open and
+// a negative floor. Any negative floor needs the same authority, so it tries -1. It ignores the
+// balance, so that missing authority shows at the first forced payment, and not only at the first
+// overdraft. pay has already checked that the signers may debit the account.
 func (j *journalRun) checkMayLift(name, currency string) error {
 	a, err := j.existing(name)
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 )
 
 // claimID records the payment id of the i-th statement, if it has one. It refuses an id that is in
-// use.
+// use. Since juno.RulesHold the record also has the name under which the statement is stored, so
+// that Reverse can find it by the id.
 func (j *journalRun) claimID(i int, st *effects.Applied) error {
 	id := st.Entry.ID
 	if id == "" {
@@ -62,6 +63,7 @@ func (j *journalRun) entryWithID(id string) (*storedEntry, error) {
 	if use.Client == "" || err != nil {
 		return nil, err
 	}
+	// A statement without a reference is stored under a name that is made from its id.
 	use.Reference = cmp.Or(use.Reference, journal.IDMark+id)
 	return j.storedEntry(use.Name)
 }

@@ -7,10 +7,13 @@ import (
 	"juno/internal/command/journal"
 )
 
-// partOf returns the part of an entry that a Reverse, a Capture or an Adjust e names. The argument
-// whole has that entry's postings, with one posting for each side: a debit or a credit of one
-// account in one currency. The result has the same sides, with the amounts that e gives them. A
-// side that e does not list has the amount zero. The argument name is the entry's reference, for
+// partOf returns the part of an earlier entry that e, a Reverse, a Capture or an Adjust, names. e
+// gives either postings or, for an entry with one debit and one credit, just an amount.
+//
+// The argument whole has the earlier entry's postings, with one posting for each side. The result
+// has the same sides, with the amounts that e gives them, and zero for a side that e does not list.
+// For example, if whole debits a with 10 and credits b with 8 and c with 2, the part "debit a 2,
+// credit c 2" gives the amounts 2, 0 and 2. The argument name is the entry's reference, for
 // refusals.
 func (r *run) partOf(
 	name string, whole []journal.Posting, e *journal.Entry,
@@ -41,9 +44,10 @@ func (r *run) partOf(
 			return nil, err
 		}
 		at, known := places[p.Side()]
+		// Tolerate a posting of zero on an unknown side, if the statement also moves money. linesOf
+		// drops such a posting. It has also dropped it from the capture that e may be refunding, so
+		// the same text must work for the refund.
 		if !known && p.Amount.Sign() == 0 && moves && r.progress.follows(juno.RulesHold) {
-			// linesOf drops this zero posting. It has also dropped it from the capture that e may
-			// be refunding, so the side can be unknown.
 			continue
 		}
 		if !known {

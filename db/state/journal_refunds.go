@@ -94,7 +94,8 @@ func (j *journalRun) noteRefund(i int, of journal.Name, from, to int) {
 }
 
 // takeBack records that a part of an entry is refunded. The argument left has the remaining sum of
-// each side, which is all that the rules before juno.RulesHold store.
+// each side, or is nil if nothing remains. Only the rules before juno.RulesHold use it, because it
+// is all that they store.
 func (j *journalRun) takeBack(e *storedEntry, part, left []journal.Posting) error {
 	if j.progress.follows(juno.RulesHold) {
 		return j.changeLeft(e, part, false)

@@ -11,6 +11,8 @@ import (
 // repeats returns the outcome of the applied command that this command repeats. It returns nil if
 // the command has no reference, or if its first reference is new. It refuses a command whose first
 // reference was used for other content. It also sets j.lead and j.group.
+//
+// The state keeps a digest of the content under each reference, and the comparison is by digests.
 func (j *journalRun) repeats() (*journal.Reference, error) {
 	c := j.parsed
 	if j.lead = c.Lead(); j.lead == "" {
@@ -49,6 +51,7 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		// A command without a reference of its own is compared statement by statement, so a retry
 		// may group the statements differently.
 		return j.repeatsStatements(first)
+	// The command is a single statement, or a group that only wraps one.
 	case c.Sole() != nil:
 		return j.repeatsStatement(0, first)
 	case byStatement:
@@ -150,6 +153,8 @@ func (j *journalRun) difference(st *journal.Statement, first *journal.Reference)
 		func(a, b journal.Posting) bool { return journal.Compare(a, b) == 0 }):
 		return "it has other postings"
 	}
+	// The postings are the same. Find out what else differs by changing the statement until it has
+	// the first digest: first the order of its postings, and then its flag force.
 	reordered := *st
 	reordered.Entry.Postings = first.Postings
 	if j.digest(reordered.AppendContent) == first.Content {

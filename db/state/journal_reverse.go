@@ -10,7 +10,9 @@ import (
 	"juno/internal/command/payment"
 )
 
-// reverse executes a Reverse, the i-th statement.
+// reverse executes a Reverse, the i-th statement. It books the postings of an earlier journal entry
+// with debits and credits exchanged: all that is left of them, or the part that the statement
+// gives.
 func (j *journalRun) reverse(i int, st *effects.Applied) error {
 	e := &st.Entry
 	name := cmp.Or(e.Reverses, e.ReversesID)
@@ -92,8 +94,8 @@ func (j *journalRun) codeNoEntry() juno.Code {
 	return juno.CodeReference
 }
 
-// checkReversible refuses an entry that is already reversed, is contracted, or has no postings to
-// reverse.
+// checkReversible refuses an entry that is already reversed, whose refunds a contract counts
+// (journal_contracted.go), or that has no postings to reverse.
 func (j *journalRun) checkReversible(name string, e *storedEntry) error {
 	if e.ReversedBy != 0 {
 		return j.refuseReversed(name, e)
@@ -115,6 +117,7 @@ func (j *journalRun) refuseReversed(name string, e *storedEntry) *Refusal {
 	return refuse(juno.CodeReversed, "%q was reversed by %s", name, j.writerOf(key, e.ReversedBy))
 }
 
+// refuseIrreversible returns the refusal of a reference that has no postings to reverse.
 func (j *journalRun) refuseIrreversible(name string, q journal.Name) error {
 	if j.unified() {
 		p, err := j.pendingEntry(q)
@@ -249,8 +252,9 @@ func (j *journalRun) keepGroup() error {
 	if latest != j.today() {
 		ref.Date = latest
 	}
-	// A group that is too large to store applies all the same. The test leaves space for the value
-	// that keepValue adds.
+	// A group that is too large to store applies all the same, but cannot be reversed as a whole.
+	// The test leaves space for the value and the notice that keepValue adds, with 8 bytes for
+	// their encoding.
 	if len(journal.AppendReference(nil, ref))+len(j.value)+len(j.notice)+8 <= referenceBytesMax {
 		j.rewriteReference(j.parsed.Reference, j.client, before, ref)
 	}

@@ -70,8 +70,9 @@ func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
 }
 
 // warnOfClosing warns of what is still wrong in the period that the i-th statement closes: money in
-// suspense accounts, and false assertions. The books were closed through the date in the argument
-// after, and are now closed through the date in through.
+// suspense accounts, where imported payments wait to be assigned, and assertions that no longer
+// hold. The period begins after the date after, through which the books were closed so far, and
+// ends with the date through.
 func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
 	warnings, err := j.suspended(through)
 	if err == nil {
@@ -131,6 +132,7 @@ func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) 
 	})
 	for i := 0; i < len(all) && err == nil; i++ {
 		b, kind, failed := j.bookBalanceOn(all[i])
+		// The balance on that day is unknown, and b has the present balance instead.
 		when := "on " + day.String()
 		if b.undated.Hides(day) {
 			when = "now"
@@ -143,8 +145,9 @@ func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) 
 	return warnings, err
 }
 
-// falsified returns a warning for each assertion in a period that later entries have made false.
-// The assertions of earlier periods cannot have become false since those periods were closed.
+// falsified returns a warning for each assertion that later entries have made false, among those
+// dated after the date after and up to through. Earlier assertions are not checked again: their
+// period is closed, so no new entry can affect them.
 func (j *journalRun) falsified(after, through journal.Date) (warnings []string, err error) {
 	var all []journal.Assertion // their amounts have the sign that the state uses
 	const afterNames = "\xff"   // sorts after all names, because UTF-8 never has this byte

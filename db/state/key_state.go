@@ -113,6 +113,8 @@ func (d *keyDigest) get(key []byte) []byte {
 
 func (d *keyDigest) add(value []byte) {
 	d.bytes = juno.AppendBytes(d.bytes, value)
+	// One value counts as one scanned element, plus one for each further 100 bytes, which cost as
+	// much to write as an element costs to scan.
 	d.values += 1 + len(value)/(scannedCost*writtenBytesPerUnit)
 }
 

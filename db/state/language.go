@@ -9,9 +9,10 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// checkLanguage refuses a text that could be executed as something that its author did not mean: a
-// text whose memo would run, or a text that is signed with another language than it is written in.
-// It also refuses an unknown first word, with a suggestion. These checks exist since
+// checkLanguage refuses a text that could be executed as something that its author did not mean. A
+// signed command names its language, and a text may have a memo before the mark ##CODE. So it
+// refuses a text whose memo would run, and a text that is signed with another language than it is
+// written in. It also refuses an unknown first word, with a suggestion. These checks exist since
 // juno.RulesAtomic.
 func (r *run) checkLanguage(c *juno.Command) error {
 	if !r.unified() {
@@ -26,6 +27,7 @@ func (r *run) checkLanguage(c *juno.Command) error {
 	case text == "":
 	case language != c.Language:
 		return refuseLanguage(language, c.Language)
+	// A text that begins with no known word is classified as Hopper, although it is no program.
 	case language == juno.LanguageHopper && !isProgram(text):
 		return refuseWord(text)
 	}

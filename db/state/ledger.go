@@ -303,7 +303,8 @@ func (r *run) endpoint(name string, st *Statement) (int, error) {
 	return i, r.admitAccount(name, r.client)
 }
 
-// create marks the account of a slot as new and owned by the sender. writeSlots writes it.
+// create marks the account of a slot as new and owned by the sender. writeSlots writes it. If open
+// is true, the account is as in an open ledger: anybody may debit it, without a floor.
 func (r *run) create(i int, open bool) {
 	s := &r.m.slots[i]
 	s.exists, s.created, s.owner = true, true, r.client

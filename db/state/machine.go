@@ -198,7 +198,8 @@ type run struct {
 	entry *juno.Entry
 	// ahead is the entry's command if the view has decoded it ahead, and decoder is then that view.
 	ahead *decodedCommand
-	// slots is the view, if it caches balances with the classes of their accounts.
+	// slots is the same as view if that caches balances with the classes of their accounts, and
+	// otherwise nil.
 	slots   slotSource
 	decoder decodedSource
 	fx      *Effects
@@ -404,6 +405,10 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 
 // read parses a command that is not a journal command. It returns its statement, or reports that it
 // is a program, or returns a refusal.
+//
+// Each rules version tells built-in commands from programs in its own way, and old logs must replay
+// unchanged. So the switch has a case for juno.RulesAtomic and later, one for juno.RulesJournal,
+// and two for the rules before.
 func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 	st, refusal := r.parseVerb(c)
 	switch {
@@ -415,6 +420,8 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 			return st, true, nil
 		}
 	case r.progress.Journal():
+		// The text must be in the language that it was signed with. A blank text keeps the refusal
+		// of the parser.
 		if language := r.languageOf(c.Text); language != c.Language {
 			if strings.Trim(c.Text, juno.Blanks) != "" {
 				return st, false, refuseLanguage(language, c.Language)
@@ -440,6 +447,9 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 // other decides about a text that Parse has refused. It returns nil if the text is a program and
 // the ledger runs programs, and otherwise the refusal.
 func (r *run) other(c *juno.Command, refusal *Refusal) error {
+	// The refusal stands if the text is a malformed built-in command (a code other than
+	// CodeLanguage), if its language has no programs, if it was signed with the wrong language, or
+	// if it counts as Hopper but does not begin like a program.
 	unknownWord := c.Language == juno.LanguageHopper && !isProgram(c.Text)
 	if refusal.Code != juno.CodeLanguage || c.Language == juno.LanguageAdmin ||
 		juno.DetectLanguage(c.Text) != c.Language || unknownWord {

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// keyOp executes a change of keys. Prefix has validated it, so its signatures are not checked
-// again.
+// keyOp executes a change of keys, which registers, revokes, rotates or replaces a client's key.
+// Prefix has validated it, so its signatures are not checked again.
 func (r *run) keyOp() (juno.Result, error) {
 	o, err := juno.ParseKeyOp(r.entry.Payload)
 	if err != nil {
@@ -66,8 +66,10 @@ func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 	return nil, nil
 }
 
-// ending returns the key that a change ends, or nil. Prefix lets only a change of version 2 name a
-// key that has already ended. Such a change ends the subject's valid key instead, if there is one.
+// ending returns the key that a change ends, or nil. That is usually the key o.Ends. But a
+// revocation or a replacement in version 2 of the encoding of juno.KeyOp may name a key that has
+// already ended, for example because the client has rotated it meanwhile. Such a change ends the
+// subject's valid key instead, if there is one.
 func (r *run) ending(o *juno.KeyOp) (*juno.KeyRecord, error) {
 	old, err := r.m.signer(r.view, o.Ends)
 	if old == nil || old.Until == 0 || o.Action == juno.KeyRotate || !r.progress.Journal() {

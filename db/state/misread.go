@@ -62,6 +62,7 @@ func misread(text string) (why, write []string) {
 	if m == nil {
 		return nil, nil
 	}
+	// See written for the seven groups of the pattern.
 	sign, digits, code := m[1]+m[3], m[4], m[2]+m[7]
 	if strings.HasPrefix(sign, "+") {
 		sign, why = sign[1:], append(why, "a plus sign")
@@ -166,6 +167,8 @@ func readings(digits string) (numbers, why []string) {
 	without := strings.NewReplacer(".", "", ",", "").Replace
 	number := plain
 	switch {
+	// The last point or comma decides. If there is none, the number is whole. If that character
+	// occurs several times, it separates thousands. Otherwise it is the decimal point.
 	case last < 0:
 	case strings.Count(plain, plain[last:last+1]) > 1: // 1,000,000
 		if len(plain)-last != len(",000") {

@@ -15,8 +15,8 @@ type overlay struct {
 	sorted, fresh []*Element
 	// bytes estimates the memory of the elements.
 	bytes int
-	// lasting makes put store each value in new memory that never changes, and point the write at
-	// it.
+	// lasting makes put store each value in new memory that never changes, and make the Write refer
+	// to that memory, so that the caller may keep it. Otherwise an element's memory is reused.
 	lasting bool
 }
 

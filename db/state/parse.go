@@ -85,6 +85,8 @@ func (st *Statement) checkNames() *Refusal {
 	return nil
 }
 
+// parseAdmin parses a command of juno.LanguageAdmin, which has the built-in commands that begin
+// with a word, such as CreateAccount. Despite its name, clients send them.
 func (st *Statement) parseAdmin(text string) *Refusal {
 	s := scanner{rest: text}
 	switch verb := s.word(); verb {
@@ -133,6 +135,7 @@ func (st *Statement) parseOneName(s *scanner) *Refusal {
 	return nil
 }
 
+// parseAdjust parses the text after "AdjustAccount".
 func (st *Statement) parseAdjust(s *scanner) *Refusal {
 	s.skip()
 	name, ok := "", true
@@ -256,6 +259,8 @@ func (n number) text() string {
 	return text
 }
 
+// parseCurrency parses the text after "CreateCurrency". Without a number of decimal places, any
+// amount is allowed.
 func (st *Statement) parseCurrency(s *scanner) *Refusal {
 	code, scale := s.word(), s.word()
 	if !juno.ValidCurrency(code) || !s.end() {

@@ -52,6 +52,7 @@ func (r *run) pay(postings []journal.Posting) error {
 	circular := false
 	for i := range postings {
 		p := &postings[i]
+		// A debit and its credit usually have the same amount, which need not be checked twice.
 		checked := i > 0 && p.Currency == postings[i-1].Currency &&
 			p.Amount == postings[i-1].Amount
 		s, err := r.admitPosting(p, checked)
@@ -123,8 +124,8 @@ func (r *run) openParty(s *slot) error {
 
 // noteSelfPayments makes sure that an account on both sides of a journal entry has the funds for
 // what it pays to itself. That is the part of its credits that the funds of the other payers cannot
-// explain. The balances after the entry do not show such a payment, so without this check an empty
-// account could book any turnover.
+// explain. For example, "debit a 100, credit a 100" leaves the balance unchanged, so without this
+// check an empty account could book any turnover.
 func (r *run) noteSelfPayments(postings []journal.Posting) error {
 	var sum sums
 	// debits has the total debit of each slot, and funded the part of it that the slot could pay

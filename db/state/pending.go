@@ -39,7 +39,8 @@ func (r *run) putPending(p *pendingEntry) {
 	r.m.staged.put(r.pendingKey(p.name), p.before, journal.AppendPending(r.m.value[:0], &p.Pending))
 }
 
-// lines returns the postings that a capture of the whole pending amount would book.
+// lines returns the postings that a capture of the whole pending amount would book. p.Postings has
+// one sum for each side, and p.Lines the postings as they were written, if those differ.
 func (p *pendingEntry) lines() []journal.Posting {
 	if len(p.Lines) > 0 {
 		return p.Lines
@@ -110,7 +111,9 @@ func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) err
 	}
 	p.Expires = at
 	j.enqueue(journal.Place{Time: at, Index: j.entry.Index, Statement: i}, p.name)
-	// Only warn, because the ledger cannot tell a new quote from one that was sent again.
+	// While deadlines are held, a deadline that is set now cannot pass either. That may be
+	// intended, if the command is sent again after a restore, and the ledger cannot tell. So it
+	// only warns.
 	if j.heldAt != 0 && at > j.entry.Time {
 		return j.warn(i, "deadlines are held, so this one does not pass before juno resume")
 	}
@@ -219,6 +222,7 @@ func (j *journalRun) checkMayVoid(p *pendingEntry) error {
 // account that it debits. Without the second condition, a payer could take back money that it has
 // pledged between its own accounts.
 func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
+	// The postings come from the state, so their guards are charged as for a reversal.
 	j.chargeReversal(p.Postings)
 	for _, l := range journal.WithoutZeros(p.Postings) {
 		a, err := j.account(l.Account)

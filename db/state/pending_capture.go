@@ -9,12 +9,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// capture executes a Capture, the i-th statement.
+// capture executes a Capture, the i-th statement. It pays all of a pending entry, or the part that
+// the statement gives. The rest is released, unless the statement has the word keep.
 func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err error) {
 	e, keep := &st.Entry, st.Target.Keep
 	if err := j.checkCapturable(p, e.Force); err != nil {
 		return err
 	}
+	// part is the captured amount of each side, and lines are the postings to book.
 	pending := p.lines()
 	part, lines := slices.Clone(p.Postings), pending
 	if e.HasPart() {

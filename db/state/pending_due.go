@@ -25,7 +25,9 @@ const (
 	dueReadFirst = 4
 )
 
-// enqueue adds a deadline to the queue, and moves Progress.due back to it if necessary.
+// enqueue adds a deadline to the queue, which is a range of elements whose keys sort by time.
+// Progress.due is the position from which steps read that queue, and enqueue moves it back if the
+// new deadline is earlier.
 func (r *run) enqueue(at journal.Place, q journal.Name) {
 	r.m.staged.put(journal.AppendQueueKey(r.m.key[:0], at), nil,
 		journal.AppendName(r.m.value[:0], q))

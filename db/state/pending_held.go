@@ -71,10 +71,12 @@ func heldText(held *journal.Held, debit bool) string {
 }
 
 // reserve adds postings of a pending entry to the pending sums. It refuses them unless the signers
-// could make each posting now, whatever becomes of the other postings and of all pending entries.
+// could make each posting now by itself. So a debit cannot count on a credit of this or another
+// pending entry.
 //
-// Since juno.RulesHold, money may also pass through an account without funds, as it may in a Post.
-// Such a debit is called unfunded, and is checked again at the capture.
+// Since juno.RulesHold there is one exception: money may pass through an account without funds, as
+// it may in a Post. If a pays b and b pays c in the same entry, the debit of b is called unfunded,
+// and is checked again at the capture.
 func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 	r.m.slots = r.m.slots[:0]
 	for i := range postings {
@@ -136,7 +138,8 @@ func (p *pendingEntry) noteUnfunded(side journal.Side) {
 	}
 }
 
-// release subtracts postings from the pending sums.
+// release subtracts postings from the pending sums. They were reserved before, so their accounts
+// have the flag accountHolds.
 func (r *run) release(postings []journal.Posting) error {
 	for i := range postings {
 		if err := r.addHeld(&postings[i], postings[i].Amount.Neg(), true); err != nil {

@@ -280,6 +280,8 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 	return nil
 }
 
+// batchHead validates the head of a client's batch, and opens the batch. The head has the client's
+// only signature, over the Merkle root of the commands that follow.
 func (p *Prefix) batchHead(e *juno.Entry) error {
 	h, err := juno.ParseBatchHead(e.Payload)
 	if err != nil {

@@ -35,6 +35,7 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 	return nil
 }
 
+// configChange validates a change of the membership against the membership in force, and adopts it.
 func (p *Prefix) configChange(e *juno.Entry, u *undo) error {
 	c, err := juno.ParseConfigChange(e.Payload)
 	if err != nil {
@@ -64,6 +65,8 @@ func ProtectNonce(view View) (uint64, error) {
 	return mode.ProtectNonce, err
 }
 
+// modeChange validates an order that halts, resumes or upgrades the ledger, or sets client
+// protection, and applies it.
 func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	c, err := juno.ParseModeChange(e.Payload)
 	if err != nil {

@@ -128,6 +128,8 @@ func (p *Prefix) Recall(e *juno.Entry) error {
 	return nil
 }
 
+// recallHead restores the batch in progress from its head. The heads of earlier batches are
+// ignored.
 func (p *Prefix) recallHead(e *juno.Entry) error {
 	if p.batch == nil || p.batch.at != e.Index {
 		return nil

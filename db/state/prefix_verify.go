@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// SignatureError reports an entry whose signature does not verify.
+// SignatureError reports an entry whose signature does not verify, or cannot be checked.
 type SignatureError struct {
 	Index juno.Index
 	Err   error // wraps juno.ErrBadSignature, juno.ErrUnknownKey or juno.ErrMalformed
@@ -19,9 +19,11 @@ func (e *SignatureError) Error() string { return fmt.Sprintf("entry %d: %v", e.I
 func (e *SignatureError) Unwrap() error { return e.Err }
 
 // Verify checks the client signatures of entries that are about to be appended. It checks them in
-// one batch, which takes about 10 to 20 µs for each. It returns a *SignatureError for the first bad
-// signature. It also knows the keys that these entries themselves introduce. Whether a key is valid
-// at its entry is left to Append.
+// one batch, which takes about 10 to 20 µs for each. It also knows the keys that these entries
+// themselves introduce. Whether a key is valid at its entry is left to Append.
+//
+// The error is a *SignatureError. It names the first entry that is malformed or has an unknown key
+// or, if there is none, the first with a bad signature.
 func (p *Prefix) Verify(entries []juno.Entry) error {
 	fresh := newKeys(entries)
 	batch := juno.NewBatchVerifier(len(entries))

@@ -92,7 +92,9 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 	return result, nil
 }
 
-// source splits a command into its memo and its program, and returns the program's language.
+// source splits a command into its memo and its program, and returns the program's language. Only a
+// command in Hoplite has a memo, which precedes the mark ##CODE. Since juno.RulesJournal, the
+// program after that mark may be in Hopper.
 func (r *run) source(c *juno.Command) (language juno.Language, memo, text string) {
 	memo, text, found := strings.Cut(c.Text, juno.CodeMark)
 	switch {
@@ -208,6 +210,8 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 			out.Err = atStart(juno.CodeSize, valueTooLong)
 		}
 	}
+	// The result has the encoded operations and changes, and their hash. A refusal has the hash of
+	// empty effects.
 	r.m.hashed = hopper.AppendEffects(append(r.m.hashed[:0], effectsTag...), effects)
 	record := r.m.hashed[len(effectsTag):]
 	if out.Err == nil && len(record) > hopper.EffectsBytesMax {

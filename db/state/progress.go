@@ -19,9 +19,10 @@ type Progress struct {
 	BatchHead juno.Index
 	BatchLeft int
 
-	// quiet is the first index from which on no command has changed an element. It is 1 more than
-	// the newest entry that changed an element by a command or at a deadline, or that raised the
-	// rules version. It is 0 exactly under the rules before juno.RulesJournal.
+	// quiet is 1 more than the index of the newest entry that changed an element by a command or at
+	// a deadline, or that raised the rules version. So the ledger has been unchanged from quiet on,
+	// which "expect unchanged" tests. It is 0 exactly under the rules before juno.RulesJournal, and
+	// so also tells whether the ledger has those rules.
 	quiet juno.Index
 	// spent is the gas that the commands of the current batch have cost. It is 0 between batches.
 	spent uint64
@@ -70,6 +71,7 @@ const progressJournalVersion = 2
 // progressRulesVersion is the encoding version of a progress that includes its rules version.
 const progressRulesVersion = 3
 
+// These are the flags in the encoding of a Progress (see AppendProgress).
 const (
 	flagQuotas = 1 << iota
 	flagScopes

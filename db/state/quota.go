@@ -15,7 +15,9 @@ func appendQuotaKey(b []byte, client string) []byte {
 	return append(append(b, journal.QuotaPrefix...), client...)
 }
 
-// setQuota executes a SetQuota. The bytes that the client has used so far stay counted.
+// setQuota executes a SetQuota. It limits either the bytes that a client's commands may leave on
+// disk or, with the word batch, the number of commands in one of its atomic batches. The bytes that
+// the client has used so far stay counted.
 func (j *journalRun) setQuota(st *journal.Statement) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err

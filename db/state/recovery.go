@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// Inherit gives the prefix the recoveries of a genesis, which the caller must have verified. Each
-// of them is then the only valid entry at its index. Any other recovery is invalid at every index.
+// Inherit gives the prefix the recoveries of a genesis, which the caller must have verified. The
+// genesis of a recovered ledger lists all recoveries in its history. Each of them is then the only
+// valid entry at its index. Any other recovery is invalid at every index.
 func (p *Prefix) Inherit(g *juno.Genesis) { p.recoveries = g.Recoveries }
 
 // Halted returns whether the ledger is halted after the last entry, and the nonce of the newest
@@ -29,6 +30,8 @@ func (p *Prefix) recoveryAt(index juno.Index) *juno.Recovery {
 // recover validates the entry at the index of a recovery, and switches the prefix to the identity
 // of the successor ledger.
 func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
+	// The hash of the recovery's entry is the identity of the successor. The entry must have that
+	// hash, must not interrupt a batch, and must replace the membership that is in force.
 	id := r.Pos().Hash
 	if e.ChainHash(r.Change.Head.Hash) != id || p.batch != nil ||
 		r.Change.Previous != p.config.Hash() {
@@ -50,7 +53,8 @@ func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 }
 
 // recovered returns the mode after a recovery. A halt stays in force, except for the permanent halt
-// of the predecessor, which nothing else could end.
+// with juno.FinalNonce, which keeps the nodes of the predecessor from going on. No resume could end
+// that one, because no nonce is higher. The recovery may also order a halt of its own.
 func (m Mode) recovered(c *juno.ConfigChange, rules uint8) Mode {
 	index := c.Head.Index + 1
 	if m.Nonce == juno.FinalNonce {

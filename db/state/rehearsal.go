@@ -13,7 +13,7 @@ import (
 
 // Rehearsal executes the commands of one sender one after the other, as an atomic batch would, but
 // without changing the ledger. SQL transactions use it. Unlike a batch, it can continue after a
-// refusal, which changes nothing.
+// refused command, whose writes it discards.
 //
 // A transaction is rehearsed again for later statements. To avoid executing all its earlier
 // commands each time, the caller can pass their net changes of balances to Add, or keep their
@@ -83,8 +83,10 @@ func (h *Rehearsal) Annotated() bool {
 // Moves returns the digest of the last command's payments, for "Group expect moves".
 func (h *Rehearsal) Moves() string { return movesDigest(h.fx.Ops) }
 
-// Changes returns the amount that the last command added to each balance that it wrote, if the
-// command has a program or a reversal. For any other command, the changes follow from its text.
+// Changes returns the amount that the last command added to each balance that it wrote, if its
+// result records operations, as for a program, a Reverse or a Capture. For any other command it is
+// empty, because the changes follow from the text. Since juno.RulesHold it leaves out the balances
+// outside the scope.
 func (h *Rehearsal) Changes() []Change { return h.changes }
 
 // begin returns a new run for an entry, and clears the outcome of the previous one.

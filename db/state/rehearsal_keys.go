@@ -21,6 +21,8 @@ var bookkeeping = []string{
 // none.
 func keyOf(element []byte) statekey.Key {
 	var name, part string
+	// has tests for a prefix. If that matches, it also sets name and part to the text after it,
+	// split at the first zero byte.
 	has := func(prefix string) bool {
 		rest, found := bytes.CutPrefix(element, []byte(prefix))
 		if found {

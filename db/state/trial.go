@@ -149,6 +149,7 @@ func (m *Machine) Call(
 	if err != nil {
 		return juno.Value{}, err
 	}
+	// A reader that is no client may not ask whether a hidden account exists (programView.Get).
 	r.anonymous = r.scope.Client() == ""
 	out, err := m.programs().Call(r.programState(), new(r.baseEnv()), function, args)
 	if err != nil {

@@ -56,6 +56,7 @@ func (a *Account) Terms() []byte {
 	return journal.AppendTerms(nil, a.terms)
 }
 
+// These are the flags in the encoding of an Account (see AppendAccount).
 const (
 	accountFloor   = 1
 	accountPublic  = 2
