@@ -15,7 +15,8 @@ import (
 	"juno/verify"
 )
 
-// These are the names in a ledger's directory that are used with the setting archive.
+// These are the names in a ledger's directory that are used with the setting archive: the file with
+// the hashes that anchor stores, and the folder that caches what was read from the archive.
 const (
 	anchorsName      = "anchors"
 	archiveCacheName = "cache"
@@ -92,9 +93,12 @@ func (l *clusterLog) anchor(last juno.Index) {
 
 var _ optional.ContinuableLog = (*clusterLog)(nil)
 
-// ReadArchive implements optional.ContinuableLog. It does nothing if log_kept allows the whole log
-// to be deleted: the node can vote sooner if it fetches a state instead, and the backfill reads the
-// same entries afterwards.
+// ReadArchive implements optional.ContinuableLog. A node that is far behind its peers calls it to
+// continue its log from the archive, instead of fetching a state and beginning a new log.
+//
+// It does nothing if there is no archive, or if log_kept allows the whole log to be deleted. In the
+// second case the node can vote sooner if it fetches a state, and the backfill reads the same
+// entries afterwards.
 func (l *clusterLog) ReadArchive(
 	ctx context.Context, after juno.Pos, adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {

@@ -9,7 +9,7 @@ import (
 // its context lasts.
 type backfillLog struct{ history }
 
-// Start implements db.Log.
+// Start implements db.Log. The genesis is the position with index 0, before the first entry.
 func (l *backfillLog) Start() juno.Pos {
 	if l.serving.Load() {
 		return l.Log.Start()

@@ -83,13 +83,14 @@ func (s *states) BeginCheckpoint(
 }
 
 // beginCheckpoint asks for a sync point at pos, which is the newest executed entry. It returns nil
-// and no error if pos is inside a client's batch.
+// and no error if pos is inside a client's batch, where no sync point can be made.
 func (l *Ledger) beginCheckpoint(pos juno.Pos) (k *begunCheckpoint, err error) {
 	err = l.withSoundState(func() error {
 		l.backfill.executing.Lock()
 		defer l.backfill.executing.Unlock()
 		v := l.view.Load()
-		// A rebuilt state is beyond pos if pos is inside an atomic batch.
+		// A replay does not stop inside an atomic batch. So if pos is inside one, a state that has
+		// just been rebuilt is already beyond pos.
 		if l.derived.resuming && v.state.Applied() != pos.Index {
 			return nil
 		}
@@ -122,6 +123,7 @@ func (l *Ledger) completeCheckpoint(k *begunCheckpoint) (_ juno.Hash, made bool,
 		return juno.Hash{}, false, fmt.Errorf("its sync point is at %s, not %s", point.Pos, k.pos)
 	}
 	l.snapshots.due(point)
+	// Only tests set spoil, to make this node report a wrong hash.
 	if l.spoil != nil {
 		l.spoil(&point.StateHash)
 	}

@@ -14,12 +14,15 @@ import (
 func (c *Client) currentKey() (juno.PrivateKey, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	// A client whose node runs in another process cannot look keys up, and a key that the
+	// application has supplied is never replaced.
 	if c.elsewhere != nil || c.ownKey || c.isValid(c.key.Public()) {
 		return c.key, nil
 	}
 	var unreadable error
-	// The file of the next key is read first, because it may be renamed to the other file at any
-	// moment.
+	// A rotation stores the new key in a second file, and later renames that file to the client's
+	// key file. The second file is read first, so that a rename between the two reads hides
+	// nothing.
 	dir := c.ledger.dir
 	for _, file := range []struct {
 		public func(string) (juno.PublicKey, error)
@@ -52,7 +55,8 @@ func (c *Client) isValid(key juno.PublicKey) bool {
 }
 
 // currentPublic adapts currentKey to submit.Rekeying. It ignores the error, because the ledger
-// refuses a key that has ended anyway.
+// refuses a key that has ended anyway. It also ignores the argument, which says that a command has
+// just been refused: currentKey asks the node at every call.
 func (c *Client) currentPublic(bool) juno.PublicKey {
 	key, _ := c.currentKey()
 	return key.Public()

@@ -34,15 +34,18 @@ func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, err
 	return c.service().SubmitDeal(ctx, file)
 }
 
-// WithdrawDeal uses up the reference of the client's deal, or the id of one that it cosigns. The
-// error is nil only if this file was not executed, and never will be. If another proposal with the
-// id has executed or still can, it warns through log/slog.
+// WithdrawDeal keeps a deal from being executed. For the deal's sender it uses up the deal's
+// reference. For a cosigner it uses up the deal's payment id, which the deal must therefore have.
+//
+// The error is nil only if this file was not executed, and never will be. If another proposal with
+// the same payment id has executed or still can, it warns through log/slog.
 func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service().WithdrawDeal(ctx, file, false)
 }
 
-// CancelDeal uses up the id of a deal of which the client is a party. The error is nil only if no
-// proposal with that id was executed, and none will be.
+// CancelDeal uses up the payment id of a deal that the client has proposed or cosigns, which ends
+// all proposals with that id. The error is nil only if no proposal with that id was executed, and
+// none will be.
 func (c *Client) CancelDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service().WithdrawDeal(ctx, file, true)
 }

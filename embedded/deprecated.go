@@ -15,7 +15,8 @@ import (
 	"juno/vfs"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps the names of the first release (commit 5d3b088) that have since been moved or
+// renamed, so that programs written against it still compile. See docs/UPGRADING.md.
 
 // Deprecated: use [juno.Outcome].
 type Outcome = juno.Outcome

@@ -48,7 +48,8 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 	}
 	// The caller may keep the values of the writes.
 	h.ForReading()
-	// A node appends a term start first, and then no-op entries while deadlines are due.
+	// A node appends a term start first, and then no-op entries while deadlines are due. Execute
+	// refuses a no-op entry when nothing more is due, which ends the loop.
 	for index, kind := head.Index+1, juno.EntryTermStart; ; index, kind = index+1, juno.EntryNoop {
 		result, err := h.Execute(&juno.Entry{Index: index, Time: now, Type: kind}, nil)
 		if err != nil || result.Status != juno.StatusOK || !visit(h.Writes()) {

@@ -64,8 +64,9 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 }
 
 // readEpochs returns the membership changes that the log has dropped, from the file of epochs,
-// followed by the changes in the log. The file may have been copied from another node, and have
-// changes that this log has not reached. These are left out.
+// followed by the changes in the log. It takes from the file only the changes up to the start of
+// the log, and before the log's own first change. The file may have later ones, and may even be
+// ahead of this log if it was copied from another node.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	all, err := salvage.LoggedEpochs(l.wal())
 	start := l.wal().Start().Index

@@ -20,6 +20,7 @@ import (
 // shortened log it then uses the newest proven snapshot anyway, or fails if there is none.
 func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot.Snapshot, error) {
 	var all []snapshot.Listed
+	// The only voter takes a new snapshot if it has its key, and the head is or can be certified.
 	if len(l.Membership().Voters) == 1 && l.signs() && l.Head().Index <= l.provable() {
 		taken, err := l.takeSnapshotToExport(ctx, o)
 		if err == nil {
@@ -110,8 +111,9 @@ func (l *Ledger) provenSnapshots(dir string) (all []snapshot.Listed, _ error) {
 	return all, err
 }
 
-// reportsWithout reports whether today's reports can be computed without the entries up to last.
-// They need an entry that is dated after today and was applied before rules version 4.
+// reportsWithout reports whether today's reports, such as the balance sheet, can be computed
+// without the entries up to last. They cannot if one of those entries was applied before rules
+// version 4, and has an accounting date after today.
 func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, error) {
 	store := l.db()
 	lo, _ := store.Held()

@@ -17,14 +17,15 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 	if !l.logOnly() {
 		logged, err = l.db().Mode(ctx)
 	}
-	// A halt takes effect without a vote, so the directory may have a newer one than the entries of
-	// the log show.
+	// A halt takes effect without a vote, and so before it is an entry of the log. The directory
+	// may therefore have a newer one than the state. Or picks the one with the higher number.
 	s := halt.InDirectory(l.fsys, l.dir.Path, l.log.wal()).
 		Or(halt.State{Number: logged.Nonce, Halted: logged.Halted})
 	return s.Halted, s.Number, err
 }
 
-// inheritHalt lets the guard store a halt that the log of the starting node lacks; see
+// inheritHalt keeps a ledger halted if its log lacks the halt, for example because the disk was
+// rolled back. It lets the guard store that halt before the node starts; see
 // takeover.Guard.InheritHalt.
 func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 	members := prefix.Config()
@@ -37,8 +38,9 @@ func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 
 var _ optional.HaltLog = (*clusterLog)(nil)
 
-// KeepHalt implements optional.HaltLog. After a failure the hard state still has the halt, and the
-// archiver records it unsigned.
+// KeepHalt implements optional.HaltLog. It stores the signed order of a halt in a file, from which
+// the archiver copies it to the archive. A failure is only a warning: the hard state still has the
+// halt, and the archiver then records it without the signatures.
 func (l *clusterLog) KeepHalt(order *juno.ModeChange) {
 	if err := halt.Note(l.options.FS, l.dir.Path, order.Nonce, order.Payload()); err != nil {
 		l.warn(fmt.Sprintf("keep the order of the halt for the archive: %v", err))

@@ -32,7 +32,8 @@ type history struct {
 	ctx     context.Context
 	timeout time.Duration
 	// serving is true if queries read this history. The wait for the archive is then limited by
-	// archiveTimeout, and ctx and timeout are ignored.
+	// archiveTimeout, and ctx and timeout are ignored. All copies of a history share the flag,
+	// because the backfill sets it later, when its state begins to serve.
 	serving *atomic.Bool
 }
 
@@ -119,6 +120,7 @@ func errNotHeld(what string, last juno.Index) error {
 // Entry implements db.Log.
 func (h history) Entry(index juno.Index) (juno.Entry, error) {
 	e, err := h.Log.Entry(index)
+	// Only an entry at or before the start of the log is looked for in the archive.
 	if err == nil || index == 0 || index > h.startAfter(err).Index {
 		return e, err
 	}
@@ -208,6 +210,8 @@ func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained
 	}
 	for {
 		var err error
+		// The entries up to the start of the log are in the archive. The index 0 is no entry, and
+		// is left to the log, which refuses it.
 		if start := h.Start(); 0 < from && from <= start.Index && from < to {
 			var archive tier.Reader
 			if archive, err = h.below(start); err == nil {
@@ -263,6 +267,7 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 		for from, again := max(from, 1), true; again && (to == 0 || from < to); {
 			// The log's iterator yields the records that it had at this call, or fails.
 			records, start := h.Log.Records(k, from, to), h.Start()
+			// end is the log's first entry. Records before it come from the archive.
 			end := start.Index + 1
 			again = from < end
 			if again {

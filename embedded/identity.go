@@ -83,8 +83,8 @@ func (l *Ledger) checkNodeKey(key juno.PublicKey) error {
 var ErrLogLost = errors.New("the log is gone")
 
 // mayBeginLog returns nil if a missing log may be created, and otherwise an error with the remedy.
-// A directory gets its log when it is made. Only older releases left the log of a single node to
-// the first start.
+// A directory normally gets its log when it is made, so a missing log is lost. The exception is a
+// single node's directory from an older release, which left the log to the first start.
 func (l *Ledger) mayBeginLog() error {
 	// A reader may go on too, because it creates the empty log only in memory (see readLog).
 	if !l.dir.LogBegun() && l.alone() && (!l.readOnly || l.reader != nil) {
@@ -94,6 +94,7 @@ func (l *Ledger) mayBeginLog() error {
 		return errors.New("a ledger cannot run in vfs.NewMem(), because its state is always on " +
 			"disk: for tests, use package juno/embedded/scratch")
 	}
+	// A directory for clients has the genesis and their keys, and never had a log.
 	if _, err := l.dir.NodePublic(); errors.Is(err, datadir.ErrNoKey) {
 		return fmt.Errorf("%s: no log and no node key, so this directory is for clients: reach "+
 			"the cluster with --connect %s", l.dir.Path, l.dir.Path)

@@ -19,7 +19,8 @@ import (
 // new import has the same ones.
 
 // reviewKeptState removes the state of an interrupted import unless this import can continue it. If
-// it can, o.checkpoints gets the state hashes at the checkpoints that will not be executed again.
+// it can, the checkpoints that the state has passed are not executed again. So o.checkpoints gets
+// their certificates, and the hashes that the kept state had there, to compare them all the same.
 func (i *importer) reviewKeptState(o Options) error {
 	path := i.Dir.StatePath()
 	info, err := os.Lstat(path)

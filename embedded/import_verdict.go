@@ -16,7 +16,8 @@ import (
 // Its audit executes nothing, so the findings about the execution come from the copy's own state,
 // before the directory is finished.
 
-// executionFinding returns the finding for an execution that has succeeded.
+// executionFinding returns the finding for an execution that has succeeded. It is a passed check of
+// the state, with the number of entries and the final state hash.
 func (i *importer) executionFinding(l *Ledger) (juno.Finding, error) {
 	f := i.stateFinding()
 	at, hash, err := l.db().StateHash(i.ctx)
@@ -36,14 +37,17 @@ func (i *importer) stateFinding() juno.Finding {
 	}
 }
 
-// refuseExecution returns ErrNotProven if an execution has failed because of the source, and nil if
-// the machine is at fault.
+// refuseExecution examines the failure of an execution. If the source is at fault, with an entry
+// that cannot be executed or with a bad snapshot, it adds a failed finding to the verdict and
+// returns ErrNotProven. Otherwise, as for a failing disk, it returns nil.
 func (i *importer) refuseExecution(failure error) error {
 	f := i.stateFinding()
 	if bad, ok := errors.AsType[*executor.EntryError](failure); ok {
 		f.Fail(bad.Index, "an entry that can be executed", "an error", bad.Error())
 		return i.completeVerdict(f)
 	}
+	// db.ErrBase says that the snapshot was refused. If that is because its file could not be read,
+	// the source is not at fault.
 	if !errors.Is(failure, db.ErrBase) || errors.As(failure, new(*fs.PathError)) {
 		return nil
 	}
@@ -52,7 +56,10 @@ func (i *importer) refuseExecution(failure error) error {
 	return i.completeVerdict(f)
 }
 
-// completeVerdict adds the findings of the execution, and refuses the source if one has failed.
+// completeVerdict adds the findings of the execution to the verdict, and refuses the source if a
+// finding has failed. The finding of the state, executed, is inserted after the check of the
+// certificates. The findings in compared, which are about the signed checkpoints, go last. No check
+// counts as skipped any more.
 func (i *importer) completeVerdict(executed juno.Finding, compared ...juno.Finding) error {
 	v := i.info.Verdict
 	isProofs := func(f juno.Finding) bool { return f.Check == audit.CheckProofs }

@@ -27,8 +27,11 @@ const retireGrace = time.Minute
 // whole history there.
 func (l *Ledger) wholePath() string { return filepath.Join(l.dir.Path, interim.WholeName) }
 
+// interimPath returns the folder of the interim state.
 func (l *Ledger) interimPath() string { return filepath.Join(l.dir.Path, interim.StateName) }
 
+// markerPath returns the marker file, whose existence says that the interim state serves. Its
+// content is the backfill's problem, if there is one; see publishBackfill.
 func (l *Ledger) markerPath() string { return filepath.Join(l.dir.Path, interim.MarkerName) }
 
 // markInterim creates the marker, so that the state is opened in the interim folder from now on.
@@ -93,8 +96,9 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 	return db.Open(l.dbOptions())
 }
 
-// openUpToLog opens a state that may end before the log begins, such as a reader's copy, and
-// executes the entries in between from the archive. After a failure, it deletes a reader's copy.
+// openUpToLog opens a state that may end before the log begins, such as a reader's temporary state,
+// and executes the entries in between from the archive. After a failure, it deletes the temporary
+// state of a reader.
 func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	log := &backfillLog{l.history(context.Background())}
 	whole, err := l.openWhole(l.statePath(), log)
@@ -115,7 +119,7 @@ func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 }
 
 // promote makes the rebuilt state the one that serves. It must be durable at the same entry as the
-// interim state.
+// interim state. This has nothing to do with the promotion of a directory.
 func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 	next, err := l.newView(whole)
 	if err != nil {

@@ -56,7 +56,8 @@ func (i internals) ExportTo(
 	return i.l.exportTo(ctx, w, o)
 }
 
-// Prefix returns the keys and request numbers of a reader that has just been opened.
+// Prefix returns the validator at the head of a reader that has just been opened. It has the keys
+// and request numbers of the clients.
 func (i internals) Prefix() (*state.Prefix, error) { return state.LoadPrefix(i.l.db().State()) }
 
 // CheckWritable returns an error that explains why the ledger runs no node, or nil if it runs one.
@@ -119,6 +120,8 @@ func (l *Ledger) followNode(executed juno.Pos) error {
 	if _, err := log.Refresh(head); err != nil {
 		return err
 	}
+	// The log must have the node's position, and must not have dropped entries that the reader has
+	// yet to execute.
 	held, err := log.Pos(executed.Index)
 	if err != nil || held != executed || l.log.Start().Index > head.Index {
 		return fmt.Errorf("the log of %s does not lead from %s to %s, where its node is: open "+
@@ -131,5 +134,7 @@ func (l *Ledger) followNode(executed juno.Pos) error {
 	return l.readMembers()
 }
 
-// Registry holds the registry that lists the queries of the client protocol, or nil.
+// Registry returns the pointer in which a server stores its registry of running sessions, which
+// administrators can list and cancel. The node's port for clients lists its queries there. The
+// pointer holds nil until then.
 func (i internals) Registry() *atomic.Pointer[activity.Registry] { return &i.l.registry }

@@ -18,8 +18,9 @@ func (c *Client) PostPending(
 	return c.sendTyped(ctx, typed.PostPending(entry, hold))
 }
 
-// Capture posts the whole pending entry with a reference. It also accepts a part in a, but nil
-// Postings then mean everything, so use CapturePart for a part.
+// Capture posts the whole pending entry with a reference. If the amendment a has an amount or
+// postings, it posts only that part. Prefer CapturePart for a part: with Capture, a list of
+// postings that is nil by mistake captures everything.
 func (c *Client) Capture(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {

@@ -60,7 +60,8 @@ func (l *clusterLog) wal() *wal.Log {
 	return l.log
 }
 
-// Write implements cluster.Log.
+// Write implements cluster.Log. A group with a Reset replaces the whole log, because the node has
+// taken a state from its peers (log_replace.go).
 func (l *clusterLog) Write(g cluster.Group) error {
 	b := wal.Batch{Entries: g.Entries, Records: g.Records, Tip: g.Tip}
 	if g.Truncate != nil {
@@ -69,6 +70,8 @@ func (l *clusterLog) Write(g cluster.Group) error {
 	if g.Reset != nil {
 		return l.replace(*g.Reset, &b)
 	}
+	// Older releases must refuse the log once it has an entry that raises the rules version
+	// (fence.go).
 	if err := walport.FenceBefore(l.wal(), l.dir.Genesis, b.Entries); err != nil {
 		return err
 	}
@@ -150,7 +153,9 @@ func (l *clusterLog) Certificate(index juno.Index) (*juno.QuorumCertificate, boo
 	return nil, false
 }
 
-// Stored implements cluster.Log.
+// Stored implements cluster.Log. It returns what the core needs to start: the bounds of the log,
+// the core's own records, the evidence of misbehaviour, the newest commit and checkpoint
+// certificates, and all membership changes.
 func (l *clusterLog) Stored() (_ *consensus.Stored, err error) {
 	st := &consensus.Stored{
 		Genesis: &l.dir.Genesis.Config, Ledger: l.dir.Genesis, Start: l.wal().Start(),

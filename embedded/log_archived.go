@@ -102,6 +102,8 @@ func (l *clusterLog) consultArchive(ctx context.Context) {
 
 // note does the work of consultArchive. The caller holds r.reading.
 func (r *readBack) note(ctx context.Context) error {
+	// The first call opens the archive. The tracker gets each complete listing of it, and
+	// InternalResume lets Held continue after the entries that are already known to be archived.
 	if r.options.To == nil {
 		store, err := objects.Open(r.settings.Archive, vfs.OS{})
 		if err != nil {
@@ -136,7 +138,7 @@ func (l *clusterLog) watchArchive(ctx context.Context) {
 			continue
 		}
 		// needless is the newest checkpoint up to which the node could drop entries, and seen is
-		// its value in the previous round.
+		// its value in the previous iteration.
 		needless := juno.Index(l.certified.Load())
 		wanted := needless != seen && needless > l.archived()
 		if wanted || time.Now().After(next) && !l.hasArchiver() {

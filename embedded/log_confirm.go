@@ -43,6 +43,7 @@ func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 	if last <= l.Start().Index || !l.confirms() {
 		return index
 	}
+	// Begin a confirmation unless one is running, or has left a result that still counts.
 	c := l.readBack.confirming
 	if c == nil || isDone(c.done) && l.outdated(c) {
 		c = &confirmation{last: last, noted: l.archived(), done: make(chan struct{})}
@@ -62,6 +63,7 @@ func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 	if !isDone(c.done) || !c.held {
 		return 0
 	}
+	// A result serves one drop only.
 	l.readBack.confirming = nil
 	return min(index, c.last)
 }
@@ -103,6 +105,8 @@ func (l *clusterLog) archiveHolds(ctx context.Context, last juno.Index) bool {
 	return err == nil
 }
 
+// readBackUpTo reads the log's entries up to last from the archive, and returns an error unless
+// they are all there. It uses new options, which remember no file as read already.
 func (l *clusterLog) readBackUpTo(ctx context.Context, last juno.Index) (err error) {
 	if last <= l.Start().Index {
 		return nil

@@ -10,7 +10,8 @@ import (
 	"juno/internal/recovery/salvage"
 )
 
-// Certified implements cluster.Log.
+// Certified implements cluster.Log. The node no longer needs the entries up to index, so they are
+// dropped as far as log_kept allows.
 func (l *clusterLog) Certified(index juno.Index) error {
 	l.certified.Store(uint64(index))
 	return l.drop()
@@ -33,8 +34,9 @@ func (l *Ledger) openStateFreeingSpace() error {
 }
 
 // dropAtStart drops the entries that the last run could have dropped: the ones before the
-// second-newest certified checkpoint, but none after the entry executed. It drops nothing from a
-// damaged log. A failure is only a warning, because it merely keeps the entries.
+// second-newest certified checkpoint (docs/SPECIFICATION.md, Y4). It keeps the entries after the
+// index executed, which the state still needs. It drops nothing from a damaged log. A failure is
+// only a warning, because it merely keeps the entries.
 func (l *Ledger) dropAtStart(executed juno.Index) {
 	if l.settings.LogKept == datadir.KeepAll || len(l.log.wal().Damage()) > 0 {
 		return
@@ -45,13 +47,15 @@ func (l *Ledger) dropAtStart(executed juno.Index) {
 	}
 	before, _ := l.log.newestBefore(juno.RecordCheckpoint, newest.Index)
 	needless := min(before.Index, executed)
+	// The log drops only entries that it knows to be committed, and forgets that when it is closed.
 	l.log.Committed(needless)
 	if err := l.log.Certified(needless); err != nil {
 		l.warn(fmt.Sprintf("drop entries (log_kept = %s): %v", l.settings.LogKept, err))
 	}
 }
 
-// Idle implements cluster.Log. An archive may have got further since the last checkpoint.
+// Idle implements cluster.Log. It tries to drop entries again, because the archive may have got
+// further since the last checkpoint. It then records how far the log is synced.
 func (l *clusterLog) Idle() error {
 	if l.settings.LogKept == datadir.KeepUnarchived {
 		if err := l.drop(); err != nil {

@@ -219,7 +219,7 @@ func (l *Ledger) hasPeers(o *Options) bool {
 }
 
 // checkTail refuses a log that may have lost its last entries, unless other voters can supply them
-// (X5).
+// (X5). A node that went on without them could contradict what it has acknowledged.
 func (l *Ledger) checkTail(o *Options) error {
 	if !l.log.wal().TailLost() {
 		return nil
@@ -231,6 +231,7 @@ func (l *Ledger) checkTail(o *Options) error {
 	}
 	err := fmt.Errorf("%w: %s may have lost entries after %d", wal.ErrCorrupt, l.dir.LogPath(),
 		l.log.wal().LastIndex())
+	// alone is the remedy for a node that is not one voter among several.
 	alone := l.tailRemedy() + "put the log back from a copy"
 	if damage := l.log.wal().Damage(); len(damage) > 0 {
 		err = l.explainDamage(err, damage)

@@ -40,7 +40,7 @@ func (l *clusterLog) retainIfNeeded() error {
 	if !l.mustRetain() && (!l.confirms() || l.archiveHolds(ctx, l.lastProven())) {
 		return nil
 	}
-	// Other engines write only committed entries.
+	// The copy is named after its last committed entry. Other engines write only committed entries.
 	last := l.wal().LastIndex()
 	if l.ownEngine {
 		last = l.lastProven()
@@ -59,6 +59,7 @@ func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (
 	if err != nil {
 		return err
 	}
+	// Abandon removes the copy after a failure, and does nothing after Finish.
 	defer func() { err = errors.Join(err, to.Abandon()) }()
 	if err := to.SetEngine(engine); err != nil {
 		return err
@@ -67,6 +68,7 @@ func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (
 	if err := copymark.Set(vfs.OS{}, to.Path); err != nil {
 		return err
 	}
+	// These are the file with the node's id, and the file of epochs.
 	for _, name := range []string{"node", "epochs"} {
 		err := vfs.Copy(vfs.OS{}, filepath.Join(from.Path, name), filepath.Join(to.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -110,6 +112,7 @@ func retainSegments(from, to string) error {
 		switch name, extension := filepath.Base(from), filepath.Ext(from); {
 		case slices.Contains(sealed, name):
 			return linkOrCopy(vfs.OS{}, from, to)
+		// The log's side files, TIP and DURABLE, have no extension.
 		case extension == ".wal", extension == "" && name != "LOCK":
 			return vfs.Copy(vfs.OS{}, from, to)
 		}
@@ -177,11 +180,15 @@ func (l *Ledger) retainedLogs() (all []retainedLog) {
 // that the node serves. It returns "" if no entries are missing there, as after a rebuild from the
 // archive.
 func (l *Ledger) historyGap() string {
+	// served is the first entry that the node has in its log or in the history of its state.
 	served := min(l.FirstEntry(), l.Dropped()+1)
 	if served == 1 {
 		return ""
 	}
 	var gaps, paths []string
+	// next is the first entry that the retained logs so far lack, and resumes is the entry with
+	// which the following retained log, or else the node, goes on. For example, with history/1-900
+	// and a node that serves from 1501 on, the entries 901 to 1500 are missing.
 	all, next := l.retainedLogs(), juno.Index(0)
 	for i, r := range all {
 		next = max(next, r.last+1)

@@ -55,6 +55,7 @@ func (l *Ledger) watchLog() (stop func()) {
 	}
 }
 
+// checkPath returns an error if the open log is no longer the one at its path.
 func (l *clusterLog) checkPath() error {
 	l.mu.RLock()
 	defer l.mu.RUnlock()

@@ -80,8 +80,9 @@ func (l *Ledger) Halt(change *juno.ModeChange) error {
 	if l.node == nil {
 		return l.notWritable()
 	}
-	// The new primary would never learn of a halt that a fenced directory has accepted. The
-	// permanent halt of a recovery is addressed to every directory of the old ledger.
+	// A fenced directory refuses a halt, because the new writer would never learn of it. The
+	// exception is the permanent halt of a recovery, whose nonce is juno.FinalNonce. It is
+	// addressed to every directory of the old ledger.
 	if err := l.guard.CheckFence(); err != nil && change.Nonce != juno.FinalNonce {
 		return err
 	}

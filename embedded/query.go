@@ -9,9 +9,12 @@ import (
 	"juno/internal/storage/copymark"
 )
 
-// Contracts returns the state as Hopper programs see it. It is for a ledger from [OpenReader], and
-// is valid until the next Refresh. Pending entries that are [Ledger.Overdue] have ended in it,
-// unless the directory is a backup or another copy that has not been opened for writing.
+// Contracts returns the state as programs in Hopper, the language of contracts, see it. It is for a
+// ledger from [OpenReader], and is valid until the next Refresh.
+//
+// A node would end the pending entries that are [Ledger.Overdue] before it ran a program, so they
+// have ended in this state too. The exception is a backup or another copy that has not been opened
+// for writing. It is shown as its log has left it.
 func (l *Ledger) Contracts() hopper.State {
 	if copymark.IsSet(l.fsys, l.dir.Path) {
 		return state.Contracts(l.db().State())

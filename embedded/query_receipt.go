@@ -51,7 +51,8 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 }
 
 // soleSigner returns this node's key and the current epoch. It fails unless the node's signature
-// alone proves a result.
+// alone proves a result. That needs a voter's key, and a ledger that tolerates no Byzantine voter,
+// which is one with at most three voters.
 func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 	config := l.Membership()
 	if config.Faulty() > 0 {
@@ -68,6 +69,7 @@ func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 // witnesses' proof of that entry if there is one.
 func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
 	log := &headers{history: l.queryHistory()}
+	// log.err keeps the first failure of these two reads.
 	r.Prev, _ = log.HashAt(r.Index - 1)
 	r.Header, _ = log.HeaderAt(r.Index)
 	if r.Index < log.first() {
@@ -84,7 +86,8 @@ func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
 	return nil
 }
 
-// signQuery adds the membership and this node's signature.
+// signQuery adds the genesis, the membership changes up to the current epoch, and this node's
+// signature on the result, which is called a reading. It then verifies the receipt.
 func (l *Ledger) signQuery(ctx context.Context, r *juno.QueryReceipt) error {
 	key, epoch, err := l.soleSigner() // the membership may have changed during the query
 	if err != nil {

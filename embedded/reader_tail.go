@@ -8,6 +8,9 @@ import (
 
 // Acknowledged returns the newest entry that the only voter may have acknowledged, even without a
 // certificate. For any other node it is the newest certified entry.
+//
+// A node delays writing certificates, so after a crash the last acknowledged entries may have none.
+// This file lets a reader certify them, so that exports and archives can include them.
 func (i internals) Acknowledged() juno.Index {
 	l := i.l
 	record, found := l.log.wal().Newest(juno.RecordHighQC)
@@ -15,8 +18,9 @@ func (i internals) Acknowledged() juno.Index {
 	if !l.log.ownEngine || !found || err != nil {
 		return l.proven()
 	}
-	// The node stores this position before it acknowledges an entry, and its next term continues
-	// from there. It replaces any later entry, so a certificate for one would fork the ledger.
+	// The only voter stores a position in the record RecordHighQC before it acknowledges the entry
+	// there. When it starts again, it continues from that position, and replaces any later entries
+	// of its log. So a certificate for one of those would fork the ledger.
 	return salvage.CommittedAlone(l.dir, l.log.wal(), l.proven(), high.Pos.Index)
 }
 

@@ -15,9 +15,11 @@ import (
 const oldStateSuffix = ".old"
 
 // rebuildState deletes a state that cannot be used because of cause, and returns a new one, into
-// which the caller replays the log. If the log does not begin with the genesis, the old state may
-// have history that nothing else has, so it is moved aside instead. That is not needed for a
-// reader's temporary state, or for an interim state with an archive.
+// which the caller replays the log.
+//
+// If the log is shortened, the old state may have history that nothing else has, so it is moved
+// aside instead of being deleted. That is not needed for a reader's temporary state, or for an
+// interim state, whose history the archive has.
 func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	shortened := l.Dropped() > 0
 	if l.reader != nil {
@@ -59,7 +61,8 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 		}
 	}
 	start := l.Dropped()
-	// attemptBackfill explains why these entries are pinned.
+	// The new state reads the last entries before the log again, and fails if it cannot. So they
+	// are pinned in the archive's cache.
 	l.archive.Pin(start-min(start, db.LogBehind), start)
 	opened, err := l.openUpToLog()
 	if err != nil {

@@ -47,6 +47,8 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err := l.refusal(); err != nil {
 		return nil, err
 	}
+	// A receipt shows the whole entry, so a limited reader gets one only for an entry that it may
+	// see entirely. These two checks refuse the others.
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
 		return nil, err
 	}
@@ -71,6 +73,8 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		}
 	}
 	c, err := h.proofFrom(index)
+	// The entry is committed and has no certificate yet. Without a node, the only voter's key can
+	// still sign one.
 	if c == nil && err == nil && index <= l.Head().Index {
 		c, err = l.certifyHead()
 	}
@@ -135,6 +139,7 @@ const stepClient = "~ledger"
 // hasAnswer reports whether the receipt of an entry states a result. It does for a command. It also
 // does for an entry that ended pending entries, unless the reader is limited.
 func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
+	// A step is a no-op entry or a term start, in which the ledger may end pending entries.
 	if !cost.IsStep(e.Type) {
 		return e.Type == juno.EntryCommand, nil
 	}
@@ -218,7 +223,8 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 		return err
 	}
 	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
-		// The last membership that the receipt proves does not give this node's key a vote.
+		// The receipt's memberships end before the current epoch, or this node is no voter in it. A
+		// verifier would not count the signature.
 		return nil
 	}
 	pos, err := l.queryHistory().Pos(r.Entry.Index)

@@ -29,9 +29,9 @@ func (l *Ledger) votes() bool {
 	return votes && len(config.Voters) > 1
 }
 
-// advise adds a remedy to an error about the directory's files. A node of a cluster on another
-// engine is told to reset, and one voter among several to get a new directory and key. For any
-// other directory, the remedy is the parameter otherwise.
+// advise adds a remedy to an error about the directory's files. For a node of a cluster on another
+// engine, the remedy is a reset. For one voter among several, it is a new directory and key. For
+// any other directory, it is the parameter otherwise.
 func (l *Ledger) advise(err error, otherwise string) error {
 	if l.settings.Engine != datadir.OwnEngine && len(l.dir.Genesis.Config.Voters) > 1 {
 		return fmt.Errorf("%w; the other nodes have everything: see embedded.Reset, or juno-comet "+
@@ -54,7 +54,8 @@ func (l *Ledger) tailRemedy() string {
 		"scrub %s --from SOURCE; otherwise ", l.dir.Path)
 }
 
-// explainLog adds the remedy to the error of a log that cannot be opened.
+// explainLog adds the remedy to the error of a log that cannot be opened. held is the position in
+// the file "held", or zero.
 func (l *Ledger) explainLog(err error, held juno.Pos) error {
 	switch {
 	case errors.Is(err, wal.ErrDiverged), errors.Is(err, wal.ErrNoLog) && held != juno.Pos{}:
@@ -114,6 +115,7 @@ func (l *Ledger) checkPromises() error {
 			continue
 		}
 		err := salvage.Continues(l.log.wal(), m.Pos)
+		// Damage in the log shows nothing about its age, and is repaired elsewhere.
 		if err != nil && !errors.Is(err, wal.ErrCorrupt) {
 			return l.advise(fmt.Errorf("%w: snapshot %d was taken here, and the log does not lead "+
 				"to it: %w", wal.ErrDiverged, s.Index, err), "")

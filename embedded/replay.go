@@ -16,8 +16,8 @@ import (
 // backfill and readers; a running node executes through machine instead.
 //
 // Except in a reader, it makes a sync point at each checkpoint, because only the state at a sync
-// point can be sent to peers. It reports the state hashes there to compared. progress and compared
-// may be nil.
+// point can be sent to peers. It passes the certificates of the checkpoints, and its own state
+// hashes there, to compared, which compares them. progress and compared may be nil.
 func (l *Ledger) replay(
 	ctx context.Context, s *db.Ledger, to juno.Index, progress juno.Progress,
 	compared *executor.Checkpoints,
@@ -35,7 +35,8 @@ func (l *Ledger) replay(
 		return upTo(to)
 	}
 	compared = cmp.Or(compared, &executor.Checkpoints{})
-	// Stop at the base of the serving state, at the newest checkpoints of this run, and at the
+	// The replay stops for a sync point at three kinds of entries: the base of the state that
+	// serves, the newest checkpoints of this process, which may have no certificate yet, and the
 	// certified checkpoints in the log.
 	l.backfill.mu.Lock()
 	stops := append([]juno.Index{l.db().FirstEntry() - 1}, l.backfill.checkpoints...)
@@ -53,6 +54,7 @@ func (l *Ledger) replay(
 			return err
 		}
 		point, made, err := syncPoint(ctx, s)
+		// Inside a client's batch there is no sync point, but the hash can still be compared.
 		if err == nil && !made {
 			point.Pos, point.StateHash, err = s.StateHash(ctx)
 		}

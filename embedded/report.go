@@ -61,7 +61,8 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	return scope.From(ctx).Report(r), nil
 }
 
-// reportRounds adds the newest rounds of the witnesses and of the archiver.
+// reportRounds adds when the witnesses last cosigned and the archiver last succeeded, and up to
+// which entry. An age of -1 means never.
 func (l *Ledger) reportRounds(r *juno.NodeReport) {
 	age := func(round health.Round) int64 {
 		if round.Time == 0 {

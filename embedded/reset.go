@@ -67,7 +67,8 @@ func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error
 		return nil
 	}
 	log, err := salvage.OpenLog(dir)
-	// The log's entries are unknown, so nothing shows that they may be deleted.
+	// A log that cannot be opened has unknown entries, so nothing shows that they may be deleted.
+	// It is retained under the name 0-0.
 	if err != nil {
 		return retainLog(dir, settings.Engine, 0, 0)
 	}

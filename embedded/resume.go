@@ -12,7 +12,9 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// InternalOpenFor is Open for a step of juno resume or juno promote.
+// InternalOpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
+// copy the writer. intent names the step. With takeover.Prepare the directory is checked and
+// catches up with the archive as at a start, but no node starts.
 func InternalOpenFor(
 	_ inside.Key, intent takeover.Intent, path string, o Options,
 ) (*Ledger, error) {
@@ -20,8 +22,9 @@ func InternalOpenFor(
 	return Open(path, o)
 }
 
-// admitChange asks the guard whether an entry of the administrators may be appended. For a resume
-// it also calls Guard.Confirm, which makes the only voter the writer, as a resume at a start does.
+// admitChange asks the guard whether an entry of the administrators may be appended. If the entry
+// is a resume, it also calls Guard.Confirm. For the only voter, that records that this directory is
+// the writer from the next entry on.
 func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
 	// The resume of Options.Resume needs no confirmation, because the start has already made this
 	// directory the writer.

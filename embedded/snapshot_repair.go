@@ -60,6 +60,7 @@ func (l *Ledger) scrubSnapshot(
 		return next, err
 	}
 	fileNow, _ := os.Stat(s.Path)
+	// If the files are still the same, the damage is real. Otherwise they are read once more.
 	mayBeRewritten := s.Err != nil || now.Err != nil || !os.SameFile(file, fileNow) ||
 		!bytes.Equal(s.Manifest.Bytes(), now.Manifest.Bytes())
 	if mayBeRewritten {
@@ -209,6 +210,7 @@ func (l *Ledger) manifestAgain(s *snapshot.Listed) (*snapshot.Manifest, error) {
 	} else if err != nil {
 		return nil, err
 	}
+	// If the old manifest can be read and agrees with the state, its certificates are kept.
 	if old := s.Manifest; old != nil && old.Pos == point.Pos && old.StateHash == point.StateHash {
 		m := *old
 		m.Node = l.id

@@ -24,6 +24,9 @@ const (
 // snapshotStride returns the distance, in entries, between the snapshots of a state of the size
 // that m describes. It is the default interval of checkpoints times a power of two, so that all
 // nodes choose the same checkpoints, whatever they have written before.
+//
+// For example, a state of 400,000 elements needs 1,200,000 entries between its snapshots. The
+// default interval is 250,000 entries, so the stride is 2,000,000.
 func snapshotStride(m *snapshot.Manifest) juno.Index {
 	entries := entriesPerElement * max(m.Elements, m.FileBytes/elementBytes, 1)
 	return datadir.DefaultCheckpointEvery << bits.Len64((entries-1)/datadir.DefaultCheckpointEvery)
@@ -49,9 +52,10 @@ func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 	return stride == 0 || last == 0 || index/stride > last/stride
 }
 
-// A ledger with its own interval gets a snapshot at every checkpoint, as far as it has the time.
-// After a snapshot of snapshotLargeElements or more, checkpoints get none for snapshotPauseFactor
-// times as long as it took. So a busy node spends at most a tenth of its time on large snapshots.
+// The stride applies only to the default interval of checkpoints. A ledger whose membership names
+// another interval gets a snapshot at every checkpoint, as far as it has the time. After a snapshot
+// of snapshotLargeElements or more, checkpoints get none for snapshotPauseFactor times as long as
+// it took. So a busy node spends at most a tenth of its time on large snapshots.
 const (
 	snapshotLargeElements = 200_000
 	snapshotPauseFactor   = 9

@@ -41,8 +41,8 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	// A backup, or a directory of another engine, can sign a snapshot without running a node, if
-	// its key was read.
+	// A ledger without a node normally takes no snapshot. The exceptions are a backup and a
+	// directory of another engine, if the node's key was read.
 	signsPassively := l.repairs && (takeover.IsBackup(l.fsys, l.dir.Path) || !l.log.ownEngine)
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
@@ -110,6 +110,7 @@ func (l *Ledger) manifestAt(p db.Point) (snapshot.Manifest, error) {
 		Cluster: l.cluster, Pos: p.Pos, StateHash: p.StateHash, Time: p.Time,
 		Node: l.id,
 	}
+	// The term stays 0 if the log does not have the entry.
 	if p.Pos.Index > l.log.wal().Start().Index {
 		e, err := l.log.wal().Entry(p.Pos.Index)
 		if err != nil {
@@ -149,9 +150,11 @@ func (l *Ledger) signSnapshot(body []byte) (juno.KeyID, juno.Signature) {
 }
 
 // nodeKeys returns the keys that may have signed the directory's snapshots: the keys that a
-// membership names, and this node's own. A new node fetches a state before it has the membership
-// that names its key, and could not use that snapshot otherwise. A verifier of the directory
-// accepts only the keys that a membership names.
+// membership names, and this node's own.
+//
+// The node's own keys are needed because a new node fetches a state, and signs its snapshot, before
+// it has the membership that names its key. A verifier of the directory accepts only the keys that
+// a membership names.
 func (l *Ledger) nodeKeys() (*juno.Keyring, error) {
 	named, err := l.dir.NodeKeys()
 	if err != nil {

@@ -126,6 +126,7 @@ func (s *snapshotter) writeMissed(ctx context.Context, checkpoint juno.Record) e
 	if wanted, err := s.wanted(k.Index); !wanted || err != nil {
 		return err
 	}
+	// Nothing is written unless the state has a sync point there, with the certified hash.
 	m, err := l.manifestAgain(&snapshot.Listed{Index: k.Index})
 	if err != nil || m == nil || m.StateHash != k.StateRoot {
 		return err
@@ -166,7 +167,8 @@ func (l *Ledger) stopNode() error {
 	if l.node == nil {
 		return nil
 	}
-	// A checkpoint of acknowledged commands gets its signature, and its snapshot is queued.
+	// Wait for a checkpoint that is still being completed, so that the node signs it and its
+	// snapshot is queued.
 	l.checkpointer.await()
 	if !l.awaitsSnapshots() {
 		l.snapshots.stop()

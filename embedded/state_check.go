@@ -26,7 +26,11 @@ const (
 )
 
 // stateCheck exchanges state hashes with the other members (docs/SPECIFICATION.md, H4). It shares
-// the engine's transport, and so works on every engine.
+// the engine's transport, and so works on every engine. A frame is a message on that transport.
+//
+// A comparison may give a verdict: a sample of this node, beside the hash that enough voters have
+// at the same position. The verdict confirms the state if the two hashes are equal, and otherwise
+// contradicts it.
 type stateCheck struct {
 	// quarantine is the reason why the node refuses requests, or nil.
 	quarantine atomic.Pointer[error]
@@ -34,7 +38,8 @@ type stateCheck struct {
 	generation atomic.Uint64
 	// incurable is true if the voters have contradicted the rebuilt state too.
 	incurable atomic.Bool
-	// checkpoint is a verdict from RebuildState, which waits there for the next comparison.
+	// checkpoint is a verdict that the engine has reached at a checkpoint, or nil. RebuildState
+	// stores it here, and the next comparison takes it.
 	checkpoint atomic.Pointer[statecheck.Verdict]
 	// executedTime is the time of the newest executed entry. backfill.executing guards it.
 	executedTime juno.Millis
@@ -62,7 +67,8 @@ type stateCheck struct {
 	// rebuilt is the last entry of the newest rejected state. Verdicts from checkpoints up to there
 	// are about that state, and are ignored.
 	rebuilt juno.Index
-	// disputed counts the comparisons with an undecided difference since confirmed has advanced.
+	// disputed counts the comparisons in which another voter has contradicted the state and none
+	// has confirmed it (state_dispute.go). It is reset when confirmed changes.
 	disputed int
 	// reported holds the outcomes of a rejected state until they are compared, or is nil.
 	reported *rejection.Outcomes
@@ -95,10 +101,10 @@ func (c *stateCheck) tap(connect cluster.Connector) cluster.Connector {
 	}
 }
 
-// applySampling calls db.Ledger.ApplySome, and takes a sample if the first entry begins a new
-// samplePeriod. It stops before the last of the other entries that begins a period, so that the
-// next call takes a sample there. A node that catches up on years of entries thus takes few
-// samples.
+// applySampling calls db.Ledger.ApplySome, which executes at least the first of the entries. A
+// sample is taken before an entry that begins a new samplePeriod, but only if that entry is the
+// first of a call. So this call stops before the last such entry among the others, and the next
+// call takes a sample there. A node that catches up on years of entries thus takes few samples.
 func (l *Ledger) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Result, error) {
 	c := &l.check
 	if c.samples == nil || len(entries) == 0 {
@@ -147,8 +153,8 @@ func (l *Ledger) watchStates(ctx context.Context) {
 		case <-l.node.Failed():
 			return
 		}
-		// This comes before the first comparison, which might confirm a later state whose history
-		// is still wrong.
+		// The state of an inherited quarantine is rebuilt before the first comparison. That
+		// comparison might otherwise confirm a later state whose history is still wrong.
 		if inherited {
 			inherited = false
 			l.resumeQuarantine(ctx)

@@ -7,10 +7,12 @@ import (
 	"juno"
 )
 
-// If only two voters run, neither can overrule the other. But each can rebuild its state from its
+// A dispute is a difference between the state hashes of two voters that no third voter decides, as
+// when only two voters run. Neither can overrule the other. But each can rebuild its state from its
 // log, which corrects a state that a flipped bit has made wrong.
 
-// disputeComparisons is for how many comparisons a third voter may decide before a node rebuilds.
+// disputeComparisons is the number of comparisons for which a dispute must last before a node
+// rebuilds its state. Until then a third voter may still decide it.
 const disputeComparisons = 5
 
 // settleDispute rebuilds the state, once, if another voter has contradicted it for some time and no
@@ -20,7 +22,8 @@ func (l *Ledger) settleDispute(ctx context.Context, members *juno.EpochConfig) {
 	c.mu.Lock()
 	dispute := c.samples.Dispute(l.id, members)
 	c.mu.Unlock()
-	// Another engine has stored the hash, so a rebuild would not help.
+	// There is nothing to do without a dispute, or during a quarantine. A rebuild would not help on
+	// another engine, such as CometBFT, which has stored the state hash in its own files.
 	if dispute == nil || c.refusal() != nil || !l.log.ownEngine {
 		return
 	}
@@ -31,6 +34,7 @@ func (l *Ledger) settleDispute(ctx context.Context, members *juno.EpochConfig) {
 	cause := dispute.Err()
 	l.warn(fmt.Sprintf("%v; no third voter decides, so the state is rebuilt from the log", cause))
 	l.storeOutcomes(l.newQuarantineFolder())
+	// rejectState rebuilds the state, and returns its new hash at the disputed entry.
 	if l.rejectState(ctx, dispute.Own.Pos.Index, cause) == dispute.Own.State {
 		l.warn(fmt.Sprintf("the rebuild has given the same state: check %s", dispute.Voters[0]))
 	}

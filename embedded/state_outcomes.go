@@ -12,8 +12,9 @@ import (
 )
 
 // A node with a wrong state may have told clients and feeds that a payment was refused, although
-// the ledger has made it. A rebuild or a reset deletes the only record of those answers. So the
-// node stores them before, and lists the entries for which a confirmed state has another result.
+// the ledger has made it. A rebuild or a reset deletes the only record of those outcomes. So the
+// node stores them first. Once the voters have confirmed a new state, it lists the entries for
+// which that state has another result.
 
 const (
 	// outcomesLoggedMax limits the warnings about wrong outcomes. The file outcomesName lists all

@@ -34,7 +34,11 @@ func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 }
 
 // obeyVerdict acts on a comparison with the voters. If they confirm the state, it ends any
-// quarantine. If they contradict the state, it begins or continues one.
+// quarantine. If they contradict the state, there are three cases:
+//
+//   - The node is in quarantine already, so its state has been rebuilt. It stays in quarantine.
+//   - On another engine, the node records the quarantine and stops.
+//   - Otherwise the node begins a quarantine, and rebuilds the state.
 func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	c, cause := &l.check, v.Err()
 	switch {
@@ -77,6 +81,7 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 // rejectState rebuilds the state, and replaces the snapshots that were taken of the wrong one. It
 // returns the new hash after the disputed entry, or zero if the rebuild has not given it.
 func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
+	// The rebuild fills in the right hashes at the disputed entry and at every snapshot.
 	hashes := map[juno.Index]juno.Hash{disputed: {}}
 	// The lock keeps a repair from beginning before rebuiltHashes is set.
 	l.backfill.control.Lock()

@@ -20,7 +20,7 @@ func (l *Ledger) refusal() error {
 		return l.check.refusal()
 	}
 	// The node of another process may reject the state at any time. A reader keeps the state that
-	// it has opened, so its refusal lasts even after that node has healed.
+	// it has opened, so its refusal lasts even after that node has left the quarantine.
 	l.loadRejection()
 	if l.check.refusal() == nil {
 		return nil
@@ -67,6 +67,8 @@ func (l *Ledger) recordRejection(index juno.Index, agreed juno.Hash) {
 func (l *Ledger) recordEngineRejection(failure error) {
 	if errors.Is(failure, statecheck.ErrDiffers) && l.check.refusal() == nil {
 		l.check.setQuarantine(&failure)
+		// The engine's error gives neither the entry nor the right hash, so both are recorded as
+		// zero.
 		l.recordRejection(0, juno.Hash{})
 		l.storeOutcomes(l.newQuarantineFolder())
 	}

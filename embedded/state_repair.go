@@ -37,7 +37,9 @@ type derivedRepairs struct {
 	baseLost atomic.Bool
 }
 
-// noteColumnDamage implements db.Options.Rebuilding.
+// noteColumnDamage implements db.Options.Rebuilding. The state calls it when a file of its column
+// blocks, which serve queries, is damaged. It rebuilds those blocks by itself, so the damage and
+// its repair are recorded together.
 func (l *Ledger) noteColumnDamage(file string) {
 	// A reader often sees only a part of a block that is being written, which is no damage.
 	if l.reader == nil {
@@ -85,7 +87,8 @@ func (l *Ledger) withSoundState(call func() error) error {
 }
 
 // repairState replaces the damaged state of v, unless another goroutine has already done so. A
-// failure stops the node, unless the ledger is being closed.
+// failure stops the node, unless the ledger is being closed. It is remembered in v, and not tried
+// again.
 func (l *Ledger) repairState(v *view) error {
 	b := &l.backfill
 	b.control.Lock()
@@ -215,9 +218,11 @@ func (l *Ledger) execute(
 }
 
 // resume lines up a rebuilt state with the node's next entries. It replays any earlier entries that
-// the state lacks, and returns the results of those entries that the state already has. Either the
-// damaged state executed them before it failed, or they end an atomic batch, which a replay does
-// not divide.
+// the state lacks.
+//
+// The state may also have some of the given entries already, and resume returns their results. That
+// happens if the damaged state had executed them before it failed. It also happens if they end an
+// atomic batch, because a replay does not stop inside one.
 func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error) {
 	s := l.db()
 	if before := entries[0].Index - 1; before > s.Applied() {

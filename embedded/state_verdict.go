@@ -8,15 +8,17 @@ import (
 	"juno/internal/health"
 )
 
-// readiness holds the results of the readiness checks that the owner of the node's transport makes.
-// A ledger that nobody checks has no outage.
+// readiness holds the results of the readiness checks, such as /readyz reports. The program that
+// connects the node to the network makes them, and calls ObserveReadiness. An outage is the time
+// for which they have been failing, so a ledger that nobody checks has none.
 //
-// They are an input of the health.Verdict that this file computes, which tells the node's ports
-// whether to serve reads and writes. That is not the statecheck.Verdict of state_check.go, which
-// compares state hashes.
+// The results are an input of the health.Verdict that this file computes, which tells the node's
+// servers whether to serve reads and writes. That is not the statecheck.Verdict of state_check.go,
+// which compares state hashes.
 type readiness struct {
 	outage health.Outage
-	// keyRefused is true if the newest check has found health.KeyRefused.
+	// keyRefused is true if the newest check has found that the other voters refuse this node's key
+	// (health.KeyRefused).
 	keyRefused atomic.Bool
 }
 
@@ -30,7 +32,8 @@ func (i internals) Verdict() health.Verdict {
 	status := l.Status()
 	var r juno.NodeReport
 	l.reportConsensus(&r, &status)
-	// A node that hears a quorum has been admitted since the newest check.
+	// The finding of the newest check still counts, unless the node hears a quorum now, and so has
+	// been admitted since. A known removal from the membership is the more precise cause.
 	if l.check.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != health.Removed {
 		r.Stalled = health.KeyRefused
 	}
@@ -53,6 +56,8 @@ func (i internals) ReadinessReport() *juno.NodeReport {
 // ObserveReadiness records a report to which the caller has added the faults of the network.
 func (i internals) ObserveReadiness(r *juno.NodeReport) {
 	i.l.check.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
+	// A node that is not ready has no outage of its own if no other node can commit entries either.
+	// Its clients would gain nothing by leaving it.
 	i.l.check.readiness.outage.Observe(health.Ready(r) || health.SharesOutage(r, i.l.Membership()))
 }
 

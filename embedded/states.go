@@ -130,6 +130,8 @@ func (r *receiving) Put(e cluster.Element) error {
 		return err
 	}
 	r.set.Add(e.Key, e.Value)
+	// Keep in memory the elements that decide which entries may be appended, such as keys and
+	// request numbers. Finish loads the validator from them.
 	if state.KindOf(e.Key).Admits() {
 		if err := r.memory.Put(bytes.Clone(e.Key), bytes.Clone(e.Value)); err != nil {
 			return err
@@ -138,7 +140,8 @@ func (r *receiving) Put(e cluster.Element) error {
 	return r.file.Put(e.Key, e.Value)
 }
 
-// Finish implements cluster.Incoming.
+// Finish implements cluster.Incoming. It completes the snapshot if the state hash is right, and
+// returns the validator for the entries after it.
 func (r *receiving) Finish() (cluster.Validator, error) {
 	if err := r.file.End(r.check()); err != nil {
 		return nil, err

@@ -22,6 +22,7 @@ func (l *Ledger) refreshKeys(from *datadir.Directory) error {
 	own, other := filepath.Dir(l.dir.NodeKeyPath()), filepath.Dir(from.NodeKeyPath())
 	names, _ := l.fsys.List(own) // a copy without keys has no such folder
 	for _, name := range names {
+		// has is the key in the copy's file, and gets is the key that would replace it.
 		has, _ := keyfile.Public(l.fsys, filepath.Join(own, name))
 		gets, err := keyfile.Public(l.fsys, filepath.Join(other, name))
 		if err == nil && gets != has && slices.Contains(valid, has) {

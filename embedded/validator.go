@@ -18,6 +18,7 @@ func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index
 	if err != nil {
 		return nil, 0, fmt.Errorf("read the state: %w", err)
 	}
+	// The validator accepts only the recoveries that the genesis lists.
 	prefix.Inherit(l.dir.Genesis)
 	if err := l.recallBatch(prefix); err != nil {
 		return nil, 0, err
@@ -38,7 +39,7 @@ func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index
 }
 
 // recallBatch handles a state that ends inside a client's batch. It passes the earlier entries of
-// that batch to the validator.
+// that batch to the validator, which needs the whole batch to check the rest of it.
 func (l *Ledger) recallBatch(prefix *state.Prefix) error {
 	if prefix.BatchLeft() == 0 {
 		return nil

@@ -123,6 +123,7 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer))
 			notify(a)
 		}
 	}
+	// An empty ledger has nothing to cosign.
 	_ = l.AwaitExecuted(ctx, 1)
 	for ctx.Err() == nil {
 		next := l.Head().Index + 1
@@ -143,6 +144,7 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer))
 		case <-ctx.Done():
 			return
 		}
+		// Wait for a new entry. After a failure, ask again after witnessRetry even without one.
 		within, cancel := ctx, func() {}
 		if !allCosigned {
 			within, cancel = context.WithTimeout(ctx, witnessRetry)

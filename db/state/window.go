@@ -40,7 +40,7 @@ func (w Window) Fits(id juno.RequestID) bool {
 	return id != 0 && w.highest-id < WindowRequests && w.skips(w.highest-id)
 }
 
-// Old reports whether the id has left the window.
+// Old reports whether the id has left the window. The id 0 is never valid, and counts as old.
 func (w Window) Old(id juno.RequestID) bool {
 	return id == 0 || (id < w.highest && w.highest-id >= WindowRequests)
 }
@@ -58,6 +58,7 @@ func (w Window) Use(id juno.RequestID) Window {
 	case id > w.highest:
 		return w.advance(id)
 	}
+	// The id is below the highest, and was skipped. Clear its bit in a copy.
 	k := w.highest - id
 	skipped := bytes.Clone(w.skipped)
 	skipped[k/8] &^= 1 << (k % 8)
@@ -66,6 +67,7 @@ func (w Window) Use(id juno.RequestID) Window {
 
 // advance shifts the bit string to a new highest id, and marks the ids in between as skipped.
 func (w Window) advance(id juno.RequestID) Window {
+	// A longer shift has the same result: all old bits leave the window.
 	by := min(id-w.highest, WindowRequests)
 	size := min(windowBytesMax, (int(by)+7)/8+len(w.skipped))
 	// The extra capacity lets the loop below shift whole words.
@@ -77,6 +79,7 @@ func (w Window) advance(id juno.RequestID) Window {
 		binary.LittleEndian.PutUint64(b, word<<bitShift|carry)
 		carry = word >> (64 - bitShift)
 	}
+	// Bit 0 is the new highest id, and bit by is the previous one. The ids between them are unused.
 	for k := juno.RequestID(1); k < by; k++ {
 		skipped[k/8] |= 1 << (k % 8)
 	}
@@ -99,6 +102,8 @@ func ParseWindow(value []byte) (w Window, err error) {
 	d.Version(valueVersion, "window")
 	w.highest, w.skipped = juno.RequestID(d.Uvarint()), d.Bytes(windowBytesMax)
 	if n := len(w.skipped); n > 0 {
+		// oldest is the number of the highest bit that is set. It must stand for an id of at least
+		// 1.
 		oldest := juno.RequestID(8*n - bits.LeadingZeros8(w.skipped[n-1]) - 1)
 		if w.skipped[n-1] == 0 || w.skipped[0]&1 != 0 || oldest >= w.highest {
 			d.Fail("window up to %d that skips %x", w.highest, w.skipped)
