@@ -123,8 +123,8 @@
 //     replaced by an older one (position.go).
 //   - Administrators sign orders that change the membership or the mode. A halt, which stops all
 //     writes, is a change of the mode, and so is the resume that ends it. Such an order has a
-//     number, its nonce, which must increase. A resume also makes a copy of the only voter the
-//     writer. A revolution is an order that deposes the leader.
+//     number, its nonce, which must increase. In a copy of the only voter's directory, a resume
+//     also makes that copy the writer. A revolution is an order that deposes the leader.
 //   - A pending entry reserves money, and the node ends it at its deadline, unless a resume has
 //     held the deadlines.
 //   - A limited reader is a client that may see only some accounts. Its scope is in the context of

@@ -237,6 +237,8 @@ func (f *feed) connect(ctx context.Context) (err error) {
 	if f.head != 0 {
 		return nil
 	}
+	// A gateway warns if its node may be behind. A feed with Options.Once then delivers the entries
+	// up to this head, and connects again to see whether there are more.
 	f.head = f.stream.head
 	f.headStale = f.stream.warning != "" && f.at.Next <= f.head
 	// The gateway has accepted the wait for the next entry in spite of its warning, as a standby

@@ -12,9 +12,10 @@ import (
 	"juno/internal/text/redact"
 )
 
-// mayOmitCapture reports whether an entry has no postings although it can capture a pending entry,
-// which posts its money. A Capture command does that, and so can a no-op or the start of a term, in
-// which scheduled payments become due.
+// mayOmitCapture reports whether the line of an entry has no postings although the entry can
+// capture a pending entry, which moves money. A Capture command can do that. So can the entries
+// without a command that the ledger writes itself, a no-op or the start of a term, in which
+// scheduled payments become due.
 func (e *entry) mayOmitCapture() bool {
 	return e.Journal == nil && (e.Command.Kind == "Capture" ||
 		e.Type == juno.EntryNoop.String() || e.Type == juno.EntryTermStart.String())

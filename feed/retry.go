@@ -18,8 +18,10 @@ const (
 	retryAfterMax = time.Hour
 )
 
-// try repeats an operation with exponential backoff until it succeeds or fails permanently.
+// try repeats an operation with exponential backoff until it succeeds or fails permanently. what
+// names the operation in warnings.
 func (f *feed) try(ctx context.Context, what string, do func() error) error {
+	// askedMax limits a pause that a server asks for with Retry-After.
 	least, most, askedMax := pauseMinDefault, pauseMaxDefault, retryAfterMax
 	if f.PauseMin > 0 {
 		least = f.PauseMin

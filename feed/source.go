@@ -49,6 +49,7 @@ type stream struct {
 	journal string     // the parameter journal, if the gateway knows it
 	pending string     // the parameter pending, if the gateway knows it
 	warning string     // the gateway's warning that its head may be stale, or empty
+	// writers says which copy of the ledger has written which entries; see Message.ID.
 	writers lineage.Writers
 	body    io.ReadCloser
 	lines   *bufio.Reader

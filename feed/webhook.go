@@ -86,6 +86,8 @@ func (w *Webhook) sign(h http.Header, id string, payload []byte, now time.Time) 
 	if err != nil {
 		return err
 	}
+	// See Webhook.Secret for the two signatures. A secret that cannot be decoded gives only the
+	// first.
 	signatures, err := raw.Sign(id, now, payload)
 	if decoded, _ := standardSigner(w.Secret); decoded != nil && err == nil { // Open has warned
 		var signature string

@@ -26,7 +26,7 @@ type settingsJSON struct {
 // currenciesJSON is "any" or a list of codes.
 type currenciesJSON []string
 
-// UnmarshalJSON implements json.Unmarshaler.
+// UnmarshalJSON implements json.Unmarshaler. It refuses an empty list, and takes null as absent.
 func (c *currenciesJSON) UnmarshalJSON(text []byte) error {
 	var word string
 	if json.Unmarshal(text, &word) == nil && word == typed.AnyCurrency {
@@ -49,6 +49,7 @@ func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings,
 	if s.Ceiling, err = readLimit("ceiling", j.Ceiling); err != nil {
 		return s, err
 	}
+	// An empty string would count as absent, and is refused.
 	return s, notEmpty(map[string]optional{"kind": j.Kind, "owner": owner, "status": status})
 }
 

@@ -56,8 +56,9 @@ func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, do
 	}
 }
 
-// endedBy returns the cause if a request was ended by Tokens.Replace, by the memory budget or by
-// another session, and otherwise nil. The context may be nil.
+// endedBy returns the cause if a request was ended from outside, and otherwise nil. That happens
+// when Tokens.Replace revokes its token, when the budget evicts it, or when an administrator
+// cancels it. The context may be nil.
 func endedBy(ctx context.Context) error {
 	if ctx == nil || ctx.Err() == nil {
 		return nil

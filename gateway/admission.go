@@ -10,8 +10,11 @@ import (
 
 // This file limits concurrent writes. A write that has been sent to the ledger cannot be withdrawn,
 // and loads the cluster even after its caller has given up. So excess writes wait here, where they
-// can still be refused. As many writes may run at once as the ledger has answered in the last
-// serviceTime. By Little's law each then takes about serviceTime.
+// can still be refused.
+//
+// As many writes may run at once as the ledger has answered in the last serviceTime, counted by
+// their weight. By Little's law each then takes about serviceTime. For example, a ledger that
+// answers 2,000 small writes a second gets 1,000 at once.
 
 const (
 	// serviceTime is the latency at which the number of running writes stops growing.
@@ -28,7 +31,8 @@ const (
 	// smallWritesMin is how many writes of the least weight run at once however slow the ledger
 	// is: an election or a slow disk is not overload.
 	smallWritesMin = 256
-	runningMin     = smallWritesMin * weightMin
+	// runningMin is the total weight that may always run.
+	runningMin = smallWritesMin * weightMin
 )
 
 var errOverloaded = &problem{

@@ -150,6 +150,8 @@ func answerFile(p *timedWriter, rows juno.Rows, write func(io.Writer) error) err
 		if !begun {
 			begun = true
 			addNotes("")
+			// Without a trailer, net/http would send a short response with its length, and could
+			// add no trailers later.
 			addNotes(http.TrailerPrefix) // keeps a short response chunked
 		}
 		return p.Write(b)
@@ -356,6 +358,8 @@ func (s *csvSink) row(values []juno.Value) error {
 			// A blob is escaped too, because its base64 may begin with a plus sign.
 			s.cells[i] = juno.TextValue(s.text(text))
 		default:
+			// The kind juno.Exact keeps a negative number unquoted. As juno.Text, package csvrow
+			// would quote it for its minus sign.
 			s.cells[i] = juno.Value{Kind: juno.Exact, Text: text}
 		}
 	}

@@ -36,7 +36,7 @@ type batch struct {
 }
 
 // place holds what one request has reserved for its batch: memory and, once the batch is large, one
-// of the largeBatchesMax slots. release frees that slot, and is nil until it is taken.
+// of the largeBatchesMax slots in places. release frees that slot, and is nil until it is taken.
 type place struct {
 	places  *queryPlaces
 	token   string
@@ -48,7 +48,8 @@ func (g *Gateway) newPlace(r *http.Request) place {
 	return place{places: g.largeBatches, token: caller.From(r.Context()).Token, memory: memoryOf(r)}
 }
 
-// grow reserves the memory of a batch, and takes one of the places when it has become large.
+// grow reserves the memory for a batch with textBytes of commands so far, and takes a slot when the
+// batch has become large.
 func (p *place) grow(textBytes int) (err error) {
 	if p.release == nil && textBytes > largeBatchBytes {
 		if p.release, err = p.places.take(p.token); err != nil {
@@ -83,7 +84,7 @@ func tooLarge(err error) error {
 	return &p
 }
 
-// signBatch submits a batch that has no Idempotency-Key.
+// signBatch signs and submits an atomic batch that has no Idempotency-Key.
 func (g *Gateway) signBatch(w http.ResponseWriter, r *http.Request, s *submission) error {
 	outcomes, err := submitAtomic(r.Context(), g.options.Sign, s.batch.texts)
 	if err != nil {
@@ -118,9 +119,12 @@ func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Ou
 	return outcomes, juno.Unanswered(outcomes)
 }
 
-// submitKeyedBatch submits a batch whose first command is replaced by first, which carries the key.
-// If a dry run shows that the key is already used, it submits only an empty command with the same
-// key and digest. That returns the stored outcome, so a retry does not log the whole batch again.
+// submitKeyedBatch submits a batch whose first command is replaced by first, which carries the
+// idempotency key.
+//
+// It begins with a dry run of another text under the same key, which the ledger refuses with
+// CodeKeyReused if the key is already used. It then submits only an empty command with the same key
+// and digest. That returns the stored outcome, so a retry does not log the whole batch again.
 func (g *Gateway) submitKeyedBatch(
 	r *http.Request, key scopedKey, s *submission, first string,
 ) ([]juno.Outcome, error) {
@@ -134,9 +138,10 @@ func (g *Gateway) submitKeyedBatch(
 	return outcomes, g.checkKeyWasRead(&outcomes[0], err)
 }
 
-// answerAll responds with the one outcome that represents a submission: the outcome of the refused
-// command, or else of the first command. If the first is a replay, the other outcomes are ignored.
-// The slice may hold only the first outcome.
+// answerAll responds with the one outcome that represents a submission. That is the outcome of the
+// command that was refused by its own fault, which is called the culprit, or else the outcome of
+// the first command. If the first is a replay, the other outcomes are ignored. The slice may hold
+// only the first outcome.
 func (g *Gateway) answerAll(
 	w http.ResponseWriter, r *http.Request, client string, s *submission, outcomes []juno.Outcome,
 ) error {

@@ -50,6 +50,7 @@ func (g *Gateway) signEach(
 	if err != nil {
 		return err
 	}
+	// RequireWords refuses the batch if the ledger's rules lack one of its verbs or clauses.
 	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
 		return err
 	}
@@ -95,6 +96,7 @@ func (s *submission) readEach(
 		}
 		return write.WithKey(newScopedKey(token, key.given+"\n"+strconv.Itoa(i)).String()), nil
 	})
+	// These warnings say that a retry is not safe, which it is with an Idempotency-Key.
 	if header == "" {
 		s.notes = body.warnings
 	}
@@ -115,6 +117,7 @@ func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 	return err
 }
 
+// answerEach responds with the outcome of every command of a batch.
 func (g *Gateway) answerEach(
 	w http.ResponseWriter, r *http.Request, client string, all []juno.Outcome, warnings []string,
 ) error {
@@ -122,6 +125,8 @@ func (g *Gateway) answerEach(
 	answers := make([]*outcome, len(all))
 	for i := range all {
 		o := &all[i]
+		// With an Idempotency-Key, a command that the ledger has refused before it looked at the
+		// key fails the whole request.
 		if err := g.checkKeyWasRead(o, nil); keyed && err != nil {
 			return err
 		}

@@ -49,6 +49,7 @@ func (g *Gateway) loggedOutcomes(
 	if c, ok := ledger.(Cluster); ok {
 		ledger = c.Reading(ReadQuorum)
 	}
+	// This makes g.row read with that consistency too.
 	r = r.WithContext(context.WithValue(r.Context(), readingKey{}, ledger))
 	// The index of a replay points to the original command, so look up where this batch begins.
 	if first.Replayed {
@@ -107,6 +108,8 @@ func loggedOutcome(row []juno.Value) (juno.Outcome, error) {
 			Value: strings.Clone(row[3].Text), Gas: uint64(row[4].Integer),
 		},
 	}
+	// A command that repeats a reference is logged with a pointer to the first outcome. Resolve
+	// replaces it by that outcome, marked Replayed.
 	replay.Resolve(&o)
 	if r := &o.Result; r.Code != "" && !o.Replayed {
 		r.Status, r.Message, r.Value = juno.StatusRefused, r.Value, ""

@@ -24,9 +24,11 @@ func InternalNewOverview(
 	process.MustRegister(runtimeCollectors()...)
 	process.MustRegister(&queryCollector{process: true}, tokenCollector{operators},
 		bookCollector{books})
+	// Connections of no book are reported with an empty label book.
 	prometheus.WrapRegistererWith(prometheus.Labels{"book": ""}, process).
 		MustRegister(budgetCollector{g})
 	metrics := func(w http.ResponseWriter, r *http.Request) error {
+		// The metrics cover all accounts of all books, so a token with a scope gets none.
 		if g.credentialOf(r).lookup(operators.current()).accounts.Limited() {
 			return scope.Forbid("GET /metrics")
 		}
@@ -44,6 +46,8 @@ func InternalNewOverview(
 			Hint: "Begin the path with the name of a book, as in /NAME/ or /NAME/v1/head.",
 		}
 	}
+	// The last two fields of a route are refuse and linked. The last route serves the paths that
+	// name no book, and sends its error as a page of the web UI.
 	g.serveWithoutLedger([]route{
 		{"GET /livez", RoleNone, g.live, nil, false},
 		{"GET /readyz", RoleNone, ready, nil, false},

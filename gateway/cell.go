@@ -24,6 +24,7 @@ func appendCell(b []byte, v *juno.Value) []byte {
 	case juno.Instant:
 		return appendText(b, juno.Millis(v.Integer).String())
 	case juno.Float:
+		// json.Marshal fails only for the infinities and NaN, which JSON has no number for.
 		switch number, err := json.Marshal(v.Float); {
 		case err == nil:
 			return append(b, number...)

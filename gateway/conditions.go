@@ -9,7 +9,10 @@ import (
 	"juno/internal/command/typed"
 )
 
-// conditional is the body of a write that takes the field expect.
+// conditional is the body of a write that takes the field expect. That field lists conditions on
+// balances, and the ledger refuses the write unless they all hold. For example, {"account":
+// "wallet", "currency": "USD", "balance_min": "10"} refuses a payment that would leave less than 10
+// USD in the wallet.
 type conditional interface {
 	conditions() ([]typed.Condition, error)
 }

@@ -7,7 +7,8 @@ import (
 )
 
 // claimConnection counts the connection of an identified request against its token's share of the
-// budget. A route that needs no token claims nothing, so that probes are answered however many
+// budget. If the port has too many connections, the listener evicts another one, or this request is
+// refused. A route that needs no token claims nothing, so that probes are answered however many
 // connections there are.
 func (g *Gateway) claimConnection(w http.ResponseWriter, r *http.Request, route *route) (
 	done func(), _ error,
@@ -23,8 +24,8 @@ func (g *Gateway) claimConnection(w http.ResponseWriter, r *http.Request, route 
 	if route.role != RoleSubmit {
 		return func() {}, nil
 	}
-	// Until done, the connection of a write is the last of its token to be closed for another one,
-	// because its caller would not learn the outcome.
+	// Among the connections of its token, one with a write is evicted last, because its caller
+	// would not learn the outcome. done ends that protection.
 	slot.Protect(true)
 	return func() { slot.Protect(false) }, nil
 }

@@ -10,8 +10,9 @@ import (
 	"juno/internal/access/proxy"
 )
 
-// credential is what selects a line of the token file: a token, or a name such as ann@example.com
-// that a trusted proxy has authenticated. The zero value represents an anonymous request.
+// credential is what selects a line of the token file, which gives each token a name, a role and
+// possibly a scope. It is either a token's secret, or the name of a user, such as ann@example.com,
+// whom a trusted proxy has authenticated. The zero value represents an anonymous request.
 type credential struct {
 	user   string
 	secret string

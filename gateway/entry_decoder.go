@@ -11,9 +11,9 @@ import (
 )
 
 // This file decodes the entries of a batch with a tokenizer, because package json takes longer to
-// decode an entry than the ledger takes to execute it (ADR 0147). It words no refusal. An entry
-// that it does not accept is decoded again by decodeEntry, so a batch has the same messages as the
-// routes for single writes.
+// decode an entry than the ledger takes to execute it (ADR 0147). It produces no error messages. An
+// entry that it does not accept is decoded again by decodeEntry, so a batch has the same messages
+// as the routes for single writes.
 
 // entryDecoder is a faster decodeEntry for valid entries. It reuses its buffers, and its zero value
 // is ready for use. The tokenizer itself refuses repeated keys and text that is not Unicode.
@@ -43,8 +43,9 @@ func (d *entryDecoder) begin(text []byte) {
 	d.tokens.Reset(&d.input)
 }
 
-// findType returns the constructor of an entry's body, or nil, and whether the entry has the field
-// type. It reads only as far as that field, which usually comes first.
+// findType returns the constructor of an entry's body, or nil for an unknown type, and whether the
+// entry has the field type. An entry without that field has the type "post". findType reads only as
+// far as that field, which usually comes first.
 func (d *entryDecoder) findType(text []byte) (empty func() writeJSON, typed bool) {
 	if bytes.Contains(text, []byte(`"type"`)) {
 		d.begin(text)
@@ -128,7 +129,8 @@ func stringOf(field any) *string {
 	return nil
 }
 
-// other decodes a value with the checks of decodeStrict, such as a null, an index or a floor.
+// other decodes a value that field does not handle itself, such as a null, an index or a floor. It
+// applies the checks of decodeStrict.
 func (d *entryDecoder) other(name string, to any) bool {
 	text, err := d.tokens.ReadValue()
 	if err != nil {
@@ -168,8 +170,8 @@ func decodeList[T any](d *entryDecoder, to *[]T) bool {
 	return ok && d.take(']')
 }
 
-// members reads an object. value must read the value of each member, and returns false to stop. The
-// name is valid until it reads.
+// members reads an object, and calls value with the name of each member. That function must read
+// the member's value, and returns false to stop. The name is valid only until the next read.
 func (d *entryDecoder) members(value func(name []byte) bool) bool {
 	if !d.take('{') {
 		return false

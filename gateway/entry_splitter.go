@@ -10,7 +10,7 @@ import (
 )
 
 // entrySplitter finds where each entry of a batch ends, several times as fast as package json. It
-// words no refusal: at anything but a well-formed object, package json takes over again.
+// produces no error messages: at anything but a well-formed object, package json takes over again.
 type entrySplitter struct {
 	tokens *jsontext.Decoder
 	rest   io.Reader // the bytes that tokens has not buffered yet
@@ -45,6 +45,8 @@ func (s *entrySplitter) next() json.RawMessage {
 // handBack returns a decoder that continues after the last entry of next, as if it had read the
 // body from its start. It also meets a failed read again, because a request's body repeats errors.
 func (s *entrySplitter) handBack() *json.Decoder {
+	// The new decoder first reads a made-up beginning, and its tokens are skipped. That leaves it
+	// inside the list of entries, where it expects a comma only if an entry has been read.
 	start, tokens := `{"entries":[`, 3
 	if s.begun {
 		start, tokens = `{"entries":[{}`, 5

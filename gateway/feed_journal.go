@@ -14,6 +14,8 @@ import (
 
 // These queries read only columns that never change once an entry is committed, so that a line of
 // the feed has the same bytes whenever it is sent. That excludes reversed_by and tags set later.
+// One log entry can hold several journal entries, and the column entry is their position in it,
+// from 0.
 const (
 	feedJournalColumns = "SELECT log_index, entry, original_tags, date, reference, memo, " +
 		"reverses_reference, captures_reference, captures_actor"
@@ -59,10 +61,12 @@ type subject struct {
 	limited bool
 }
 
-// isJournal reports whether the entry is an applied command of the journal language that can move
-// money. A text that begins with a verb of rules version 4, such as Capture or Void, was a command
-// of another language under earlier rules. Of these verbs only Capture moves money. So such a text
-// counts only if the ledger has executed it as a Capture.
+// isJournal reports whether the entry is an applied command of the journal language, such as Post,
+// that can move money.
+//
+// Rules version 4 has added verbs such as Capture and Void to that language, of which only Capture
+// moves money. Under earlier rules, a text that begins with one of them was a command of another
+// language. So such a text counts only if the ledger has executed it as a Capture.
 func (s *subject) isJournal() bool {
 	return s.kind != "" && juno.CommandLanguage(s.text) == juno.LanguageJournal &&
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
@@ -78,6 +82,9 @@ func (s *subject) isJournal() bool {
 func (j *journalReader) appendMembers(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
+	// A step may capture scheduled payments, and a limited reader may not see the command. With
+	// journal=all any applied command may have postings, and otherwise only a journal command is
+	// shown with them.
 	if s.step || s.limited || j.allJournal && s.kind != "" || s.isJournal() {
 		b, err = j.appendJournal(ctx, b, s)
 	}
@@ -142,7 +149,8 @@ func (j *journalReader) appendJournal(
 		err = j.open(ctx, &j.entries, feedJournal, index)
 		j.released = query.IsUndefined(err)
 	}
-	// Such nodes have no scheduled payments, so an entry without a command posts nothing.
+	// Nodes of an earlier release have no scheduled payments, so an entry without a command posts
+	// nothing there.
 	if j.released && s.step {
 		return b, nil
 	}
@@ -176,11 +184,14 @@ func (j *journalReader) appendJournal(
 	return append(b, after...), errors.Join(j.entries.err(), j.postings.err())
 }
 
+// headerFields names the columns of the journal queries from the fourth one on. Only wholeJournal
+// has the last of them.
 var headerFields = []string{
 	"date", "reference", "memo", "reverses", "captures", "captures_actor", "reverses_actor",
 }
 
-// appendHeader appends the members of a journal entry other than its postings.
+// appendHeader appends the members of a journal entry other than its postings. e is its row, in
+// which e[2] has the tags as JSON, and e[3] the date.
 func (j *journalReader) appendHeader(b []byte, e []juno.Value, s *subject) []byte {
 	// A scheduled payment has a date of its own, but the client libraries of release 0.4.0 refuse
 	// any date but the day of the commit. Only pending=all gives the true one.
@@ -236,6 +247,8 @@ func (s *subject) reversals() []journal.Statement {
 	return c.Statements
 }
 
+// listsRefund reports whether a statement is a refund that names its own postings: a Reverse of a
+// part of a journal entry.
 func listsRefund(st *journal.Statement) bool {
 	return st.Verb == journal.Reverse && len(st.Entry.Postings) > 0
 }

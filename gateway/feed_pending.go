@@ -35,6 +35,8 @@ func (j *journalReader) appendPending(ctx context.Context, b []byte, index int64
 	}
 	before, after := `,"pending":[{`, ""
 	for p := &j.pending; p.at(index); p.next() {
+		// The member actor names the client of the pending entry. That is the column value if it is
+		// set, and otherwise the column actor.
 		event := []juno.Value{p.row[1], p.row[2], p.row[3]}
 		if of := p.row[4]; of.Kind != juno.Null {
 			client, err := strconv.Unquote(of.Text)
@@ -81,6 +83,7 @@ func (j *journalReader) appendChanges(ctx context.Context, b []byte, index int64
 	for c.at(index) {
 		b = appendFields(append(b, before...), c.row[2:], "event", "reference", "actor", "holder",
 			"state", "expires_at")
+		// The columns 8 and 9 are scheduled and error_code.
 		if c.row[8].Integer != 0 {
 			b = append(b, `,"scheduled":true`...)
 		}

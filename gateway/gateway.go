@@ -172,6 +172,8 @@ func (r *route) bodyLimit() int64 {
 	return bodyBytesMax
 }
 
+// routes lists the endpoints of the API. The fields of each are its pattern, the role that it
+// needs, its handler, refuse and linked.
 func (g *Gateway) routes() []route {
 	return []route{
 		{"GET /v1/head", RoleRead, g.head, nil, false},
@@ -233,6 +235,7 @@ func (g *Gateway) route(r route) http.Handler {
 		if err == nil && r.role == RoleRead && request.Method != http.MethodPost {
 			logRead(request, juno.Query{}) // readQueryBody logs a POST, with its body
 		}
+		// A token with a scope may use only the routes and ledgers that enforce scopes.
 		if err == nil {
 			err = g.admitLimited(request.Context(), &r)
 		}
@@ -248,6 +251,7 @@ func (g *Gateway) route(r route) http.Handler {
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
 		}
+		// A gateway on a single node may first have to catch up, or warn that the node is stale.
 		if err == nil && r.role != RoleNone {
 			request, err = g.readReplica(out, request, &r)
 		}
@@ -256,6 +260,8 @@ func (g *Gateway) route(r route) http.Handler {
 		case r.role == RoleSubmit:
 			err = g.serveWrite(out, request, &r)
 		case request.Proto == "HTTP/1.0":
+			// HTTP/1.0 cannot show that a response was cut off, so the response is held back until
+			// it is complete (spool.go).
 			err = g.serveSpooled(out, request, &r)
 		default:
 			err = r.serve(out, request)
@@ -301,9 +307,9 @@ func logRead(r *http.Request, q juno.Query) {
 	caller.From(r.Context()).LogRead(r.RequestURI, q.Text, q.Args)
 }
 
-// headFor returns the head for the header Juno-Head. Right after a write, a cluster has to be asked
-// for its head. Writes and probes do not wait for that, and take the last known head. So do
-// queries, whose rows name their own head.
+// headFor returns the head for the header Juno-Head. Right after a write, finding the head of a
+// cluster takes a request to its nodes. Writes and probes do not wait for that, and take the last
+// known head. So do queries, whose rows name their own head.
 func (g *Gateway) headFor(r *route) juno.Head {
 	cluster, ok := g.ledger.(methods.HeadCache)
 	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
@@ -312,7 +318,8 @@ func (g *Gateway) headFor(r *route) juno.Head {
 	return g.ledger.Head()
 }
 
-// readingKey is the context key of the Ledger that has the request's read consistency.
+// readingKey is the context key of the Ledger that has the request's read consistency. The
+// consistency says how fresh a result is, and how many nodes vouch for it; see Reading.
 type readingKey struct{}
 
 // choose applies the parameter read, which selects the read consistency.

@@ -14,9 +14,11 @@ import (
 	"juno/vfs"
 )
 
-// acquaintances records which peers of config.toml have proven to be members, and with which keys.
-// A file keeps the record, because a removed member could leave out its old key, and would then
-// pass for a new member that this node does not know yet.
+// acquaintances records which of the peers that config.toml names have proven to be members, and
+// with which keys. A node that is behind admits such a peer even with an unknown key
+// (admission.go). So a removed member could leave its old key out of its introduction, and pass for
+// a new member that this node does not know yet. The record prevents that, and a file keeps it
+// across restarts.
 type acquaintances struct {
 	path string
 	all  map[p2p.ID]introduction

@@ -78,8 +78,8 @@ const (
 	addressQuery = "/p2p/filter/addr/"
 	// introductionKey is the key under which a p2p.Peer stores its introduction.
 	introductionKey = "juno"
-	// heartbeatsMark follows the introduction of a node that sends heartbeats. Earlier releases
-	// skip it.
+	// heartbeatsMark follows the introduction of a node that sends heartbeats. A peer without it is
+	// a legacy member. Earlier releases skip the mark.
 	heartbeatsMark = " heartbeats"
 )
 
@@ -111,6 +111,7 @@ func newAdmission(n *Node, c *config.Config, peer p2p.ID) (*admission, error) {
 		a.shown = append(a.shown, key.Public())
 	}
 	a.text = introduce(n.options.Cluster, n.options.ID, peer, keys)
+	// The moniker is a free text in CometBFT's handshake, which carries the introduction here.
 	c.Moniker = a.text + heartbeatsMark
 	c.FilterPeers, c.P2P.MaxNumInboundPeers = true, inboundMax
 	return a, nil
@@ -174,6 +175,7 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 	if from, ok := netip.AddrFromSlice(p.RemoteIP()); ok && len(a.newcomers[accounted(from)]) > 0 {
 		a.newcomers[accounted(from)] = a.newcomers[accounted(from)][1:]
 	}
+	// An outbound connection waits until dialEvery has passed since the previous one to this peer.
 	pause := time.Duration(0)
 	if p.IsOutbound() {
 		pause = dialEvery - time.Since(a.dialed[p.ID()])
@@ -212,7 +214,8 @@ func (a *admission) admits(peer p2p.ID, who introduction) bool {
 	n := a.node
 	present, turn := newestOf(n.options, n.status.Load().Config), n.turn.Load()
 	_, pinned := a.pinned[peer]
-	// After a change, the previous members stay admitted until their last block is decided.
+	// After a change of the membership, the previous members stay admitted until the last block
+	// that their voters decide; see turn.
 	if who.isMember(present) || n.done.Load()+1 < turn.from && who.isMember(turn.before) {
 		if m, _, member := present.Member(who.node); member && pinned {
 			a.remember(peer, m, who.keys)
@@ -241,7 +244,7 @@ func (a *admission) isBehind() bool {
 	return time.Since(time.UnixMilli(a.node.blockTime.Load())) > behindAfter
 }
 
-// knew reports whether an earlier membership named the peer.
+// knew reports whether the membership of an earlier epoch named the peer with one of its keys.
 func (a *admission) knew(who *introduction) bool {
 	n := a.node
 	s := n.status.Load()

@@ -45,11 +45,13 @@ func (n *Node) FinalizeBlock(
 	return n.application.FinalizeBlock(ctx, r)
 }
 
-// checkRecord detects a node that was started from an old copy of its directory. It looks for a
-// vote of this node in the commit of a block above the height that the voting record had at the
-// start. If the first such vote is older than the start, the key has cast a vote that the record
-// lacks. The height alone would not show that, because a node that catches up votes again for
-// blocks that are long decided.
+// checkRecord detects a node that was started from an old copy of its directory, whose voting
+// record lacks votes that the key has cast. height is the block whose commit has just arrived.
+//
+// It looks at the blocks above the height that the voting record had at the start, and finds the
+// first one whose commit has a vote of this node. If that vote is older than the start, the record
+// lacks it. The vote's time is needed because a node that catches up votes again for blocks that
+// are long decided, so the height alone proves nothing.
 func (n *Node) checkRecord(height int64) {
 	comet := n.stores.Load()
 	if comet == nil || height <= n.recorded {
@@ -69,6 +71,7 @@ func (n *Node) checkRecord(height int64) {
 	}
 }
 
+// nameOf returns the name of the voter that has a validator's address.
 func (n *Node) nameOf(validator []byte) string {
 	for _, m := range n.status.Load().Config.Voters {
 		if bytes.Equal(publicKey(m.Public).Address(), validator) {

@@ -51,7 +51,8 @@ type application struct {
 // codeRefused is the ABCI code of a refused transaction or query.
 const codeRefused = 1
 
-// Info implements abci.Application.
+// Info implements abci.Application. At a start, CometBFT asks which block the application has
+// executed last, and then delivers the later ones.
 func (a *application) Info(
 	ctx context.Context, _ *abci.RequestInfo,
 ) (*abci.ResponseInfo, error) {
@@ -84,6 +85,7 @@ func (a *application) height() (int64, error) {
 	if a.tip.Index == 0 {
 		return 0, nil
 	}
+	// The log ends at the origin of a ledger that has moved.
 	if a.tip == a.chain.last || a.tip.Index == 0 {
 		return 0, nil
 	}
@@ -109,6 +111,7 @@ func (a *application) CheckTx(
 ) (*abci.ResponseCheckTx, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	// The wake transaction is a dummy that makes CometBFT propose a block; see deadlines.wake.
 	if a.wake != nil && bytes.Equal(r.Tx, a.wake) {
 		return a.checkWake(), nil
 	}

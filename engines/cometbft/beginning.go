@@ -62,6 +62,7 @@ func readBeginning(home string, g *juno.Genesis) (*beginning, error) {
 	return b, nil
 }
 
+// parseBeginning reads the genesis.json of a ledger that has moved, as Origin.Write wrote it.
 func parseBeginning(text []byte) (*beginning, error) {
 	document, err := types.GenesisDocFromJSON(text)
 	if err != nil {
@@ -89,7 +90,8 @@ func parseBeginning(text []byte) (*beginning, error) {
 	}, nil
 }
 
-// heightOf returns the height of the block whose entries have the term t.
+// heightOf returns the height of the block whose entries have the term t. A term consists of an
+// epoch and a round, and the round of a block's entries is its height plus b.rounds.
 func (b *beginning) heightOf(t juno.Term) int64 { return int64(t.Round()) - b.rounds }
 
 // newBeginning returns the beginning of a ledger that has run on CometBFT from its genesis.

@@ -36,7 +36,7 @@ type bootstrap struct {
 }
 
 // turns has the proposer priorities of a block's validators, in their order, and the position of
-// its proposer.
+// its proposer. CometBFT computes from them whose turn it is to propose the following blocks.
 type turns struct {
 	priorities []int64
 	proposer   uint64
@@ -150,10 +150,14 @@ func newBootstrap(height int64, blocks *store.BlockStore, states sm.Store) (*boo
 	return b, nil
 }
 
-// check verifies the bootstrap. A quorum of voters must have signed the state hash, those voters
-// must follow from the genesis and the changes of the membership, and the next header, which the
-// validators have signed, must have the same hash. The argument members has the memberships that
-// are already proven, and is extended with the new ones.
+// check verifies the bootstrap, and computes b.state. It requires three things:
+//
+//   - The memberships follow from the genesis and the ends of the epochs.
+//   - A quorum of their voters has signed the state hash in the checkpoint.
+//   - The next header, which the validators have signed, has the same hash.
+//
+// The argument members has the memberships that are already proven, and is extended with the new
+// ones.
 func (b *bootstrap) check(members *verify.Memberships, chain *types.GenesisDoc) error {
 	for i := range b.ends {
 		// ends[i] ends epoch i. Skip the ends that are already proven.

@@ -5,9 +5,10 @@ import (
 	"juno/internal/command/cost"
 )
 
-// budgets is the estimated gas that each client has used in a block that this node proposes.
-// Keeping it near cost.Budget bounds the time for which one client can delay the others. The limit
-// is the proposer's own choice: a block that exceeds it is valid.
+// budgets is the estimated gas that each client has used in a block that this node proposes. Gas
+// measures the work of executing a command. Keeping it near cost.Budget bounds the time for which
+// one client can delay the others. The limit is the proposer's own choice: a block that exceeds it
+// is valid.
 type budgets map[string]int64
 
 // admits charges a transaction to its client, and reports whether it fits into the block. Once a

@@ -19,18 +19,19 @@ func (p *signedCheckpoint) agrees(o *signedCheckpoint) bool {
 	return p.Index == o.Index && p.Hash == o.Hash && p.StateRoot == o.StateRoot
 }
 
-// checkpoints are the states that voters have signed.
+// checkpoints is the notary's state for certifying checkpoints.
 type checkpoints struct {
 	// mine is the newest checkpoint that this node has computed, until it is certified. It is
 	// signed only if the node votes.
-	mine      *signedCheckpoint
+	mine *signedCheckpoint
+	// votes has the newest checkpoint that each member has sent.
 	votes     map[juno.NodeID]*signedCheckpoint
 	certified *juno.CheckpointCertificate // the newest one
 }
 
 // isCheckpoint reports whether voters sign the state after a block. They do when its entries reach
-// a multiple of the checkpoint interval. They also do after the first entries of a ledger that has
-// moved, because a node that joins it later needs a state to begin with.
+// a multiple of the checkpoint interval. They also do after the first block with entries of a
+// ledger that has moved, because a node that joins it later needs a state to begin with.
 func (b *block) isCheckpoint(chain *beginning) bool {
 	if len(b.entries) == 0 {
 		return false

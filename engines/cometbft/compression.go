@@ -26,7 +26,7 @@ var (
 	decompressor, _ = zstd.NewReader(nil, zstd.WithDecodeAllCapLimit(true))
 )
 
-// compressedChannel is the compressed form of a reactor's channel.
+// compressedChannel is the compressed form of a reactor's channel, which plain describes.
 type compressedChannel struct{ plain *p2p.ChannelDescriptor }
 
 func compressedChannelOf(r p2p.Reactor, id byte) (t compressedChannel) {
@@ -114,6 +114,7 @@ func (r blockReactor) Receive(e p2p.Envelope) {
 	}
 }
 
+// compressingPeer compresses the messages that are sent to a peer, if the peer accepts that.
 type compressingPeer struct{ p2p.Peer }
 
 // Send implements p2p.Peer.

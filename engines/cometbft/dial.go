@@ -30,7 +30,8 @@ type addressedTransport interface {
 	Address(juno.NodeID) string
 }
 
-// addressOf returns an address with the host that a member has on Juno's transport.
+// addressOf returns the address that consists of port and the host that a member has on Juno's
+// transport.
 func (n *Node) addressOf(m juno.Member, port uint32) string {
 	if t, ok := n.notary.transport.(addressedTransport); ok {
 		m.Address = t.Address(m.ID)
@@ -71,7 +72,9 @@ func (n *Node) keepConnected() {
 			p := lines.Peers().Get(known.peer)
 			n.noteLink(m, known, p != nil)
 			switch {
-			// A member cannot be dialled before a heartbeat has given its peer ID.
+			// A member cannot be dialled before a heartbeat has given its peer ID. The other cases
+			// dial a member that is alive and not connected, and close the silent connection of one
+			// that is not alive.
 			case m.ID == n.options.ID || known.peer == "":
 			case p == nil && known.alive():
 				go n.dial(lines, m, known.heartbeat) // it ends with the handshake's timeout
@@ -95,6 +98,8 @@ func (n *Node) dial(lines *p2p.Switch, m juno.Member, h heartbeat) {
 	}
 }
 
+// validatorAddress returns where a member's CometBFT is dialled: at its address in config.toml, or
+// else at its host in the membership and the port in its heartbeat.
 func (n *Node) validatorAddress(m juno.Member, h heartbeat) string {
 	return cmp.Or(n.admission.pinned[h.peer], n.addressOf(m, h.port))
 }

@@ -60,6 +60,23 @@
 // for CometBFT, so that it never signs a conflicting one. The *file of heights* has a height up to
 // which CometBFT has committed the blocks (heights.go).
 //
+// A *pending entry* reserves money until a deadline. The *end of an epoch* is its last entry, which
+// changes the membership, together with the certificate of that entry. Of n voters, (n-1)/3 may be
+// *faulty* in any way, so more voters than that include a correct one.
+//
+// # Terms of CometBFT
+//
+//   - The height of a block is its number. Validators decide a block in one or more rounds, each
+//     with a proposer, which they choose by their proposer priorities.
+//   - The commit of a block is the validators' signed votes for it. The next block carries them.
+//   - The mempool has the transactions that wait for a block.
+//   - A peer is another node's CometBFT. Its peer ID is derived from a key in its home, which is
+//     not the node's key in the membership. Peers connect on the port for validators.
+//   - The switch holds the connections to the peers. A reactor handles the messages of one part of
+//     the protocol, which travel on numbered channels.
+//   - A node that is behind catches up by block sync, which fetches and executes the blocks, or by
+//     state sync, which fetches a snapshot in chunks.
+//
 // # Guarantees
 //
 // Two nodes that have executed the same blocks have the same log and the same state, as Juno's own

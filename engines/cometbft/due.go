@@ -60,7 +60,9 @@ func (a *application) dueBy(t time.Time) bool {
 	return pending && at <= max(juno.Millis(t.UnixMilli()), a.time)
 }
 
-// propose returns the transactions of a block.
+// propose returns the transactions of a block. It puts steps first if a deadline is due at the
+// block's time. It leaves the block empty if that time is too far behind now, at most deferralsMax
+// times in a row; see blockLagMax.
 func (a *application) propose(r *abci.RequestPrepareProposal, now time.Time) [][]byte {
 	if now.Sub(r.Time) <= blockLagMax {
 		a.deferrals = 0
@@ -100,6 +102,7 @@ func (a *application) apply(b *block) error {
 	for steps < len(b.entries) && b.entries[steps].Type == juno.EntryNoop {
 		steps++
 	}
+	// Without a backlog of deadlines, one step is enough for the next block.
 	a.round = 1
 	for i, part := range [][]juno.Entry{b.entries[:steps], b.entries[steps:]} {
 		if len(part) == 0 {

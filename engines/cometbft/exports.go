@@ -16,10 +16,12 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// exports transfers exports of the log between members, over Juno's transport. A new node cannot
-// request one as a client would, because it has no client's key. The receiver sends the same
-// request again for each chunk, which paces the sender. A lost frame ends the stream by a timeout,
-// and the restore then continues with another member.
+// exports transfers exports of the log between members, over Juno's transport. An export is a
+// stream of entries with their certificates. A new node cannot request one as a client would,
+// because it has no client's key.
+//
+// The receiver sends the same request again for each chunk, which paces the sender. A lost frame
+// ends the stream by a timeout, and fetchHistory then continues with another member.
 type exports struct {
 	node *Node
 
@@ -48,7 +50,8 @@ var exportChunkWithin = 20*time.Second + transit.Time(exportChunkBytes, 0)
 
 var errExportSilent = errors.New("the export has timed out")
 
-// ExportAfter implements salvage.Cluster.
+// ExportAfter implements salvage.Cluster. It asks the member from for an export of the entries
+// (after, upto], and writes it to w.
 func (e *exports) ExportAfter(
 	ctx context.Context, w io.Writer, from juno.NodeID, after, upto juno.Index,
 ) error {

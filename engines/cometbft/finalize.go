@@ -12,7 +12,8 @@ import (
 	"juno/cluster"
 )
 
-// block is what the ledger makes of a block that is decided.
+// block is a block that CometBFT has decided, with the entries that it adds to the log and their
+// results.
 type block struct {
 	height  int64
 	time    time.Time
@@ -144,6 +145,7 @@ var errNotTheBlock = errors.New("the log holds another block of that height")
 // recall reads a block back from the log, because it was executed before a crash or a stop. A
 // transaction that was refused then is recognized by the absence of its entries.
 func (a *application) recall(b *block, txs [][]byte) error {
+	// Search backwards for the first entry of the block.
 	first := a.tip.Index
 	for ; first > a.options.Log.First(); first-- {
 		e, err := a.options.Log.Entry(first - 1)
@@ -165,6 +167,8 @@ func (a *application) recall(b *block, txs [][]byte) error {
 		}
 		b.entries, b.results = append(b.entries, e), append(b.results, r)
 	}
+	// Match the transactions with the entries, in order. next is the first entry that is not
+	// matched yet.
 	next := 0
 	if first == 1 {
 		// The first entry of the log belongs to no transaction; see txChecker.begin.

@@ -125,8 +125,9 @@ func (f *follower) run() {
 	}
 }
 
-// observesAt reports whether the node is no validator of a block. A validator never skips the
-// rounds of one, because CometBFT does not promise that this is safe.
+// observesAt reports whether the node is no validator of the block at a height. Only then may it
+// take the block from a peer without running the rounds of consensus for it. CometBFT does not
+// promise that this is safe for a validator.
 func (n *Node) observesAt(height int64) bool {
 	_, votes := n.turn.Load().at(height).Voter(n.options.ID)
 	return !votes
@@ -151,6 +152,7 @@ func (f *follower) fetch(from p2p.Peer, height int64) error {
 	}
 }
 
+// ingestAll executes the blocks of an answer. The gossip may have brought some of them already.
 func (f *follower) ingestAll(d *juno.Decoder) error {
 	for d.Rest() > 0 {
 		block, commit, err := decodeCommitted(d)

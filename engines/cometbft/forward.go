@@ -15,7 +15,7 @@ import (
 
 // forwarder sends the transactions of this node's clients to the other validators. CometBFT would
 // relay every transaction to all peers, which makes n² copies. Here only the node that the client
-// has chosen sends it, and repeats it at the intervals that package transit computes.
+// has chosen sends it, and repeats it while it is in no block; see forwardAgain.
 type forwarder struct {
 	*mempool.Reactor
 	channel compressedChannel
@@ -40,7 +40,8 @@ const (
 	// forwardTick is how often the forwarder checks which transactions are due to be sent.
 	forwardTick = 5 * time.Millisecond
 	// forwardAgain is the interval at which a transaction is resent while it is in no block,
-	// because some peers may not have been connected. Its transit time is added.
+	// because some peers may not have been connected. transit.Time is added, which is how long a
+	// large transaction may still be on its way.
 	forwardAgain = time.Second
 	// forwardBytesMax is how much is sent together, apart from a single transaction.
 	forwardBytesMax = transactionBytesMax / 4

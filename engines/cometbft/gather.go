@@ -36,13 +36,16 @@ func gather(ctx context.Context, pool mempool.Mempool, bytesMax int64) [][]byte 
 	defer cancel()
 	look := time.NewTicker(gatherTick)
 	defer look.Stop()
-	// This call waits until the last block's transactions have left the mempool.
+	// This call waits until the last block's transactions have left the mempool. The argument -1
+	// means that there is no limit on gas.
 	all := pool.ReapMaxBytesMaxGas(bytesMax, -1)
 	for before := len(all); ctx.Err() == nil; {
 		select {
 		case <-look.C:
 		case <-ctx.Done():
 		}
+		// An empty mempool does not end the wait, because the clients' next commands are still to
+		// come.
 		now := pool.Size()
 		if now > 0 && now == before {
 			break

@@ -18,14 +18,17 @@ import (
 // Canonical bytes: executed (8), certified (8), sent (8), echo (8), port (4), peer and chain
 // (length-prefixed).
 type heartbeat struct {
+	// executed is the sender's newest executed entry, and certified the newest one whose
+	// certificate it has stored.
 	executed, certified juno.Index
 	// sent is the time by the sender's clock. echo repeats the field sent of the newest heartbeat
 	// that the sender has got from the receiver. The receiver compares echo with its own clock, and
 	// so recognizes a stale heartbeat that has waited in a queue.
 	sent, echo juno.Millis
-	port       uint32
-	peer       p2p.ID
-	chain      string
+	// port and peer say how the sender's CometBFT is reached, and chain is its chain id.
+	port  uint32
+	peer  p2p.ID
+	chain string
 }
 
 func (h *heartbeat) bytes() []byte {

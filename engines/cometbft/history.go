@@ -19,9 +19,9 @@ import (
 	"juno/wal"
 )
 
-// A node that joins fetches the entries before a checkpoint, instead of only its state. It does not
-// fetch the blocks: an idle ledger makes millions a year, and no block holds the entries before a
-// move.
+// A node that joins fetches the entries before a checkpoint, instead of only its state, so that it
+// can serve the whole history. It does not fetch the blocks: an idle ledger makes millions a year,
+// and no block holds the entries before a move.
 
 // historyPath returns the folder in which a fetched history is verified. It exists from the
 // creation of a home until the node executes its first block, so it also marks a node that has just
@@ -31,7 +31,8 @@ func historyPath(home string) string { return filepath.Join(home, "history") }
 // historyAttempts is how often all members are asked before a node goes on without the history.
 const historyAttempts = 3
 
-// historySource is the members as a salvage.Cluster, whose head is a proven checkpoint.
+// historySource presents the other members as a salvage.Cluster, the source from which package
+// restore fetches a ledger. Its head is a proven checkpoint.
 type historySource struct {
 	*exports
 	members juno.EpochConfig // those that can send an export

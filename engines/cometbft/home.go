@@ -54,8 +54,9 @@ const (
 	mempoolBytes = 256 << 20
 )
 
-// CreatePeer makes the directory of CometBFT's files for a new node, and returns how the other
-// validators reach it at an address: ID@host:port. The ID stays when the node gets another key.
+// CreatePeer makes the home of a new node, with the key from which its peer ID is derived. It
+// returns how the other validators reach the node at an address: ID@host:port. The ID stays when
+// the node gets another key in the membership.
 func CreatePeer(home, address string) (string, error) {
 	for _, dir := range []string{config.DefaultConfigDir, config.DefaultDataDir, historyPath("")} {
 		if err := os.MkdirAll(filepath.Join(home, dir), 0o700); err != nil {
@@ -92,6 +93,8 @@ func CreateHome(home, name, address string, peers []string) error {
 	c.Mempool.Size, c.Mempool.CacheSize = mempoolSize, 2*mempoolSize
 	c.Mempool.MaxTxBytes, c.Mempool.MaxTxsBytes = atomicBytesMax, mempoolBytes
 	c.Consensus.TimeoutPropose = proposedWithin
+	// The next height begins as soon as a block is decided, without CometBFT's pause for late
+	// votes.
 	c.Consensus.TimeoutCommit, c.Consensus.SkipTimeoutCommit = 0, true
 	c.Consensus.CreateEmptyBlocksInterval = emptyBlocksEvery
 	c.Consensus.PeerGossipSleepDuration = gossipSleep
@@ -133,6 +136,7 @@ func configPath(home string) string {
 	return filepath.Join(home, config.DefaultConfigDir, config.DefaultConfigFileName)
 }
 
+// statePath returns the path of the voting record.
 func statePath(home string) string {
 	return filepath.Join(home, config.DefaultDataDir, config.DefaultPrivValStateName)
 }

@@ -10,13 +10,13 @@ import (
 	"juno"
 )
 
-// introduction says which member a peer is. In CometBFT's handshake a peer proves a key of its own,
-// which lasts as long as its directory and which no membership names. So the peer also shows
-// signatures of its ID by its node keys, which a membership may name. Nobody else can use these
-// signatures without the peer's own key.
+// introduction says which member a peer is. In CometBFT's handshake a peer proves that it has the
+// key of its peer ID, which lasts as long as its directory and which no membership names. So the
+// peer also shows signatures of that ID by its node keys, which a membership may name. Nobody else
+// can use these signatures without the key of the peer ID.
 //
-// The text replaces CometBFT's moniker. It has the node's name, such as "node5", and for each node
-// key the key (32) and its signature (64) in hexadecimal.
+// The text replaces CometBFT's moniker, the free text in the handshake. It has the node's name,
+// such as "node5", and for each node key the key (32) and its signature (64) in hexadecimal.
 type introduction struct {
 	node juno.NodeID
 	keys []juno.PublicKey // those that have signed

@@ -63,8 +63,9 @@ func (k *nodeKeys) of(id juno.NodeID, c *juno.EpochConfig) juno.PrivateKey {
 	return k.newestFirst()[0]
 }
 
-// turn is the newest change of the validators. The voters of the membership before decide the
-// blocks below the height from, and the voters of after decide the others.
+// turn is the newest change of the validators. The field before is the membership whose voters
+// decide the blocks below the height from. The voters of after decide the blocks from that height
+// on.
 type turn struct {
 	from          int64
 	before, after *juno.EpochConfig
@@ -93,9 +94,11 @@ type voter struct {
 
 // newVoter returns the signer for comet.NewNode. That function asks for the public key once, to see
 // whether the other validators can decide blocks without this node. If they cannot, CometBFT skips
-// block sync, and catches up by only one block per round trip. It rounds a third of the voting
-// power down, so with four or five voters it wrongly concludes that they cannot. The first
-// GetPubKey therefore hides the key if the cluster tolerates a fault.
+// block sync, and catches up by only one block per round trip.
+//
+// CometBFT rounds a third of the voting power down, so with four or five voters it wrongly
+// concludes that the others cannot. The first GetPubKey therefore hides the key if the cluster
+// tolerates a fault.
 func newVoter(n *Node, file *privval.FilePV) *voter {
 	members := n.prefix.Config()
 	if n.options.Known.Epoch > members.Epoch {

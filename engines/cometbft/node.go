@@ -32,10 +32,13 @@ type Node struct {
 	// admission decides which peers CometBFT connects to. It is set before CometBFT starts.
 	admission *admission
 	forwarder *forwarder
-	unlinked  sync.Map // missingLink by juno.NodeID
-	keys      *nodeKeys
-	turn      atomic.Pointer[turn]
-	done      atomic.Int64 // height of the newest block that was executed
+	// unlinked has a missingLink, by juno.NodeID, for each member that sends heartbeats and to
+	// which CometBFT has no connection (dial.go).
+	unlinked sync.Map
+	keys     *nodeKeys
+	turn     atomic.Pointer[turn]
+	// done is the height of the newest block that was executed.
+	done atomic.Int64
 	// blockTime is the time of that block, in milliseconds; 0 before there was one.
 	blockTime atomic.Int64
 	status    atomic.Pointer[cluster.Status]
@@ -43,8 +46,8 @@ type Node struct {
 	// the node is stalled. silentMax is 0 if the settings let an idle ledger make no blocks.
 	decided   atomic.Pointer[time.Time]
 	silentMax time.Duration
-	// started is when CometBFT was started, and recorded the height of the voting record then.
-	// checkRecord raises that beyond all heights when it is done.
+	// started is when CometBFT was started, and recorded is the height that the voting record had
+	// then. checkRecord sets recorded to the largest integer once it has made its check.
 	started  time.Time
 	recorded int64
 	// quit ends life, and so the goroutines that running waits for.
@@ -74,6 +77,7 @@ type Node struct {
 	news     chan struct{} // closed when the status has changed
 	alarms   []cluster.AlarmStatus
 
+	// ending runs Stop once, and failing runs Fail once, which sets failure.
 	ending  sync.Once
 	failing sync.Once
 	failure error
@@ -93,6 +97,7 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", juno.ErrRefused, err)
 	}
+	// If enter returns false, it has already arranged the proposal's answer.
 	if !n.enter(t.key, tx, p) {
 		return p.Ticket(), nil
 	}
@@ -100,8 +105,8 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if err == nil {
 		n.forwarder.add(t.key, tx)
 	}
-	// The proposal keeps its ticket if the mempool has the transaction now or has seen it before.
-	// It also does if leave finds an earlier copy there, or finds the proposal already answered.
+	// The proposal keeps waiting for a block in three cases: the mempool has accepted the
+	// transaction, it has seen it before, or leave has found that the refusal does not count.
 	if err == nil || errors.Is(err, mempool.ErrTxInCache) || !n.leave(t.key, tx, p) {
 		return p.Ticket(), nil // it is on its way
 	}
@@ -113,8 +118,10 @@ func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 }
 
 // leave forgets a proposal that the mempool has refused, and reports whether the caller is to
-// return that refusal. A full mempool also refuses a transaction that it already holds. The
-// proposal then keeps waiting, together with the one that brought the transaction.
+// return that refusal. It reports false if the proposal has been answered meanwhile.
+//
+// It also reports false if the mempool holds the transaction already for another proposal, because
+// a full mempool refuses even such a transaction. Both proposals then keep waiting.
 func (n *Node) leave(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	n.mu.Lock()
 	again := len(n.waiting[k]) > 1

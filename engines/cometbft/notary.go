@@ -47,13 +47,15 @@ type notary struct {
 	ends      []juno.EpochChange  // of epochs, from the first one on
 	config    *juno.EpochConfig   // in force after the newest entry
 	own       []juno.SignedVote   // for positions that are to be proven, oldest first
-	votes     map[juno.NodeID][]juno.SignedVote
-	proof     *juno.QuorumCertificate // the newest, which is in the log; nil if there is none
-	states    checkpoints
-	replies   []reply
-	closed    bool
-	removed   bool          // see noteMembers
-	news      chan struct{} // closed when there is another proof
+	// votes has the newest votesKept votes of each other member. Their signatures are not verified
+	// yet.
+	votes   map[juno.NodeID][]juno.SignedVote
+	proof   *juno.QuorumCertificate // the newest, which is in the log; nil if there is none
+	states  checkpoints
+	replies []reply
+	closed  bool
+	removed bool          // see noteMembers
+	news    chan struct{} // closed when there is another proof
 }
 
 // heard is a frame from another member.
@@ -522,6 +524,7 @@ func (n *notary) end(e *juno.EpochChange) error {
 	return n.count()
 }
 
+// record appends a record, such as a certificate, to the log, and syncs it.
 func (n *notary) record(r juno.Record) error {
 	n.writing.Lock()
 	defer n.writing.Unlock()

@@ -9,7 +9,7 @@ import (
 	"juno/verify"
 )
 
-// known returns the memberships that are proven, for the caller to extend.
+// known returns a copy of the memberships that are proven, which the caller may extend.
 func (n *notary) known() *verify.Memberships {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -23,7 +23,8 @@ func (n *notary) askBootstrap(height int64) {
 	n.send(frameWanted, juno.AppendU64(nil, uint64(height)))
 }
 
-// sendBulk sends a frame to one member, on the lane for entries, so that it does not delay votes.
+// sendBulk sends a large frame to one member. Juno's transport has separate queues, called lanes,
+// and this frame takes the lane for entries so that it does not delay votes.
 func (n *notary) sendBulk(to juno.NodeID, kind byte, body []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

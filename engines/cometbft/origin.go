@@ -48,10 +48,13 @@ func (o *Origin) ID() string {
 // result is a multiple of roundStep.
 const roundStep = 1 << 20
 
-// Rounds returns how many rounds of terms are reserved for Juno's own consensus. The round of an
-// entry in a block is this number plus the block's height. No term in which a node may have voted
-// before the move must occur again, so it leaves a gap of over a million elections after the last
-// entry.
+// Rounds returns how many rounds are reserved for Juno's own consensus. A term consists of an epoch
+// and a round, and under that consensus each election begins a round. The round of an entry in a
+// block is the result plus the block's height.
+//
+// No term in which a node may have voted before the move must occur again. So the result leaves a
+// gap of over a million elections after the last entry. For example, it is 2,097,152 if the last
+// entry has the round 7.
 //
 // The heights themselves begin at 1, because CometBFT cannot restart after a crash in a first block
 // of any other height.
@@ -116,6 +119,7 @@ func (o *Origin) readLog(dir *datadir.Directory) error {
 		return err
 	}
 	defer log.Close() // only read from
+	// The hard state is the record of what a voter must not forget, such as its term and a halt.
 	record, found := log.Newest(juno.RecordHardState)
 	var hard consensus.HardState
 	if found {

@@ -23,10 +23,13 @@ type progress struct {
 
 	mu      sync.Mutex
 	members map[juno.NodeID]member
-	// A node of a busy ledger always lacks some entries, so its lag is measured in time. At the
-	// time since, some correct voter had executed the entry target. When this node reaches that
-	// entry, since is copied to current, and a new target is set. The age of current is the node's
-	// lag.
+	// A node of a busy ledger always lacks some entries, so its lag is measured in time. target is
+	// an entry that a correct voter had executed at the time since. current is the newest such time
+	// whose target this node has reached, so the age of current is the node's lag.
+	//
+	// For example, the others have executed entry 90 at 12:00:00, and this node reaches it at
+	// 12:00:02. Then current becomes 12:00:00, and the others' newest entry becomes the next
+	// target.
 	target         juno.Index
 	since, current time.Time
 }

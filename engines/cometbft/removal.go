@@ -32,9 +32,10 @@ func (n *notary) leaving() (voters []juno.Member) {
 	return voters
 }
 
-// wasMember reports whether this node has the key that the last proven membership with its number
-// names. That distinguishes a removed node from one that is joining: while it catches up, a joining
-// node passes through memberships that lack its number, or in which an earlier node had it.
+// wasMember reports whether this node has been a member. It finds the last proven membership that
+// has this node's id, and checks that the node has the key which it names. That distinguishes a
+// removed node from one that is joining: while it catches up, a joining node passes through
+// memberships that lack its id, or in which an earlier node had it.
 func (n *notary) wasMember() bool {
 	for epoch := int64(n.members.Newest().Config().Epoch); epoch >= 0; epoch-- {
 		if m, _, ok := n.members.Of(uint32(epoch)).Config().Member(n.options.ID); ok {

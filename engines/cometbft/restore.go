@@ -204,6 +204,7 @@ func (n *Node) install(b *bootstrap, reach func() error) error {
 	if err := reach(); err != nil {
 		return err
 	}
+	// The order that halted the ledger for its move is in no entry, so the prefix must be given it.
 	n.options.Prefix.HaltedBy(n.chain.halt)
 	n.txChecker = newTxChecker(n.options.Prefix, at, juno.Millis(b.state.LastBlockTime.UnixMilli()),
 		n.chain.rounds)

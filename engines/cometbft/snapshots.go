@@ -204,8 +204,8 @@ func (n *Node) holds(height int64) (*held, error) {
 	}
 	for _, s := range slices.Backward(all) {
 		at := n.chain.heightOf(s.Manifest.Term)
-		// The term in the manifest of an installed state does not give its height, but its
-		// bootstrap does.
+		// The manifest of a state that this node has installed has no term from which to compute
+		// the height, but its bootstrap has the height.
 		if l.received.isOf(s.Manifest.Pos) { // its manifest does not say it, see embedded
 			at = l.received.last.Height
 		}

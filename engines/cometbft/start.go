@@ -155,7 +155,8 @@ func (n *Node) findTurn() error {
 	return nil
 }
 
-// endOf returns the last entry of an epoch before the present one.
+// endOf returns the last entry of an epoch before the present one. That is the first entry after
+// which a later membership is in force.
 func endOf(o *embedded.EngineOptions, epoch uint32, tip juno.Index) juno.Index {
 	return juno.Index(sort.Search(int(tip), func(i int) bool {
 		return o.MembershipAt(juno.Index(i)).Epoch > epoch
@@ -215,6 +216,8 @@ func (n *Node) start(home string) (err error) {
 	if err := n.connect(); err != nil {
 		return err
 	}
+	// CometBFT's two databases are opened below, before CometBFT starts, because chooseSync and
+	// resume have to read and prepare them. provide then hands them to CometBFT.
 	db, err := config.DefaultDBProvider(&config.DBContext{ID: stateDB, Config: c})
 	if err != nil {
 		return err
@@ -297,6 +300,7 @@ func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 	if err != nil || at.LastBlockHeight > 0 {
 		return err
 	}
+	// A case that does not return enables state sync below.
 	switch tip := n.tip.Index; {
 	// The log ends before the origin, and no block holds the entries up to there. Or it begins
 	// after an installed state that CometBFT has not stored. Both need state sync.

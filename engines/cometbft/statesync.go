@@ -64,8 +64,8 @@ var (
 	errNoMembers = errors.New("too few members have told the same")
 )
 
-// find returns the bootstrap of a height, or the newest one for 0. More voters than may be faulty
-// must send the same data, because the proposer priorities in it are not signed.
+// find returns the bootstrap of a height, or the newest one for 0. No signature covers the proposer
+// priorities in a bootstrap. So more voters than may be faulty must send the same data.
 func (f *finder) find(ctx context.Context, height int64) (*bootstrap, error) {
 	if b := f.proven(height); b != nil {
 		return b, nil
@@ -151,8 +151,9 @@ func (f *finder) decide() (*bootstrap, error) {
 	members, faulty := f.node.notary.known(), f.node.options.Known.Faulty()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	// said counts the voters that have sent each version of CometBFT's part. most is the highest
-	// count that is still too low, and silent counts the voters that may yet answer.
+	// said counts the voters that have sent each version of CometBFT's part of the bootstrap. most
+	// is the highest of those counts that is still too low. silent counts the voters that may yet
+	// answer.
 	said, most, silent := make(map[string]int), 0, 0
 	for _, m := range f.node.options.Known.Voters {
 		a, heard := f.heard[m.ID]
@@ -175,6 +176,7 @@ func (f *finder) decide() (*bootstrap, error) {
 		f.found = a.bootstrap
 		return f.found, nil
 	}
+	// Even if all silent voters sent the most frequent version, it would have too few.
 	if f.asked >= asksMin && most+silent <= faulty {
 		return nil, errNoState
 	}

@@ -60,6 +60,7 @@ func (n *Node) Status() cluster.Status {
 	}
 	s.Waiting = int64(n.comet.Mempool().Size())
 	s.Peers, s.Reachable = n.peers(s.Config)
+	// Package cluster sets Recalling for a node that has just started, and does not vote yet.
 	s.Recalling = n.syncing(s.Config)
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = cmp.Or(s.Stalled, n.stalled()), juno.Index(n.fetching.Load())
@@ -170,6 +171,7 @@ func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable b
 			connected[who.node] = true
 		}
 	})
+	// relayed is true if blocks arrive, so that the votes of a voter without a connection do too.
 	reached, relayed := 0, len(connected) > 0 && n.blockTime.Load() != 0 && n.stalled() == ""
 	for _, m := range slices.Concat(c.Voters, c.Observers) {
 		_, votes := c.Voter(m.ID)

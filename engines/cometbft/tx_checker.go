@@ -136,7 +136,8 @@ func (c *txChecker) termAt(height int64) juno.Term {
 	return juno.TermOf(c.prefix.Config().Epoch, uint32(c.rounds+height))
 }
 
-// attempt runs a function, and then removes the entries that it has appended to the prefix.
+// attempt runs a function, and then removes the entries that it has appended to the prefix. If the
+// log is empty, the function finds a stand-in for its first entry; see begin.
 func (c *txChecker) attempt(run func()) {
 	before := c.prefix.Last()
 	defer func() { c.prefix.TruncateTo(before) }()

@@ -12,9 +12,11 @@ import (
 )
 
 // All validators have the same voting power: firstPower in the genesis, and evenPower from
-// juno.RulesAtomic on. CometBFT takes a block's time from the vote at half of the power in a
-// commit, rounded down. In a commit of three votes, a power of 1 selects the earliest, whose time a
-// Byzantine validator can choose. A power of 2 selects the middle one.
+// juno.RulesAtomic on.
+//
+// The reason is the time of a block. CometBFT sorts the votes in a commit by their times, and takes
+// the time at half of their power, rounded down. In a commit of three votes, a power of 1 selects
+// the earliest, whose time a Byzantine validator can choose. A power of 2 selects the middle one.
 const firstPower, evenPower = 1, 2
 
 // updates returns how a block changes the validators, given the membership and the rules after it.
@@ -47,9 +49,9 @@ func hasKey(members []juno.Member, key juno.PublicKey) bool {
 	return slices.ContainsFunc(members, func(m juno.Member) bool { return m.Public == key })
 }
 
-// votersWith returns the validator set with a hash, if it consists of the voters in force after an
-// entry, or of the voters of an epoch just before: CometBFT needs two blocks for a change.
-// Otherwise it returns nil.
+// votersWith returns the validator set that has the given hash, or nil. The candidates are the
+// voters in force after the entry at, and the voters of the turnAfter epochs before, because
+// CometBFT needs that many blocks for a change. Each is tried with both voting powers.
 func votersWith(members *verify.Memberships, at juno.Index, hash []byte) *types.ValidatorSet {
 	after := members.At(at + 1).Config().Epoch
 	for back := range min(turnAfter+1, after+1) {

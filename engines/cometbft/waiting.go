@@ -53,7 +53,8 @@ func (a *application) refuse(t *transaction, err error) {
 		delete(a.waiting, t.key)
 		return
 	}
-	// A peer's mempool may keep its copy until the ledger is resumed, so the outcome is unknown.
+	// A halted ledger refuses the transaction here. But a peer's mempool may keep its copy until
+	// the ledger is resumed, so the outcome is unknown.
 	if errors.Is(err, juno.ErrHalted) {
 		err = outcome.InDoubt(err)
 	}
@@ -186,7 +187,8 @@ func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error)
 }
 
 // notFound returns the error for a request number that counts as used, but whose command is not
-// found. place is the position of the command in its batch.
+// found. place is the position of the command in its batch. Such a number may be too old to be
+// used, or its command may precede the state with which this node began.
 func (a *application) notFound(client string, request juno.RequestID, place int) error {
 	switch {
 	case place > 0:

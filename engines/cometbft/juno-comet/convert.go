@@ -14,6 +14,8 @@ import (
 	"juno/vfs"
 )
 
+// apartFlag declares --apart, the distance between a node's port for clients and its port for
+// validators.
 func apartFlag(set *flag.FlagSet) *int {
 	return set.Int("apart", 100,
 		"validator port offset: the `number` added to the client port")
@@ -81,6 +83,7 @@ func (n *node) checkEngine() error {
 	return err
 }
 
+// checkEmpty refuses a node whose log has entries.
 func (n *node) checkEmpty() error {
 	log, err := walport.OpenUnverified(vfs.OS{}, n.dir.LogPath(), n.dir.Genesis)
 	if err != nil {

@@ -34,6 +34,8 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// initNodes converts the nodes of a new ledger. path is the directory of one node, or the directory
+// for clients, which has no node key and contains the directories of all voters.
 func initNodes(c cli.Console, path string, apart int) error {
 	dir, err := datadir.Open(path)
 	if err != nil {

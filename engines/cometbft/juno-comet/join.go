@@ -72,6 +72,7 @@ func (n *node) joinAfter(from string) (err error) {
 		n.known, err = cometbft.Peers(other)
 	}
 	n.finish = func(home string) error {
+		// true selects state sync.
 		if err := cometbft.CatchUp(home, true); err != nil || from == "" {
 			return err
 		}

@@ -3,7 +3,16 @@
 // Each has a file of its name; convert.go has what the first three share. Everything else is done
 // with the program juno, which works with such a ledger as with any other.
 //
-// A node's home is the folder with CometBFT's files, in the node's directory.
+// The source uses these terms of package cometbft:
+//
+//   - A node's home is the folder with CometBFT's files, in the node's directory. It has the voting
+//     record: the last vote that the node has signed, which it must never contradict.
+//   - The membership lists the nodes of a ledger with their keys and addresses. Its voters are
+//     CometBFT's validators. Each node's CometBFT is a peer of the others, and has a peer ID.
+//   - A ledger has moved if it began with Juno's own consensus. Its origin is its last entry and
+//     its state before the move, which each home records in the file genesis.json.
+//   - State sync lets a node fetch a recent state from its peers, instead of executing all blocks.
+//   - A recovered ledger is one that juno recover has continued with new nodes.
 package main
 
 import (
