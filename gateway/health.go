@@ -39,7 +39,7 @@ func unfitReason(v health.Verdict) string {
 }
 
 // readiness has the conditions that a readiness probe asks for. For example,
-// check=writes,vote&lag=5 sets all fields but signer.
+// check=writes,vote&lag=5 sets writes and vote, and allows a lag of 5 entries.
 type readiness struct {
 	writes bool // writes complete here, and queries see what is new
 	signer bool // the key is available, if the gateway signs
@@ -73,7 +73,8 @@ func parseReadiness(query url.Values) (readiness, error) {
 	return want, nil
 }
 
-// unmet returns why a node with this report is not ready.
+// unmet returns the conditions that a node with this report does not meet, as sentences. The
+// condition signer is not in the report, and is left to the caller.
 func (want readiness) unmet(report *juno.NodeReport) (reasons []string) {
 	if want.writes {
 		reasons = health.Obstacles(report)
@@ -102,7 +103,8 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 			reasons = append(reasons, want.unmet(report)...)
 		}
 	}
-	// A second check that hangs would double the wait for the same result.
+	// The signer is checked only if nothing has failed yet. The result could not change, and a
+	// second check that hangs would double the wait.
 	if want.signer && len(reasons) == 0 {
 		if err := g.checkSigner(r.Context()); err != nil {
 			reasons = append(reasons, "the gateway cannot sign: "+err.Error())
@@ -158,6 +160,8 @@ func (g *Gateway) checkSigner(ctx context.Context) error {
 func (g *Gateway) inTime(ctx context.Context, ask func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, reportWithin, errNoReport)
 	defer cancel()
+	// The slot is released when ask returns, and not at the timeout, so that calls which hang
+	// cannot pile up beyond reportsMax.
 	select {
 	case g.reports <- struct{}{}:
 	case <-ctx.Done():

@@ -51,8 +51,8 @@ func keyHeader(r *http.Request) (string, error) {
 	return r.Header.Get("Idempotency-Key"), nil
 }
 
-// scopeKey returns the key of a header within the scope of a token's name, which is empty without
-// tokens.
+// scopeKey returns the first key of a header, combined with the name of the caller's token. That
+// name is empty if the gateway has no tokens.
 func scopeKey(token, header string) (scopedKey, error) {
 	key := keysOf(header)[0]
 	if len(key) > idempotencyKeyBytesMax {
@@ -98,14 +98,15 @@ func unjoined(header string) string {
 	return header
 }
 
-// cutItem returns the content of the string that s begins with, and what follows its parameters:
-// nothing, or a comma and more.
+// cutItem parses the item that s begins with: a quoted string and its parameters. It returns the
+// content of the string, and the text after the parameters, which is empty or begins with a comma.
 func cutItem(s string) (key, rest string, ok bool) {
 	key, rest, ok = cutString(s)
 	rest = strings.TrimLeft(rest, " \t")
 	if !ok || rest != "" && rest[0] != ';' && rest[0] != ',' {
 		return "", "", false
 	}
+	// Skip the parameters. A comma inside a quoted value does not end the item.
 	for rest != "" && rest[0] != ',' {
 		if _, after, quoted := cutString(rest); quoted {
 			rest = after
@@ -136,7 +137,8 @@ func cutString(s string) (content, rest string, ok bool) {
 	return "", "", false
 }
 
-// signOnce executes a text at most once for an Idempotency-Key.
+// signOnce executes a submission at most once for its Idempotency-Key. Since juno.RulesJournal the
+// ledger stores the keys. Under earlier rules the gateway remembers them in memory (repeats.go).
 func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission) error {
 	key, err := scopeKey(caller.From(r.Context()).Token, s.key)
 	if err == nil {
@@ -149,6 +151,8 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 	if err != nil {
 		return err
 	}
+	// same is the state that earlier attempts with this key have left in memory, or a new one. It
+	// is nil if the key is not in memory and the ledger stores keys.
 	if same != nil {
 		defer same.release()
 		// A key that was used before the ledger could store keys stays in memory, because only its
@@ -179,11 +183,14 @@ func keyed(text string, key scopedKey) string {
 // storedKey returns the key under which the ledger stores, or will store, an Idempotency-Key
 // header.
 //
-// Earlier releases used the whole header as the key, including any parameters or list. For such a
-// header, an invalid command is first submitted under the whole header. If that key was free, it is
-// now used up, so that a gateway of an earlier release cannot pay under it later, and the bare key
-// is returned. If it was taken, the bare key is used up in the same way, so that no other spelling
-// of the header pays again, and the whole key is returned.
+// The header `"a";x=1` has the bare key a. Earlier releases used the whole header as the key,
+// including any parameters or list, so a first attempt may be stored under either. To find out,
+// storedKey submits an invalid command under the whole header:
+//
+//   - If that key was free, the bare key is returned. The whole header is now used up, so a gateway
+//     of an earlier release cannot pay under it later.
+//   - If it was taken, the whole key is returned. The bare key is used up in the same way, so that
+//     no other spelling of the header pays again.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
 	// A header without parameters or a list has only one reading, and a header that is too long was
 	// never stored whole.
@@ -243,7 +250,8 @@ func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error)
 	return "", rows.Err()
 }
 
-// noticeUpgrade stops g.repeats from taking new keys as soon as the ledger can store them.
+// noticeUpgrade stops g.repeats from taking new keys once the ledger has juno.RulesJournal, and so
+// stores keys itself.
 func (g *Gateway) noticeUpgrade(r *http.Request) error {
 	has, err := g.rules.Journal(r.Context(), g.ledger.Query)
 	if has {
@@ -280,8 +288,9 @@ func (g *Gateway) signKeyed(
 	if o.Result.Code == journal.CodeKeyReused {
 		return g.refuseUsedKey(r, key)
 	}
-	// An INSERT … SELECT without valid rows submits the empty command, which gets CodeSyntax. That
-	// may have happened in this attempt, or in the first one that is now replayed.
+	// If an INSERT … SELECT has no valid rows, the empty command is submitted, which gets
+	// CodeSyntax. That may have happened in this attempt (rowsErr), or in the first attempt, whose
+	// outcome is now replayed.
 	computed := s.digest != "" && s.SQL != ""
 	if computed && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		return withoutRows(s, o.Index)

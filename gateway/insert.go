@@ -19,8 +19,8 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// translate turns the SQL of a submission into commands that apply atomically. Arguments become
-// values in them, and cannot change their structure.
+// translate turns the SQL of a submission into commands that apply atomically, and stores them in
+// the submission. Arguments become values in the commands, and cannot change their structure.
 func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	args, err := readArgs(s.Args)
 	if err != nil {
@@ -43,6 +43,7 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if write.Rows != nil {
 		caller.From(ctx).LogRead("", s.SQL, args)
 	}
+	// An idempotency key needs special care only for an INSERT … SELECT.
 	if write.Rows == nil || s.key == "" {
 		return q.Locate(g.setCommands(ctx, s, write))
 	}
@@ -124,6 +125,8 @@ func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Wr
 	case write.SkipConflicts:
 		return bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
 	}
+	// The sum of the texts is a cheap first test. Only fitsCommand sees the size of the group, with
+	// its quoting and its key.
 	if sizeOf(all.Texts) <= juno.CommandTextBytesMax {
 		if s.parsed, _, err = transaction.Whole(write); err != nil {
 			return bad(err.Error(), nothingWritten)
@@ -146,13 +149,15 @@ func sizeOf(texts []string) (size int) {
 // the size limit of one command.
 func (s *submission) fitsCommand() bool {
 	text := s.parsed.Text
+	// All stored keys have the same length, so the zero key stands in for the real one.
 	if s.key != "" {
 		text = s.parsed.Fields().WithKey(scopedKey{}.String(), s.digest).String()
 	}
 	return len(text) <= juno.CommandTextBytesMax
 }
 
-// setBatch makes a submission an atomic batch.
+// setBatch makes a submission an atomic batch of the commands in all, after it has validated them
+// and reserved their memory.
 func (g *Gateway) setBatch(ctx context.Context, s *submission, all transaction.Commands) error {
 	if err := g.admitBatch(ctx, s); err != nil {
 		return err
@@ -171,11 +176,14 @@ func (g *Gateway) setBatch(ctx context.Context, s *submission, all transaction.C
 		digest.add(text)
 	}
 	s.parsed, s.batch = all.First, &batch{texts: all.Texts, rows: all.Rows}
+	// The digest of an INSERT … SELECT, which translate has set, takes precedence.
 	s.digest = cmp.Or(s.digest, digest.String())
 	return nil
 }
 
-// admitBatch refuses rows that exceed one command if they cannot be an atomic batch.
+// admitBatch is called for rows that exceed one command. It refuses them if they cannot be sent as
+// an atomic batch: the caller has given a request number, or the ledger's rules have no such
+// batches.
 func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
 	why := `A number in "request" stands for one command: send an Idempotency-Key instead.`
 	if s.Request == 0 {
@@ -195,10 +203,13 @@ func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
 func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
-	// A caller who cannot write must not make a standby take over.
+	// nearby.Writing announces a write of the query's rows (true), for which a standby, a copy of
+	// the ledger that waits to replace the primary, may take over. A caller who cannot write must
+	// not cause that.
 	if signer := g.options.Sign; signer != nil && caller.CheckClient(ctx, signer.Name()) == nil {
 		ctx = nearby.Writing(ctx, true)
 	}
+	// nearby.Deciding keeps a node from answering from a state that may lack acknowledged writes.
 	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), *write.Rows)
 	if err != nil {
 		return err
@@ -210,6 +221,8 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 		if err := write.Add(row); err != nil {
 			return bad(fmt.Sprintf("Row %d: %v", len(write.Texts)+1, err), nothingWritten)
 		}
+		// The limits and the memory are checked after each row, so that a huge result is refused
+		// early.
 		size += len(write.Texts[len(write.Texts)-1])
 		if err := transaction.CheckGrowing(write, size); err != nil {
 			return tooLarge(bad("The rows exceed the limit: "+problemOf(err).Title, ""))

@@ -13,7 +13,7 @@ import (
 )
 
 // headerJSON has the fields that journal entries and reversals have in common. ID is the payment
-// id.
+// id, and conditionalJSON has the conditions under which the write applies (conditions.go).
 type headerJSON struct {
 	ID        optional          `json:"id"`
 	Reference nullable          `json:"reference"`
@@ -31,6 +31,7 @@ type postingJSON struct {
 	Currency string  `json:"currency"`
 }
 
+// entry returns a journal entry with the header's fields, and without postings.
 func (h *headerJSON) entry() (juno.JournalEntry, error) {
 	entry := juno.JournalEntry{
 		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
@@ -87,8 +88,8 @@ func (e *journalEntryJSON) write() (typed.Write, error) {
 }
 
 // reversalJSON is the body of POST /v1/journal/reversals. Reverses is the reference of the entry to
-// reverse, and Of names its client if that is another one. PaymentID and Index are as ByID and
-// Index in juno.Amendment.
+// reverse. Of names that entry's client, if it is not the sender. PaymentID names the entry instead
+// of these two. Index is the entry's log index, as in juno.Amendment.
 type reversalJSON struct {
 	headerJSON
 	Reverses  string     `json:"reverses"`
@@ -124,7 +125,8 @@ func (i *entryIndex) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// reversedName returns the reference or the payment id that names the entry of a Reverse.
+// reversedName returns the reference or the payment id by which a reversal or a refund names its
+// entry. It refuses a payment id together with a reference or with the client of.
 func reversedName(reference string, of, paymentID optional) (string, error) {
 	if paymentID.given && (reference != "" || of.given) {
 		return "", bad("payment_id: it names the entry without its reference and without of", "")
@@ -159,7 +161,8 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	return err
 }
 
-// queryOf returns how the typed reads of a request query the ledger.
+// queryOf returns the function through which a typed read queries the ledger. That function uses
+// the read consistency of the request, and describes the read in the response's headers.
 func (g *Gateway) queryOf(w http.ResponseWriter, r *http.Request) typed.Query {
 	return func(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		rows, err := g.query(ctx, g.read(r), q)

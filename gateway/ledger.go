@@ -143,7 +143,8 @@ func (g *Gateway) account(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	funds := ", pending_debits, pending_credits, available"
-	if rules < juno.RulesAtomic { // nothing is pending, and some nodes may lack the columns
+	// Under earlier rules nothing is pending, and some nodes may lack these columns.
+	if rules < juno.RulesAtomic {
 		funds = ", exact(0) AS pending_debits, exact(0) AS pending_credits, balance AS available"
 	}
 	return g.answerRows(w, r, juno.Query{
@@ -171,6 +172,8 @@ func (g *Gateway) accountHistory(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	// next is a further member of the JSON response. Its value is the parameter after for the next
+	// page. The header has the same value for the formats other than JSON.
 	next := `"next":null,`
 	if more {
 		next = fmt.Sprintf(`"next":"%d",`, last)
@@ -185,9 +188,10 @@ func (g *Gateway) accountHistory(w http.ResponseWriter, r *http.Request) error {
 
 const historyFrom = " FROM accounts_history WHERE name = ? AND log_index >= ?"
 
-// endOfHistoryPage returns the last log entry of a page of an account's history, whether more may
-// follow, and the log entry at which that was read. A page ends with a whole log entry, which can
-// change several currencies.
+// endOfHistoryPage finds the end of a page of an account's history, which begins at the log index
+// first. A page ends with a whole log entry, which can change several currencies. The result last
+// is that entry, and more says whether further rows may follow. The result read is the index as of
+// which the query ran, so that the caller can read the page from the same state.
 func (g *Gateway) endOfHistoryPage(r *http.Request, name, first juno.Value, at juno.Index) (
 	last juno.Index, more bool, read juno.Index, _ error,
 ) {

@@ -47,7 +47,8 @@ type requestMemory struct {
 
 type memoryKey struct{}
 
-// memoryOf returns the memory of a request. For a request without a body it has no limits.
+// memoryOf returns the memory of a request. If openMemory has given it none, the result has no
+// limits.
 func memoryOf(r *http.Request) *requestMemory {
 	if m, ok := r.Context().Value(memoryKey{}).(*requestMemory); ok {
 		return m
@@ -55,7 +56,9 @@ func memoryOf(r *http.Request) *requestMemory {
 	return new(requestMemory)
 }
 
-// openMemory gives an identified request with a body its requestMemory, until done is called.
+// openMemory gives a request its requestMemory, until done is called. The request's caller must
+// have been identified. A request gets none if there is no budget, if it has no body, or if its
+// route needs no token.
 func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *route) (
 	_ *http.Request, done func(),
 ) {
@@ -64,8 +67,9 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	who := caller.From(ctx)
-	// The budget calls this function to end the request in favour of another one. The deadline in
-	// the past interrupts a read of the body.
+	// The budget calls this function to end the request in favour of another one. A write that has
+	// begun is left to finish, so that its caller learns the outcome. Otherwise a deadline in the
+	// past interrupts any read of the body.
 	h := g.budget.Open(who.Token, who.Address, func(why *budget.Refusal) {
 		if writing := who.End(why); !writing {
 			cancel(why)
@@ -74,6 +78,7 @@ func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *rout
 		}
 	})
 	m := &requestMemory{ReadCloser: r.Body, ctx: ctx, factor: parsedFactor}
+	// MayExceed lets a batch exceed the budget while no other request holds much memory.
 	m.body.Holder, m.commands.Holder, m.commands.MayExceed = h, h, true
 	// A write is only buffered at first. serveWrite reserves the memory for parsing it after
 	// admission.

@@ -268,6 +268,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	one(buildInfo, prometheus.GaugeValue, 1, version, runtime.Version())
 	ctx := context.Background()
 	r, err := c.gateway.report(ctx)
+	// juno_writable is sent even if the node gives no report, because it then matters most.
 	commits := err == nil && len(health.Obstacles(r)) == 0
 	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(ctx) == nil))
 	if err != nil {
@@ -284,6 +285,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	if r.History.Archive != "" {
 		figures = append(figures, archiveSettingGauges...)
 	}
+	// ArchivedAgeMillis is -1 if nothing was ever archived.
 	if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
 		figures = append(figures, archiveGauges...)
 	}

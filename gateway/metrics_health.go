@@ -7,8 +7,8 @@ import (
 	"juno/internal/health"
 )
 
-// writable is not in a list of gauges, because it is also reported, as 0, for a node that gives no
-// report.
+// writable is not in a list of gauges. Those are computed from the node's report, whereas writable
+// is also sent, as 0, if the node gives no report.
 var writable = prometheus.NewDesc("juno_writable",
 	"1 if a write that is sent here can commit and be executed.", nil, nil)
 
@@ -28,7 +28,8 @@ var voterGauges = []gauge{
 	},
 }
 
-// witnessGauges exist for a node that has witnesses.
+// witnessGauges exist for a node that has witnesses. A witness is a third party's process that
+// cosigns a head of the log only if it continues the last one that the witness signed.
 var witnessGauges = []gauge{
 	{
 		"juno_cosignature_age_seconds", "Age of the newest cosignature of a witness; -1: none.",
@@ -44,8 +45,9 @@ var witnessGauges = []gauge{
 	},
 }
 
-// archiveSettingGauges exist for a node that has the setting archive, even before its first round,
-// so that an alert can fire for an archiver that never ran.
+// archiveSettingGauges exist for a node for which an archive is configured. An archive is a backup
+// of the log, to which the node's archiver uploads in rounds. These gauges exist even before the
+// first round, so that an alert can fire for an archiver that never ran.
 var archiveSettingGauges = []gauge{
 	{
 		"juno_archive_configured", "1, because the node has the setting archive.",
@@ -53,8 +55,8 @@ var archiveSettingGauges = []gauge{
 	},
 }
 
-// archiveGauges exist for a node whose directory has been archived, or whose
-// predecessor has.
+// archiveGauges exist once the node's directory has been archived. They also exist if the ledger
+// continues a lost one, its predecessor, that was archived.
 var archiveGauges = []gauge{
 	{
 		"juno_archive_age_seconds", "Age of the newest successful archive round.",
@@ -74,7 +76,8 @@ func seconds(millis int64) float64 {
 	return float64(millis) / 1000
 }
 
-// measuredSeconds converts microseconds, of which 0 stands for no measurement.
+// measuredSeconds converts microseconds to seconds. It returns -1 for 0, which stands for no
+// measurement.
 func measuredSeconds(micros int64) float64 {
 	if micros <= 0 {
 		return -1

@@ -6,7 +6,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// queryCollector has the metrics of the registry, and of the budgets of the process.
+// queryCollector has the metrics of the running statements and requests, and of the memory and the
+// temporary files of all queries in the process.
 type queryCollector struct {
 	// gateway supplies the registry of sessions. If it is nil, those metrics are left out.
 	gateway *Gateway

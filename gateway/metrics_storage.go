@@ -2,7 +2,8 @@ package gateway
 
 import "juno"
 
-// storageGauges describe damage to a node's files.
+// storageGauges describe damage to a node's files. A scrub is a pass in which the node rereads its
+// files to find damage.
 var storageGauges = []gauge{
 	{
 		"juno_damaged", "1 if a file of this node is damaged and not repaired yet.",

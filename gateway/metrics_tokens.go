@@ -8,8 +8,8 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// InternalNoteInvalid says whether the last change of the token file was refused. It is for Juno's
-// own programs.
+// InternalNoteInvalid records whether the last change of the token file was refused, for the metric
+// juno_token_file_invalid. It is for Juno's own programs.
 func (t *Tokens) InternalNoteInvalid(_ inside.Key, invalid bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

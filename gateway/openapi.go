@@ -13,6 +13,7 @@ import (
 //go:embed openapi.json
 var document []byte
 
+// openAPI is GET /openapi.json.
 func openAPI(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Type", typeJSON)
 	text := document

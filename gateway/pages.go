@@ -11,7 +11,8 @@ import (
 	"juno/internal/access/proxy"
 )
 
-// These hints are for programs. A page shows another text in their place.
+// These hints are written for programs. pageRefusal recognizes them, and shows a browser something
+// else.
 const (
 	apiHint   = "GET /openapi.json describes what there is."
 	tokenHint = "Authorization: Bearer TOKEN"
@@ -30,6 +31,7 @@ func (g *Gateway) pages() []route {
 		site = explorer.New(limited{g}, signs)
 	}
 	refusePage := g.pageRefusal(site)
+	// The last field says whether a browser may follow a link from another site to the route.
 	all := []route{
 		{"POST /token", RoleNone, g.signIn, refusePage, false},
 		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
@@ -85,7 +87,8 @@ func (g *Gateway) pageRefusal(
 			values.Set("read", string(ReadLocal))
 			shown.OneNode = r.URL.Path + "?" + values.Encode()
 		}
-		// A browser withholds the cookie when it follows a link from another site.
+		// A browser withholds the cookie when it follows a link from another site. The error page
+		// then offers its own link to the page, with which the request may succeed.
 		denied := p == errOtherSite || p.Status == http.StatusUnauthorized
 		site.Refuse(proxy.ErrorPage{
 			ResponseWriter: w, Request: r, Page: requestedPage(r),
@@ -100,7 +103,9 @@ func (g *Gateway) nothing(_ http.ResponseWriter, r *http.Request) error {
 		Status: http.StatusNotFound, Title: "There is nothing at " + clip(r.URL.Path),
 		Hint: apiHint,
 	}
-	// A caller who has left out the book asks for a book such as v1, which knows no token.
+	// In a process with several books, the first segment of the path is taken for the book. So
+	// /v1/head asks for a book named v1, at which the caller's token is not valid. The hint
+	// explains that mistake.
 	if book := proxy.OriginOf(r).Book; book != "" && !g.mayRead(r) {
 		p.Title += " in the book " + clip(book)
 		p.Hint = "This gateway serves several books, so a path begins with the name of a book, " +

@@ -26,7 +26,8 @@ func (d *deadlineJSON) deadline() (time.Time, time.Duration, error) {
 	return until, after, cmp.Or(notEmpty(map[string]optional{"until": d.Until, "for": d.For}), err)
 }
 
-// newPendingJSON is the body of POST /v1/pending.
+// newPendingJSON is the body of POST /v1/pending. See juno.Hold for the holder, the deadline and
+// Scheduled.
 type newPendingJSON struct {
 	journalEntryJSON
 	deadlineJSON
@@ -43,8 +44,8 @@ func (j *newPendingJSON) write() (typed.Write, error) {
 	}), err
 }
 
-// amendmentJSON is a request about an earlier entry; see juno.Amendment for its fields. Entry is
-// the reference of that entry.
+// amendmentJSON is a request about an earlier entry, such as a capture or a refund; see
+// juno.Amendment for its fields. Entry is the reference of the earlier entry.
 type amendmentJSON struct {
 	journalEntryJSON
 	deadlineJSON
@@ -90,13 +91,15 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 		return a, bad("Want both amount and currency, or neither", "")
 	}
 	var err error
+	// Without an amount, the Amendment gets the zero amount, which stands for the absent field.
 	if a.Amount, err = juno.ParseAmount(cmp.Or(amount.text, "0")); err != nil {
 		return a, bad("amount: "+err.Error(), "")
 	}
 	return a, nil
 }
 
-// settlementJSON is a capture, an adjustment or a void.
+// settlementJSON is a capture, an adjustment or a void. verb is the function that makes its
+// command, such as typed.Capture.
 type settlementJSON struct {
 	amendmentJSON
 	verb func(reference string, a juno.Amendment) typed.Write

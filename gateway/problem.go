@@ -58,6 +58,7 @@ func reasonOf(err error) string {
 // Error implements error.
 func (p *problem) Error() string { return p.Title }
 
+// bad returns a problem with status 400, for a mistake of the caller.
 func bad(title, hint string) *problem {
 	return &problem{Status: http.StatusBadRequest, Title: title, Hint: hint}
 }
@@ -76,7 +77,8 @@ func refuse(w http.ResponseWriter, p *problem) {
 	_ = json.NewEncoder(w).Encode(p) // the caller has gone if this fails
 }
 
-// problems maps the errors of a ledger to HTTP responses. The first match applies.
+// problems maps the errors of a ledger to HTTP responses, each with a status, a hint, and the value
+// of Retry-After. The first match applies.
 var problems = []struct {
 	err    error
 	status int
@@ -90,7 +92,8 @@ var problems = []struct {
 		"Nothing was executed. Send it again to the ledger's new primary.", time.Second,
 	},
 	{scope.ErrForbidden, http.StatusForbidden, "", 0},
-	// This row is before ErrBusy, which it may also match: clients stay with a server after 429.
+	// An error may match both ErrUnfit and ErrBusy. ErrUnfit comes first, because clients try
+	// another server after 503, but stay with this one after 429.
 	{health.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},
@@ -142,7 +145,8 @@ func problemOf(err error) *problem {
 	case errors.As(err, &invalid):
 		p = bad(invalid.Message, "")
 		p.Code = string(invalid.Code)
-		if invalid.Code == juno.CodeBalance || invalid.Code == juno.CodeLanguage { // well-formed
+		// These two refusals are about a well-formed command, so they get 422 instead of 400.
+		if invalid.Code == juno.CodeBalance || invalid.Code == juno.CodeLanguage {
 			p.Status = http.StatusUnprocessableEntity
 		}
 		return p
@@ -170,8 +174,8 @@ func problemOfLimit(r *budget.Refusal) *problem {
 	p := &problem{
 		Status: http.StatusTooManyRequests, Title: r.Message, Hint: r.Hint, after: time.Second,
 	}
-	// The book has reached its size limit. Client libraries do not wait for an hour, so they report
-	// the error at once.
+	// The book has reached its size limit, which a retry will not fix soon. Client libraries do not
+	// wait for a Retry-After of an hour, so they report the error at once.
 	if r.Limit == budget.Size {
 		p.Code, p.after = budget.CodeFull, time.Hour
 	}

@@ -33,8 +33,9 @@ type queryBody struct {
 	TimeZone string     `json:"timezone"`
 }
 
-// query runs a statement in a query slot, which is held until the rows are closed. The lookups of
-// writes have their own slots, so that readers cannot get a payment refused.
+// query runs a statement in a query slot, which is held until the rows are closed. The queries that
+// a write makes, such as the SELECT of an INSERT, have separate slots, so that readers cannot get a
+// payment refused.
 func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows, error) {
 	places := g.writeQueries
 	if caller.IsReading(ctx) {
@@ -99,6 +100,7 @@ func readQueryBody(r *http.Request) (juno.Query, error) {
 // linkForms maps the parameter format to a media type, because a link cannot set Accept.
 var linkForms = map[string]string{"json": typeJSON, "ndjson": typeLines, "csv": typeCSV}
 
+// linkParameters are the parameters of GET /v1/query, apart from the arguments.
 var linkParameters = []string{"sql", "at", "format", "read", "dialect", "timezone"}
 
 // queryOf returns the statement of a link, with its settings.
@@ -171,7 +173,8 @@ func checkJSON(r *http.Request) error {
 	return nil
 }
 
-// unreadable returns the problem of a body that could not be decoded.
+// unreadable returns the problem of a body that could not be decoded. It keeps the status of a body
+// that was too long, or for which there was no memory.
 func unreadable(err error) error {
 	if p := problemOf(err); p.Status == http.StatusRequestEntityTooLarge ||
 		p.Status == http.StatusTooManyRequests {

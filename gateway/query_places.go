@@ -4,8 +4,8 @@ import "sync"
 
 // queryPlaces limits concurrent queries, or other requests, to a number of slots. One token may
 // take all slots. A running query cannot be made to give its slot back, so other tokens then get
-// their equal share in addition to the limit: with two active tokens each may have half of the
-// limit, and with three a third.
+// their equal share in addition to the limit. For example, if the limit is 8 and one token holds 8
+// slots, a second token still gets 4.
 type queryPlaces struct {
 	limit int
 	what  string // names the requests in a refusal
@@ -25,6 +25,8 @@ func newPlaces(limit int, what string) *queryPlaces {
 func (p *queryPlaces) take(token string) (done func(), _ error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	// len(p.byToken) is the number of tokens that hold slots. A request is refused only if all
+	// slots are taken and its token already has its share of them.
 	if p.taken >= p.limit && p.byToken[token]*len(p.byToken) >= p.limit {
 		return nil, tooManyAtOnce(p.what)
 	}

@@ -21,7 +21,9 @@ const warningKeyInMemory = "This Idempotency-Key is kept in the memory of one ga
 	"ledger keeps new keys permanently."
 
 // repeats remembers the request numbers of Idempotency-Keys while the ledger is below
-// juno.RulesJournal, and so cannot keep keys. It forgets them when the gateway ends.
+// juno.RulesJournal, and so cannot keep keys. A retry is signed with the request number of its
+// first attempt, under which the ledger executes at most one command. The keys are lost when the
+// gateway ends.
 type repeats struct {
 	// closed is set once the ledger stores keys itself. The keys that are already here stay, since
 	// the ledger does not know them.
@@ -49,7 +51,9 @@ type repeat struct {
 
 func (r *repeat) release() { <-r.turn }
 
-// submit submits the text of the first attempt that may have reached the log.
+// submit submits an attempt under the key's request number, or under a new one if the key has none
+// yet. If an earlier attempt of an INSERT … SELECT may have reached the log, it repeats that
+// attempt's text or returns its outcome. The caller holds r.turn.
 func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno.Outcome, error) {
 	if r.first != nil {
 		return *r.first, nil
@@ -61,6 +65,7 @@ func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno
 		return o, err
 	}
 	r.number = o.Request // it is in the log, or may be
+	// A digest marks an INSERT … SELECT, and an error here means that the outcome is unknown.
 	if s.digest != "" && err != nil {
 		r.sent = text
 	} else if s.digest != "" {
@@ -89,7 +94,8 @@ func (g *Gateway) signRemembered(
 	return g.answerCommand(w, r, a, s.notes)
 }
 
-// take locks and returns the state of a key. It returns nil if the ledger is to store the key.
+// take locks and returns the state of a key, which the caller must release. text is the
+// submission's identity. take returns nil if the ledger is to store the key.
 func (r *repeats) take(ctx context.Context, key scopedKey, text string) (*repeat, error) {
 	same, err := r.find(key, text)
 	if same == nil {

@@ -11,7 +11,8 @@ import (
 // another one. The header Juno-Warning cannot serve for that, because read replicas send it too.
 const unfitHeader = "Juno-Unfit"
 
-// replica returns the ledger if it is one node that can ask the others, or nil.
+// replica returns the ledger as a Replica if the gateway reads the rows of a single node, which may
+// be behind the other nodes. Otherwise it returns nil.
 func (g *Gateway) replica() methods.Replica {
 	if _, several := g.ledger.(Cluster); several {
 		return nil
@@ -32,6 +33,7 @@ func (g *Gateway) readReplica(
 	}
 	if r.URL.RawQuery != "" && Reading(r.URL.Query().Get("read")) == ReadQuorum {
 		ctx, err := replica.Confirm(r.Context())
+		// The wait may have advanced the head, so the header is set anew.
 		w.Header().Set("Juno-Head", shownHead(ctx, g.ledger.Head()).Pos.String())
 		return r.WithContext(ctx), err
 	}

@@ -41,6 +41,8 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
+	// A command with verbs or clauses that the ledger's rules lack is refused here, because the
+	// ledger would log it as a syntax error.
 	if err := g.rules.RequireWords(r.Context(), g.ledger.Query, s.parsed); err != nil {
 		return err
 	}
@@ -60,8 +62,8 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	return g.answerCommand(w, r, g.outcomeOf(r, signer.Name(), &o), s.notes)
 }
 
-// checkText refuses what a signer would refuse before it signs, with the status of a caller's
-// mistake.
+// checkText validates a submission before it is signed. The signer would refuse most of these
+// mistakes too, but its errors would not get the HTTP status of a caller's mistake.
 func checkText(s *submission) error {
 	if len(s.parsed.Text) > juno.CommandTextBytesMax {
 		return &problem{
@@ -116,6 +118,7 @@ func unanswered(err error, client string, number juno.RequestID, again string) e
 	return &p
 }
 
+// againByReference is the advice on retries for the typed routes, which take no request number.
 const againByReference = "Only a request with a reference or an Idempotency-Key is safe to send " +
 	"again."
 

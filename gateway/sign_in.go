@@ -15,6 +15,7 @@ func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
 		return bad("The form cannot be read", "")
 	}
 	given := formCredential(r)
+	// A gateway without tokens has nothing to check.
 	if g.options.Tokens != nil {
 		found := given.lookup(g.options.Tokens.current())
 		if found.role == RoleNone {
@@ -44,6 +45,7 @@ func (g *Gateway) signOut(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
+// cookie returns the sign-in cookie, whose value is the token itself.
 func (g *Gateway) cookie(r *http.Request, secret string) *http.Cookie {
 	origin := proxy.OriginOf(r)
 	return &http.Cookie{
@@ -63,7 +65,8 @@ func (g *Gateway) cookieName() string {
 }
 
 // requestedPage returns the path and parameters that a reader has asked for, without the prefix.
-// The sign-in form carries them along. Whatever it sends, the result stays within the gateway.
+// For a POST, such as the sign-in form, they are in the field next. Whatever that field contains,
+// the result is a path within the gateway, so it cannot redirect to another site.
 func requestedPage(r *http.Request) string {
 	page := r.URL
 	if r.Method == http.MethodPost {

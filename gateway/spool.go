@@ -17,7 +17,8 @@ const (
 	spoolMemoryBytes = 1 << 20
 	// spoolBytesMax bounds all spooled responses together, so that readers cannot fill the disk.
 	spoolBytesMax int64 = 4 << 30
-	// spoolWithin is half of the time for which nginx waits for a response by default.
+	// spoolWithin is how long a response may be held back. It is half of the time for which nginx
+	// waits for a response by default.
 	spoolWithin = 30 * time.Second
 )
 
@@ -58,7 +59,8 @@ func (g *Gateway) serveSpooled(w http.ResponseWriter, request *http.Request, r *
 			return err
 		}
 	}
-	for name, values := range h.Clone() { // HTTP/1.0 has no trailers
+	// HTTP/1.0 has no trailers. The response is complete by now, so they become headers.
+	for name, values := range h.Clone() {
 		h[strings.TrimPrefix(name, http.TrailerPrefix)] = values
 	}
 	if s.size > 0 {
@@ -137,6 +139,7 @@ func (s *spool) send() error {
 	}
 	s.streaming = true
 	s.ResponseWriter.WriteHeader(s.status)
+	// If there is no file, its section is empty, and the nil file is never read.
 	held := io.MultiReader(&s.memory, io.NewSectionReader(s.file, 0, s.size-int64(s.memory.Len())))
 	_, err := io.CopyN(newTimedWriter(s.ResponseWriter, s.gateway.options.StuckAfter), held, s.size)
 	return err

@@ -58,8 +58,9 @@ func notEmpty(fields map[string]optional) error {
 	return bad(slices.Min(empty)+": it is empty", "Give a value, or leave the field out.")
 }
 
-// readStrict is readJSON without what package json tolerates: repeated keys, keys in another case,
-// and text that is not Unicode.
+// readStrict is readJSON for a typed write. It also refuses what package json tolerates: repeated
+// keys, keys in another case, and text that is not Unicode. The request may have no URL parameter
+// but balances.
 func readStrict(r *http.Request, v any) error {
 	if err := checkWriteParameters(r); err != nil {
 		return err
@@ -77,6 +78,7 @@ func decodeStrict(text json.RawMessage, v any, what string) error {
 		return bad(what+" is to be a JSON object", describedHint)
 	}
 	walk := strictWalk{rest: string(text)}
+	// The top level belongs to no field, and must not be null.
 	if err := walk.value("", true); err != nil {
 		return err
 	}
@@ -141,9 +143,9 @@ func (w *strictWalk) text() string {
 	return text
 }
 
-// value checks the next value, which belongs to the named field. required is true for the members
-// of tags, floor and ceiling, which must not be null. Numbers are refused, except in the fields
-// index and version.
+// value checks the next value, which belongs to the named field. If required is true, the value
+// must not be null, which is the case for the members of tags, floor and ceiling. Numbers are
+// refused, except in the fields index and version.
 func (w *strictWalk) value(field string, required bool) error {
 	switch c := w.peek(); {
 	case c == '"':
@@ -164,7 +166,8 @@ func (w *strictWalk) value(field string, required bool) error {
 	return nil
 }
 
-// members checks the rest of an object, or else of an array.
+// members checks the rest of an object, or else of an array, after its opening bracket. field is
+// the field whose value it is.
 func (w *strictWalk) members(field string, object bool) error {
 	// The keys of these objects are the user's tag names and currencies. All other keys are field
 	// names. Those must be in lower case, because package json would match them in any case.
@@ -191,8 +194,9 @@ func (w *strictWalk) members(field string, object bool) error {
 	return nil
 }
 
-// readParameters returns the parameters of a typed read, and the value of at. A misspelled or empty
-// filter would otherwise select everything.
+// readParameters returns the parameters of a typed read, and the value of at. It refuses a
+// parameter that is repeated, empty, or not one of names, at and read. A misspelled or empty filter
+// would otherwise select everything.
 func readParameters(r *http.Request, names ...string) (url.Values, juno.Index, error) {
 	names = append(names, "at", "read")
 	given, err := url.ParseQuery(r.URL.RawQuery)

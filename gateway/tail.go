@@ -25,8 +25,9 @@ type tail struct {
 	// The elements of lines are never modified, so followers use them without the lock.
 	lines [][]byte
 	bytes int
-	// generation is the ledger's health.Verdict.Generation from before the lines were read. If it
-	// changes, the lines may be wrong, and are read again.
+	// generation is the ledger's health.Verdict.Generation from before the lines were read. It
+	// changes when the node's state is rejected or restored. The lines may then be wrong, and are
+	// read again.
 	generation uint64
 }
 
@@ -93,6 +94,7 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 		t.first, t.lines, t.bytes, t.generation = next, nil, 0, generation
 	}
 	t.lines, t.bytes = append(t.lines, lines...), t.bytes+size
+	// Drop the oldest lines beyond the limit, but keep the newest one even if it is larger.
 	drop := 0
 	for t.bytes > t.bytesMax && drop < len(t.lines)-1 {
 		t.bytes -= len(t.lines[drop])

@@ -103,10 +103,11 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 }
 
 // parseToken reads the words of a line. The limit, which is the words accounts=… and client=…,
-// precedes the role. So a line that is cut off, or that a release without limits reads, is invalid,
-// and does not become an unlimited token.
+// precedes the role. So a line that is cut off has no role, and is invalid instead of becoming an
+// unlimited token. For the same reason, a release that knows no limits refuses the line.
 func parseToken(fields []string) (t token, err error) {
 	isRole := func(word string) bool { return slices.Index(roleNames, word) >= int(RoleRead) }
+	// at becomes the index of the role, which is the first such word after the name and the hash.
 	at := min(2, len(fields))
 	for at < len(fields) && !isRole(fields[at]) {
 		at++
@@ -143,6 +144,8 @@ func parseToken(fields []string) (t token, err error) {
 	return t, err
 }
 
+// misplacedLimit matches a word that belongs before the role, also if it is written like a flag, as
+// in --account.
 var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|until|monitor$))`)
 
 const tokenLineBytesMax = 64 << 10
@@ -160,8 +163,8 @@ type Login struct {
 // Logins returns the tokens that are not limited to some accounts, and do not expire.
 func (t *Tokens) Logins() []Login { return t.logins(false) }
 
-// LimitedLogins returns the other tokens that do not expire. Whoever admits them must enforce
-// Login.Limit.
+// LimitedLogins returns the tokens that are limited to some accounts, and do not expire. Whoever
+// admits them must enforce Login.Limit.
 func (t *Tokens) LimitedLogins() []Login { return t.logins(true) }
 
 func (t *Tokens) logins(limited bool) []Login {

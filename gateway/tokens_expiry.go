@@ -11,7 +11,8 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// cutExpiry takes until=TIME from the words before a line's role.
+// cutExpiry removes until=TIME from the words before a line's role. It returns that time, or the
+// zero time if there is no such word, and the other words.
 func cutExpiry(words []string) (until time.Time, rest []string, _ error) {
 	at := slices.IndexFunc(words, func(w string) bool {
 		return strings.HasPrefix(w, caller.UntilMark)
@@ -26,7 +27,8 @@ func cutExpiry(words []string) (until time.Time, rest []string, _ error) {
 	return millis.Time(), slices.Concat(words[:at], words[at+1:]), nil
 }
 
-// expired compares with the wall clock, since until has no monotonic reading.
+// expired reports whether the token's time has passed. It compares with the wall clock, since until
+// has no monotonic reading.
 func (t token) expired() bool { return !t.until.IsZero() && !time.Now().Before(t.until) }
 
 // InternalValid returns all tokens that have not expired, and the earliest time at which one of

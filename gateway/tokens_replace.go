@@ -8,8 +8,9 @@ import (
 	"juno/internal/access/scope"
 )
 
-// running is a request that a token has admitted, and that has not ended. It needs a role, and sees
-// the accounts that the token had when the request began.
+// running is a request that a token has admitted, and that has not ended. given is the credential
+// that it came with, needs is the role that its route requires, and sees is the scope that the
+// token had when the request began.
 type running struct {
 	given  credential
 	needs  Role
@@ -18,8 +19,9 @@ type running struct {
 	cancel context.CancelCauseFunc
 }
 
-// Replace makes t hold the tokens of next, in every gateway that uses t. Running reads whose token
-// is gone or has lost accounts, such as feed streams, are ended.
+// Replace makes t hold the tokens of next, in every gateway that uses t. It revokes the running
+// requests whose token is gone, has expired, or has lost the necessary role or some accounts. That
+// ends running reads, such as feed streams.
 func (t *Tokens) Replace(next *Tokens) {
 	all := next.current()
 	t.mu.Lock()

@@ -28,6 +28,7 @@ func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *rout
 	_, _ = body.ReadFrom(io.LimitReader(rest, bodyBytesMax))
 	r.Body = io.NopCloser(io.MultiReader(&body, rest))
 
+	// Admission control weighs a write by the size of its body; see admission.go.
 	weight := min(max(body.Len(), weightMin), weightMax)
 	if body.Len() == bodyBytesMax {
 		weight = 0 // it is still arriving, and largeBatchesMax limits such batches
@@ -36,6 +37,7 @@ func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *rout
 	if err := writes.enter(r.Context(), weight); err != nil {
 		return err
 	}
+	// Only the writes that succeed count towards the throughput by which admission sets its limit.
 	answered := false
 	defer func() { writes.leave(weight, answered) }()
 	err := memory.beginParsing(route)

@@ -41,8 +41,9 @@ func checkWriteParameters(r *http.Request) error {
 	return err
 }
 
-// addBalances gives the applied outcomes their balances, if the request asks for them. A failure is
-// only a warning, since an error status would say that the writes may not have been applied.
+// addBalances adds to each applied outcome the balances that its log entry left, if the request
+// asks for them. A failure is only a warning, since an error status would say that the writes may
+// not have been applied.
 func (g *Gateway) addBalances(r *http.Request, outcomes ...*outcome) (warnings []string) {
 	if wanted, _ := wantsBalances(r.URL.Query()); !wanted { // the route has checked the parameter
 		return nil
@@ -62,6 +63,8 @@ func (g *Gateway) addBalances(r *http.Request, outcomes ...*outcome) (warnings [
 	return nil
 }
 
+// balancesAfter returns the balances of the accounts that a log entry has affected, as they were
+// right after it. It fails if there are more than most.
 func (g *Gateway) balancesAfter(
 	r *http.Request, index juno.Index, most int,
 ) ([]typed.NamedFunds, error) {

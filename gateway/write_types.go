@@ -14,7 +14,8 @@ import (
 
 // writeJSON is the body of a typed write, or an entry of a batch.
 type writeJSON interface {
-	// write returns the command, which may have an error of its own.
+	// write converts the body to a command. Its error is a mistake in the JSON fields. A command
+	// that is invalid in itself is reported by the result's method Err instead.
 	write() (typed.Write, error)
 }
 
@@ -101,7 +102,7 @@ func cutType(text json.RawMessage) (typeName string, rest json.RawMessage, err e
 	return typeName, rest, err
 }
 
-// textJSON is a command of any language in a batch.
+// textJSON is an entry of a batch that has the text of a command instead of typed fields.
 type textJSON struct {
 	Text string `json:"text"`
 }

@@ -16,9 +16,10 @@ const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS bal
 	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
 	"ORDER BY name, currency LIMIT ?5"
 
-// These columns are NULL for an account without pending entries. The column available refers to the
-// stored balance. It is therefore left out for assets and expenses, whose book balance has the
-// opposite sign.
+// These columns are NULL for an account without pending entries. The table's column available is
+// the stored balance less the pending debits. So availableColumn leaves it out for assets and
+// expenses, whose book balance has the opposite sign. The page of such an account shows it as
+// storedAvailableColumn, next to the stored balance.
 const (
 	hasPending     = "(pending_debits <> 0 OR pending_credits <> 0)"
 	pendingColumns = "fixed(nullif(pending_debits, 0), currency) AS pending_debits, " +
@@ -106,12 +107,15 @@ const (
 	// accountFactsSQL has a list of further columns as its format argument.
 	accountFactsSQL = "SELECT status, kind, %stags, guard AS may_spend, owner_key, opened_index, " +
 		"opened_at FROM accounts WHERE name = ? LIMIT 1"
-	// A currency's name has no character that JSON escapes.
+	// currenciesColumn turns the JSON array of the currencies that an account accepts into a plain
+	// list. A currency's name has no character that JSON escapes.
 	currenciesColumn = `replace(replace(trim(currencies, '[]'), '"', ''), ',', ', ') ` +
 		"AS currencies, "
+	// sameChange matches the rows x that belong to the change h of historySQL.
 	sameChange = "x.log_index = h.log_index AND x.currency = h.currency"
 	// chartSQL reads a balance at evenly spaced entries, so its cost does not depend on how often
-	// the balance has changed.
+	// the balance has changed. ?1 is the account, ?2 the currency and ?6 the account's bookSign.
+	// The entries go from ?3 to ?4 in steps of ?5.
 	chartSQL = "SELECT l.committed_at, approx(coalesce(balance(?1, s.value, ?2), 0) * ?6) " +
 		"FROM generate_series(?3, ?4, ?5) s JOIN log l ON l.log_index = s.value"
 )
@@ -186,7 +190,9 @@ func buildAccount(v *visit) (any, error) {
 	return a, a.chart(v, name)
 }
 
-// balances reads the balances, and links to the pending entries if the account has any.
+// balances reads the balances, and links to the pending entries if the account has any. sign is the
+// account's bookSign. If it is negative, the stored balance differs from the book balance, and is
+// shown too.
 func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) error {
 	stored, available := "", availableColumn
 	if sign < 0 {
@@ -211,7 +217,8 @@ func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) e
 }
 
 // bookSign returns the factor, 1 or -1, that turns an account's stored amounts into book amounts.
-// With subaccounts, the first account that has a kind decides, as in account_statement.
+// If subaccounts is false, the account's own kind decides. If it is true, the first kind among the
+// account and its subaccounts decides, as in the SQL function account_statement.
 func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
 	text := "SELECT kind FROM accounts WHERE name = ? LIMIT 1"
 	args := []juno.Value{juno.TextValue(name)}

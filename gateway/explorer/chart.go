@@ -24,7 +24,8 @@ const (
 	// chart has fewer of them where it would read more than chartBalancesMax.
 	periodsMax, periodsMin = 48, 4
 	chartBalancesMax       = 500_000
-	// datesSQL estimates the first and the last accounting date from both ends of the journal.
+	// datesSQL estimates the first and the last accounting date from the oldest and the newest
+	// 2,000 journal entries, to avoid a scan of the whole journal.
 	datesSQL = "SELECT min(date), max(date) FROM (" +
 		"SELECT date FROM (SELECT date FROM journal WHERE log_index > 0 " +
 		"ORDER BY log_index LIMIT 2000) a UNION ALL " +
@@ -68,8 +69,8 @@ type series struct {
 	Texts  []string  `json:"texts"`
 }
 
-// measure defines a series: the net debit of the accounts of some kinds, or of all accounts if
-// kinds is nil.
+// measure defines a series: the net debit, that is, the debits less the credits, of the accounts of
+// some kinds. If kinds is nil, all accounts count. bars draws it as bars instead of a line.
 type measure struct {
 	label  string
 	kinds  []string
@@ -77,6 +78,7 @@ type measure struct {
 	bars   bool
 }
 
+// measures lists the series of each report's chart.
 var measures = map[string][]measure{
 	"balance-sheet": {
 		{label: "Assets", kinds: []string{"asset"}},
@@ -160,6 +162,8 @@ func (v *visit) measure(shown []measure, p period, c conditions) ([]juno.Amount,
 	values := make([]juno.Amount, len(shown))
 	args := []juno.Value{juno.TextValue(p.last.Format(time.DateOnly))}
 	text := "SELECT kind, sum(net_debit) FROM balances(?)" + c.where() + " GROUP BY kind"
+	// Only the chart of the income statement has bars. Its points are sums over a period, and not
+	// balances. Income is negated, so that both statements return net debits.
 	if shown[0].bars {
 		args = append(args, juno.TextValue(p.first.Format(time.DateOnly)))
 		text = "SELECT section, sum(iif(section = 'income', -amount, amount)) " +
@@ -212,6 +216,7 @@ func (v *visit) periods(f filter) ([]period, error) {
 // that gives no more than most periods. If even years are too many, it returns the last ones.
 func divide(from, to time.Time, most int) []period {
 	var all []period
+	// The numbers are the units in months; 0 stands for days. The periods are collected backwards.
 	for _, months := range []int{0, 1, 3, 12} {
 		all = all[:0]
 		last := to

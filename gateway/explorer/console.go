@@ -47,6 +47,7 @@ type schemaTable struct {
 
 type schemaColumn struct{ Name, Kind, Doc string }
 
+// examples are the title and the statement of each example that the console offers.
 var examples = [][2]string{
 	{
 		"The largest balances", "SELECT * FROM (\n  SELECT currency, name, balance,\n" +

@@ -11,6 +11,8 @@ import (
 	"juno"
 )
 
+// buildContracts lists the current version of each contract. A contract is a program in the ledger,
+// and the table modules has a row for each of its versions.
 func buildContracts(v *visit) (any, error) {
 	t := Table{Caption: "Contracts", Empty: "Nobody has deployed a contract yet."}
 	_, err := v.table(&t, partsMax, "SELECT name AS contract, version, uses, deployed_by, "+
@@ -58,7 +60,8 @@ func buildContract(v *visit) (any, error) {
 	if len(sources) == 0 {
 		return nil, missing("contract " + c.Name + " at entry " + indexText(v.At))
 	}
-	for _, version := range slices.Sorted(maps.Keys(sources)) { // the first may be missing
+	// The versions are taken from the rows, because they need not begin at 1.
+	for _, version := range slices.Sorted(maps.Keys(sources)) {
 		text := strconv.FormatInt(version, 10)
 		c.Versions = append(c.Versions,
 			NavLink{"Version " + text, v.here("version", text), version == shown})
@@ -85,7 +88,8 @@ func compare(old, text string) []changedLine {
 	var all []changedLine
 	lines := strings.Split(string(diff.Diff("", []byte(old+"\n"), "", []byte(text+"\n"))), "\n")
 	for i, line := range lines {
-		if i < 3 || line == "" { // the names of the files
+		// The first three lines of the diff only name the files.
+		if i < 3 || line == "" {
 			continue
 		}
 		kinds := map[byte]string{'+': "added", '-': "removed", '@': "place"}

@@ -22,6 +22,18 @@
 // kind, such as asset or income. Its stored balance is its credits less its debits. Its book
 // balance is the same, but has the opposite sign for assets and expenses.
 //
+// A reference is a client's name for a journal entry or a pending entry, and the column actor names
+// that client. A transfer is a payment from one account to another, which follows from the
+// postings; the column op gives the order of postings and transfers within a log entry. A reversal
+// takes back a journal entry, whole or in part. The accounting date of a journal entry can differ
+// from the time of its commit. Closing the books through a date forbids further entries up to it.
+//
+// The names of accounts form a tree: assets:bank is below its parent assets, which need not be an
+// account itself. The statement of an account, as opposed to a SQL statement, lists its postings.
+//
+// The reader is the person who requests a page. A receipt is a file that proves an entry or a query
+// result to a third party. A statement is refused if it fails with a juno.QueryError.
+//
 // A limited reader has a scope: it sees only some accounts, and the commands of at most one client.
 // Which tables and columns exist depends on the ledger's rules version. A variable named atomic
 // says that the ledger has juno.RulesAtomic, which introduced pending entries.

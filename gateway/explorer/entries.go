@@ -24,7 +24,8 @@ const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"ORDER BY l.log_index DESC LIMIT ?"
 
 // dueSQL describes the pending entries that the log entry l has captured or expired at their
-// deadline.
+// deadline, as in ": captured rent-03". Deadlines take effect in entries without a command. For any
+// other entry the result is the empty text.
 const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesce(" +
 	"(SELECT ': captured ' || j.reference FROM journal j WHERE j.log_index = l.log_index), " +
 	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
@@ -69,6 +70,7 @@ func buildEntries(v *visit) (any, error) {
 		before = min(n, before)
 	}
 	l := &list{Table: Table{Caption: "Entries, the newest first"}, Live: !v.Past && before > v.At}
+	// This list includes every entry, so the links to other pages can be computed from the indexes.
 	if err := v.entries(&l.Table, before, listRows, true); err != nil {
 		return nil, err
 	}
@@ -130,7 +132,8 @@ const (
 		"FROM proofs WHERE covers_from <= ? AND log_index >= ? ORDER BY log_index LIMIT ?"
 )
 
-// partsMax limits the transfers, changes and signatures that are shown for one entry.
+// partsMax limits the transfers, changes and signatures that are shown for one entry. Other tables
+// that have no next page use it as their limit too.
 const partsMax = 200
 
 func buildEntry(v *visit) (any, error) {
@@ -195,7 +198,8 @@ func buildEntry(v *visit) (any, error) {
 	return e, err
 }
 
-// books adds the entry's effects on the journal and on pending entries.
+// books adds the entry's effects on the journal and on pending entries. command is the text of the
+// entry's command, or "" if the reader sees none.
 func (e *entryPage) books(v *visit, command string) error {
 	atomic, err := v.atomicRules()
 	if err == nil {

@@ -148,6 +148,7 @@ func parseTemplates() map[string]*template.Template {
 	}
 	for _, file := range names {
 		name := strings.TrimSuffix(path.Base(file), ".html")
+		// The shared templates are not pages.
 		if shared.Lookup(name+".html") != nil {
 			continue
 		}
@@ -171,7 +172,8 @@ const (
 	answerWithin = 30 * time.Second
 )
 
-// timeFor returns how long the page at an address may take.
+// timeFor returns how long the page at an address may take. An address with the parameter report
+// asks for the points of a report's chart.
 func timeFor(u *url.URL) time.Duration {
 	report := slices.ContainsFunc(pages(), func(p page) bool {
 		return p.path == u.Path && p.group == groupBooks
@@ -196,6 +198,7 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	defer v.endQueries()
+	// The gateway has set this header if its node may be behind the others.
 	v.Stale = w.Header().Get("Juno-Warning")
 	path := r.URL.Path
 	if v.index != "" {
@@ -250,6 +253,8 @@ type redirection string
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; " +
 	"connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
+// answer renders a template as the response. It renders into a buffer first, so that nothing is
+// written if the template fails.
 func answer(w http.ResponseWriter, status int, name string, f frame) error {
 	var b bytes.Buffer
 	if err := templates()[name].ExecuteTemplate(&b, "frame", f); err != nil {
@@ -310,6 +315,8 @@ func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 		v.Newest = e.ledger.Head()
 		v.At, v.Time = v.Newest.Index, v.Newest.Time
 	}
+	// The gateway passes an ErrorPage as the writer, which has the request. With any other writer,
+	// the page's links have no prefix.
 	refusal, known := w.(proxy.ErrorPage)
 	if known {
 		origin := proxy.OriginOf(refusal.Request)

@@ -28,7 +28,9 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	if err != nil {
 		return nil, err
 	}
-	if limited && !v.Past { // a limited reader may not name another client's entry in a receipt
+	// A limited reader may not name another client's entry in a receipt, and the newest entry may
+	// be one. So its receipt for the present names no entry.
+	if limited && !v.Past {
 		delete(request, "at")
 		file = v.FileName(name)
 	}

@@ -50,6 +50,7 @@ type filterField struct {
 	Choices []string
 }
 
+// fields has the input of each parameter that a form can show.
 var fields = map[string]filterField{
 	paramAccount:   {Label: "Account", Type: "search", Placeholder: "with its subaccounts"},
 	paramFrom:      {Label: "From", Type: "date"},
@@ -124,6 +125,8 @@ func (r *report) run(v *visit, params []string, build func() error) error {
 	return err
 }
 
+// readForm fills r.Fields and r.filter from the URL parameters that params names. It returns the
+// first error, but reads all fields, so that the form can show the reader's input again.
 func (r *report) readForm(v *visit, params []string) (first error) {
 	r.filter = filter{}
 	for _, name := range params {
@@ -176,8 +179,8 @@ func checkFilter(f *filterField) (string, error) {
 	return value, nil
 }
 
-// suggest lists the first accounts that share the chosen account's top-level name, and their
-// parents.
+// suggest fills r.Accounts with the first names that begin with the top-level name of the chosen
+// account, and with their parents. If no account is chosen, it takes the first of all names.
 func (r *report) suggest(v *visit) error {
 	seen := map[string]bool{}
 	root, _, _ := strings.Cut(r.filter[paramAccount], separator)
@@ -285,6 +288,7 @@ func (v *visit) isParent(name string) (bool, error) {
 	return row != nil, err
 }
 
+// childSQL finds an account below a name. childRange returns its arguments.
 const childSQL = "SELECT name FROM accounts WHERE name >= ? AND name < ? LIMIT 1"
 
 func childRange(name string) []juno.Value {

@@ -16,7 +16,8 @@ const (
 		"UNION ALL SELECT 'Payment id', payment_id, log_index FROM transfers WHERE payment_id = ?1"
 	referenceMatchesSQL = "SELECT 'Reference', reference, log_index FROM entry_references " +
 		"WHERE reference = ?1"
-	// A limited reader finds only some references in entry_references, and none without a client.
+	// limitedMatchesSQL replaces referenceMatchesSQL for a limited reader. In entry_references such
+	// a reader sees only the references of its own client, and nothing if its scope has no client.
 	limitedMatchesSQL = "SELECT 'Reference', reference, log_index FROM journal " +
 		"WHERE reference = ?1 UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
 		"FROM pending_entries WHERE reference = ?1"
@@ -26,7 +27,8 @@ const (
 	// codeMatchesSQL finds the code or number that an imported file gave to an entry.
 	codeMatchesSQL = "SELECT 'Code', value, log_index FROM journal_tags " +
 		"WHERE key = 'code' AND value = ?1"
-	// anyCaseMatchesSQL takes a regular expression, so no index serves it.
+	// anyCaseMatchesSQL takes a regular expression, so no index serves it. Its format argument is
+	// the table of the references. anyCasePendingSQL extends it for a limited reader.
 	anyCaseMatchesSQL = "SELECT 'Reference', reference, log_index FROM %s " +
 		"WHERE regexp(?1, reference) UNION ALL SELECT 'Payment id', payment_id, log_index " +
 		"FROM transfers WHERE regexp(?1, payment_id) UNION ALL SELECT 'Code', value, log_index " +
@@ -70,6 +72,7 @@ func buildFind(v *visit) (any, error) {
 		Columns: []Heading{{Text: "Found"}, {Text: "Name"}, {"Entry", classNumber}},
 		Empty:   "No entry, reference, payment id or account matches.",
 	}
+	// add adds a match, unless an earlier one leads to the same page.
 	add := func(kind, name, index, href string) {
 		if !slices.ContainsFunc(t.Rows, func(row []Cell) bool { return row[1].Href == href }) {
 			link := Cell{Text: juno.Clean(name), Href: href, Class: classParty}

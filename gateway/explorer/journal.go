@@ -17,6 +17,9 @@ type journalPage struct {
 	Pager   Table
 }
 
+// journalEntry is one journal entry of the list, formatted for the template. Captures links to the
+// pending entry that it captured. Forced says that it was posted regardless of the floors and the
+// status of its accounts.
 type journalEntry struct {
 	Index                        int64
 	Href                         string
@@ -51,8 +54,9 @@ const (
 		"row_number() OVER (PARTITION BY p.log_index, p.entry ORDER BY p.op, p.side DESC) AS n " +
 		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
 		"WHERE n <= ? ORDER BY n"
-	// journalSQL has three format arguments: the alias of the scanned table, the FROM and WHERE
-	// clauses of the matching entries, and optional leading terms of ORDER BY.
+	// journalSQL is the statement of the downloads, with a row for each posting. It has three
+	// format arguments: the alias of the scanned table, the FROM and WHERE clauses of the matching
+	// entries, and optional leading terms of ORDER BY.
 	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
 		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
 		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, e.actor\n" +
@@ -90,6 +94,7 @@ func buildJournal(v *visit) (any, error) {
 		if err != nil || len(places) == 0 {
 			return err
 		}
+		// read returns the entries in the order of the log, so a list by date is sorted again.
 		if err = p.read(v, places); order != "" {
 			slices.SortStableFunc(p.Entries, func(a, b *journalEntry) int {
 				return strings.Compare(b.Date, a.Date)
@@ -157,6 +162,7 @@ func (v *visit) matching(f filter) (*match, error) {
 	return scanned, nil
 }
 
+// orderByDate makes the list follow the accounting date. Tags have no date, and need a join.
 func (m *match) orderByDate() {
 	m.date = m.alias + ".date"
 	if m.table == "journal_tags" {
@@ -189,6 +195,7 @@ func (m *match) from(further ...string) string {
 func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	index, entry := m.alias+".log_index", m.alias+".entry"
 	keys, order := index+", "+entry, index+" DESC, "+entry+" DESC"
+	// first is the first sort key, and start is its value at the position before.
 	first, start := index, juno.IndexValue(before.index)
 	if m.date != "" {
 		day, err := v.dateOf(before)
@@ -213,6 +220,8 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	if m.table == "postings" { // DISTINCT costs memory, and only postings repeat an entry
 		keys = "DISTINCT " + keys
 	}
+	// ?1 and ?2 are the highest and the lowest value of the first sort key on the page. Among the
+	// entries with the value ?1, only those before the position (?3, ?4) belong to it.
 	from := m.from(fmt.Sprintf("%[1]s <= ?1 AND %[1]s >= ?2 AND "+
 		"(%[1]s < ?1 OR %[2]s < ?3 OR %[2]s = ?3 AND %[3]s < ?4)", first, index, entry))
 	var all []place

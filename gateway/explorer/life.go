@@ -77,6 +77,7 @@ func (v *visit) amountsOf(postings []juno.Posting) (_ string, err error) {
 			return "", err
 		}
 	}
+	// From here on, debits holds the larger side of each currency.
 	for currency, sum := range credits {
 		if sum.Cmp(debits[currency]) >= 0 {
 			debits[currency] = sum

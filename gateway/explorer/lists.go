@@ -29,8 +29,7 @@ const clientLooksBack = 5000
 func buildKeys(v *visit) (any, error) {
 	client := v.values.Get("client")
 	keys := Table{Caption: "Keys", Empty: "There is no key of that name.", Stack: true}
-	// The limit for the parts of one entry, partsMax, also serves as the limit for this table's
-	// rows.
+	// The list has no next page, so partsMax bounds it.
 	_, err := v.table(&keys, partsMax, "SELECT subject AS client, role, key_id, valid_from_index, "+
 		"valid_to_index, introduced_by, revoked_by FROM keys WHERE ?1 = '' OR subject = ?1 "+
 		"ORDER BY subject, valid_from_index LIMIT ?2", juno.TextValue(client),

@@ -7,8 +7,9 @@ import (
 	"juno/internal/text/fraction"
 )
 
-// grouped adds thousands separators to a number. It works on the digits, so it rounds nothing,
-// except that a fraction such as 1%3 becomes a decimal number with the mark ≈.
+// grouped adds thousands separators to a number. It works on the digits, so it rounds nothing. The
+// exception is an exact fraction, such as 1%3 for a third, which becomes a decimal number with the
+// mark ≈. A text that is not a number is returned as it is.
 func grouped(number string) string {
 	number = fraction.Readable(number)
 	digits := strings.TrimLeft(number, fraction.Mark+"-")
@@ -29,6 +30,7 @@ func grouped(number string) string {
 
 // padded appends zeros to a decimal number until it has scale decimal places.
 func padded(number string, scale int) string {
+	// places counts the decimal point too.
 	have := max(places(number)-1, 0)
 	if have >= scale || strings.Trim(number, "-.0123456789") != "" {
 		return number

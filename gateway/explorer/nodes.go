@@ -8,6 +8,8 @@ import (
 	"juno"
 )
 
+// buildNodes shows the members of the ledger, their current state, and the epochs. An epoch is a
+// period with one fixed membership.
 func buildNodes(v *visit) (any, error) {
 	report, err := v.site.ledger.Report(v.ctx)
 	if err != nil {
@@ -69,6 +71,7 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 			return t, members, err
 		}
 		what := members.Differences(&change.Next)
+		// A change can also mark the recovery of a lost ledger, which this ledger continues.
 		if change.Recovers() {
 			what = recovery.Describe(change) + ": " + what
 		}
@@ -78,6 +81,8 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 	return t, members, nil
 }
 
+// memberTable lists the voters, the observers, which replicate without voting, and the
+// administrators of an epoch.
 func memberTable(c *juno.EpochConfig) Table {
 	t := Table{
 		Caption: "Members",

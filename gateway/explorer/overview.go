@@ -41,6 +41,7 @@ func buildOverview(v *visit) (any, error) {
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
+	// These statements are run below, by bookkeeping and readSupply.
 	v.prefetch(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
 	v.prefetch(issuedSQL)
 	v.prefetch(supplySQL, juno.IntegerValue(overviewRows))
@@ -65,8 +66,8 @@ func buildOverview(v *visit) (any, error) {
 	if err := o.readSupply(v); err != nil {
 		return nil, err
 	}
-	// The overview leaves out term-start entries, because every start of an embedded ledger and
-	// every election adds one.
+	// The overview leaves out the term-start entries that did nothing, because every start of an
+	// embedded ledger and every election adds one.
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, false)
 }
 
@@ -92,13 +93,15 @@ func (o *overview) describeLedger(v *visit, report *juno.NodeReport) {
 }
 
 // machine is the part of the overview that only operators see. It describes the gateway and its
-// host, which are no concern of a tenant, and its alarms may name the host's files.
+// host, and its alarms may name the host's files. Readers who only use a ledger on that host must
+// not see them.
 type machine struct {
 	Alarms []string
 	Facts  []Fact
 }
 
-// describeMachine returns nil if there is nothing to show. signs is the client of --sign-as.
+// describeMachine returns the operator's part of the overview, or nil if there is nothing to show.
+// signs is the client whose key the gateway has (--sign-as), or "".
 func describeMachine(r *juno.NodeReport, signs string) *machine {
 	m := &machine{}
 	if r.Reachable && r.Stalled != "" {
@@ -126,6 +129,7 @@ func describeMachine(r *juno.NodeReport, signs string) *machine {
 	return m
 }
 
+// issuedSQL returns a row if any money is in circulation.
 const issuedSQL = "SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"
 
 // readSupply shows the money in circulation. A ledger that only keeps books, and has issued no
@@ -144,7 +148,8 @@ func (o *overview) readSupply(v *visit) error {
 // limitedSQL reads a table that limited readers are refused, to find out whether the reader is one.
 const limitedSQL = "SELECT 1 FROM guards LIMIT 1"
 
-// limited reports whether the reader has a scope, either by its token or by the gateway's key.
+// limited reports whether the reader has a scope. The scope can come from the reader's token. It
+// can also come from the key with which the gateway reads, and then only the ledger knows it.
 func (v *visit) limited() (bool, error) {
 	if scope.From(v.ctx).Limited() {
 		return true, nil

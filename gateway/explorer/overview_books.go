@@ -24,20 +24,25 @@ const (
 	// after every entry, so it must stay cheap.
 	overviewBalancesMax = 5000
 
+	// kindsSQL counts the balances up to a limit, and those among them that have a kind.
 	kindsSQL = "SELECT count(*), count(kind) FROM " +
 		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
 	// cashSQL adds up the assets whose names hledger recognizes as cash.
 	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
 		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
 		"GROUP BY currency"
+	// resultSQL returns the net income from the day ?2 to the day ?1, in each currency.
+	// convertedResultSQL takes the first day, the last day and the currency to convert to.
 	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) " +
 		"WHERE section = 'net income'"
 	convertedResultSQL = "SELECT currency, total FROM income_statement(?, ?, ?) " +
 		"WHERE section = 'net income'"
+	// mainCurrencySQL returns the currency that most accounts with a kind have.
 	mainCurrencySQL = "SELECT currency FROM accounts WHERE kind IS NOT NULL AND currency IS NOT " +
 		"NULL GROUP BY currency ORDER BY count(*) DESC, currency LIMIT 1"
 	// reconciledSQL returns the newest assertion of each balance, and whether it or an earlier one
-	// no longer holds.
+	// no longer holds. An assertion records the balance of an account on a day, usually from a bank
+	// statement. A backdated entry can make it false.
 	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
 		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
 		"ELSE 'holds' END AS assertion FROM (SELECT account, date, asserted, currency, holds, " +
@@ -66,7 +71,8 @@ func unlessRefused(err error) error {
 	return err
 }
 
-// bookkeeping returns nil for a ledger without kinds, or with too many accounts.
+// bookkeeping returns the figures of the books and the latest reconciliations. It returns nil for a
+// ledger without kinds, or with too many accounts. A figure whose statement is refused is left out.
 func (v *visit) bookkeeping() (*bookkeeping, error) {
 	if kinds, few, err := v.hasKinds(); !kinds || !few {
 		return nil, err
@@ -102,7 +108,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			[]juno.Value{juno.TextValue(lastDate)},
 		},
 	}
-	// A date is the number YYYYMMDD, so the subtraction goes back one year.
+	// Assertions are shown from the beginning of last year. A date is the number YYYYMMDD, so the
+	// subtraction goes back one year.
 	since := juno.TextValue(yearStart((journal.DateOf(v.Time) - 1_00_00).String()))
 	v.prefetch(reconciledSQL, since, juno.IntegerValue(overviewRows))
 	for _, f := range figures {
@@ -161,6 +168,7 @@ func (v *visit) moneyLines(text string, args []juno.Value) ([]moneyLine, error) 
 	if len(all) == 0 || err != nil {
 		return []moneyLine{{Amount: "0"}}, err
 	}
+	// The amounts are formatted like one cell of a tree with a single column.
 	w := &treeWriter{visit: v, shownTree: shownTree{Columns: []string{""}}}
 	cells := w.cells(all)
 	return cells[0], w.err

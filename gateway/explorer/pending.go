@@ -41,6 +41,9 @@ type pendingPage struct {
 	Pager   Table
 }
 
+// pendingEntry is one pending entry of the list, formatted for the template. Holder is the client
+// that may settle it. Placed and Ended link to log entries. Scheduled says that it is captured at
+// its deadline instead of expiring.
 type pendingEntry struct {
 	Reference, Actor, Holder, Memo string
 	State, Code                    string
@@ -104,8 +107,9 @@ func buildPending(v *visit) (any, error) {
 			c.compare("e.state =", state)
 		}
 		c.compare("e.reference =", p.filter[paramReference])
-		// c selects the pending entries. table and search find the references for one page faster:
-		// pending_postings has the columns of the conditions so far too, and an index by account.
+		// c selects the pending entries. read first finds the references of one page, in table and
+		// under the conditions search. With an account filter it uses pending_postings, which is
+		// indexed by account and also has the state and the reference.
 		table, search := "pending_entries", slices.Clone(c)
 		if account := p.filter[paramAccount]; account != "" {
 			posts, err := v.posts("e.account", account)
@@ -142,6 +146,8 @@ func (p *pendingPage) read(v *visit, table string, search, c conditions) (err er
 		}
 		p.Pager.Newer = v.here()
 	}
+	// The page continues after the reference ?1 and the log index ?2. later relies on another
+	// condition to exclude the references before ?1.
 	const later = "(e.reference > ?1 OR e.log_index > ?2)"
 	search = append(search, "e.reference >= ?1", later)
 	args := []juno.Value{

@@ -48,10 +48,11 @@ func yearBefore(date string) string {
 	return addDate(date, -1, 0)
 }
 
-// periodLayout fills in the missing dates of a filter with paramBy, and returns its columns. The
-// last day defaults to the journal's last date. The first day defaults to the beginning of that
-// year, or of the journal's first year if the columns are years. ofDays says that each column has
-// the balances of its last day, as in a balance sheet.
+// periodLayout returns the columns of a report by period, that is, of a filter with paramBy. It
+// also fills in the filter's missing dates. The last day defaults to the journal's last date. The
+// first day defaults to the beginning of that year, or of the journal's first year if the columns
+// are years. ofDays says that each column has the balances of its last day, as in a balance sheet,
+// and not sums over its period.
 func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {
@@ -73,6 +74,8 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 		l.headings, l.periods = headings, []string{byPriorYear, "current"}
 		return l, nil
 	}
+	// The periods are collected backwards from the last day. The labels that periodUpTo gives them
+	// are also the values of the SQL column period.
 	from, errFrom := time.Parse(time.DateOnly, f[paramFrom])
 	last, err := time.Parse(time.DateOnly, f[paramTo])
 	for err = cmp.Or(errFrom, err); err == nil && !last.Before(from); {

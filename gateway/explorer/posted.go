@@ -17,14 +17,15 @@ type posted struct {
 
 const (
 	// postedMax is how many journal entries, and how many pending entries, the page of a log entry
-	// shows. A group is a command with several statements.
+	// shows.
 	postedMax = 20
 
 	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
 	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
 		"WHERE log_index = ? AND entry = ?"
 	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. Its format argument is the result of
-	// forcedSQL.
+	// forcedSQL. A fact that is NULL is not shown, so the original tags appear only if they were
+	// changed, and a reversal is shown as either whole or partial.
 	atomicFactsSQL = "SELECT date, reference, memo, tags, " +
 		"iif(tags IS original_tags, NULL, coalesce(original_tags, 'none')) AS original_tags, " +
 		"captures_reference AS captures, iif(" + reversesPart + ", NULL, reverses) AS reverses, " +
@@ -33,7 +34,8 @@ const (
 		"iif(%s, 'whatever the floors and the status blocked', NULL) AS forced " +
 		"FROM journal j WHERE log_index = ? AND entry = ?"
 	// reversesPart is a condition that holds if the journal entry j reverses less than the whole
-	// entry that it names, in some currency. A group is only reversed whole.
+	// entry that it names, in some currency. A group, which is a command with several statements,
+	// is only reversed whole.
 	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN EXISTS (SELECT 1 FROM postings o " +
 		"WHERE o.log_index = j.reverses AND o.reference IS j.reverses_reference " +
 		"GROUP BY o.currency HAVING sum(o.amount) > coalesce((SELECT sum(x.amount) " +

@@ -8,7 +8,8 @@ import (
 // A page runs several statements in sequence, and each costs a round trip if the nodes are distant.
 // All are read at one index, so a statement can start early without changing what the page shows.
 
-// prefetch starts a statement that the page will soon pass to query.
+// prefetch announces a statement that the page will soon pass to query. The statement may start at
+// once if the nodes are distant. Otherwise prefetch does nothing.
 func (v *visit) prefetch(text string, args ...juno.Value) {
 	v.queries.Start(juno.Query{Text: text, Args: juno.Args(args...), At: v.At})
 }

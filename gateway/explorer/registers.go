@@ -78,6 +78,9 @@ var restatementRegister = register{
 		"AS closed_days, closed_through || ' ' || closed_index AS as_closed",
 }
 
+// openItemRegister lists the open items of a bank account: its entries that no imported bank
+// statement has shown yet, such as a cheque that was not cashed. An entry that one has shown is
+// cleared.
 var openItemRegister = register{
 	name: "open-items", params: []string{paramAccount, paramTo, paramRows},
 	intro: "Entries of a bank account that no imported statement has cleared. The cleared " +
@@ -90,6 +93,8 @@ var openItemRegister = register{
 	shown: "*",
 }
 
+// openItems returns the call of the table function that lists the open items of the filter's
+// account on its last day.
 func (f filter) openItems() string {
 	return "open_items(" + quoted(f[paramAccount]) + ", " + quoted(cmp.Or(f[paramTo], lastDate)) +
 		")"
@@ -100,6 +105,7 @@ func (r *register) build(v *visit) (any, error) {
 	return p, p.run(v, r.params, func() error { return r.fill(v, p) })
 }
 
+// fill reads one page of the register's rows, and adds the links to its downloads.
 func (r *register) fill(v *visit, p *registerPage) (err error) {
 	f, text := p.filter, r.statement(p.filter)
 	if f[paramFrom] != "" || f[paramTo] != "" {
@@ -119,9 +125,11 @@ func (r *register) fill(v *visit, p *registerPage) (err error) {
 }
 
 const (
+	// bankAccountsSQL lists the accounts that have an import which was not undone.
 	bankAccountsSQL = "SELECT DISTINCT account FROM imports WHERE account IS NOT NULL " +
 		"AND undone_by IS NULL ORDER BY account LIMIT ?"
-	// clearedSQL has a call of open_items as its format argument.
+	// clearedSQL computes the cleared balance, which is the book balance less the open items. It
+	// has a call of open_items as its format argument.
 	clearedSQL = "SELECT currency, fixed(sum(book) - sum(item), currency) AS cleared_balance, " +
 		"fixed(sum(item), currency) AS open_items, fixed(sum(book), currency) AS book_balance " +
 		"FROM (SELECT currency, net_debit AS book, 0 AS item FROM balances(?) WHERE account = ? " +

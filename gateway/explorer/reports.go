@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// treeReport is a report whose rows are accounts.
+// treeReport is a report whose rows are accounts, shown as a tree with subtotals. Its rows are
+// divided into sections, such as assets and liabilities, and each section is a tree of its own.
 type treeReport struct {
 	name    string // the name of its downloads
 	params  []string
@@ -54,7 +55,8 @@ func (p *treePage) Sides() [][]shownTree {
 	return [][]shownTree{p.Sections[:left], p.Sections[left:]}
 }
 
-// sections are the titles of the sections of all reports, in their order.
+// sections has the name and the title of the sections of all reports, in their order. The name is
+// the value of the SQL column section. The trial balance has only the section with the empty name.
 var sections = [][2]string{
 	{"", "Accounts"},
 	{"asset", "Assets"},
@@ -81,6 +83,9 @@ var accountTree = treeReport{
 }
 
 const (
+	// financialColumns is the select list of the balance sheet and the income statement. amount is
+	// an account's own, and total includes its subaccounts. A row without an account is the total
+	// of its section.
 	financialColumns = "section, account, currency, fixed(amount, currency) AS amount,\n" +
 		"  fixed(total, currency) AS total\nFROM "
 	financialRead = "SELECT section, account, currency, coalesce(amount, total)"
@@ -130,6 +135,7 @@ func (f filter) ofTree(account, section string) string {
 	return c.where()
 }
 
+// closedSQL reads the date through which the books are closed.
 const closedSQL = "SELECT value FROM settings WHERE name = 'closed_through'"
 
 func (r *treeReport) build(v *visit) (any, error) {
@@ -151,7 +157,8 @@ func (r *treeReport) build(v *visit) (any, error) {
 	})
 }
 
-// layout completes the dates of a filter, and returns the columns.
+// layout completes the dates of a filter, and returns the columns. closedThrough is the date
+// through which the books are closed, or "".
 func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, error) {
 	if f[paramBy] != "" {
 		return v.periodLayout(f, r.name == "balance-sheet")
@@ -168,6 +175,8 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 	return layout{headings: r.columns}, nil
 }
 
+// fill reads the report for the page's filter, and adds its sections, subtitle, chart and downloads
+// to the page.
 func (r *treeReport) fill(v *visit, p *treePage) error {
 	f, closedThrough := p.filter, ""
 	err := v.each(closedSQL,
@@ -224,7 +233,8 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	return text
 }
 
-// addEarnings makes the earnings of a balance sheet rows of its equity.
+// addEarnings moves the earnings and the exchange difference of a balance sheet into its equity.
+// The ledger computes them as sections without accounts; the page shows each as one row.
 func addEarnings(trees map[string]*tree) error {
 	for _, section := range []string{
 		"retained earnings", "current year earnings", "exchange difference",
@@ -269,6 +279,8 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 			trees[t.section] = t
 		}
 		clear(amounts)
+		// In a report by period, the one amount goes into the column of its period, and also into
+		// the column of the totals, if there is one.
 		for i := 0; i < len(amounts) && err == nil; i++ {
 			if l.periods == nil {
 				amounts[i], err = amountOf(&row[3+i])
@@ -291,6 +303,8 @@ func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
 	if bare && p.Wide {
 		p.Unit = "In " + juno.Clean(currencies[0])
 	} else if bare {
+		// A report that is not wide and has several columns has exactly two, such as Debit and
+		// Credit.
 		unit := " (" + juno.Clean(currencies[0]) + ")"
 		columns = []string{columns[0] + unit, columns[1] + unit}
 	}

@@ -28,8 +28,10 @@ var deeds = map[journal.Verb]string{
 }
 
 const (
-	// The format arguments of both statements are the entry's log index and the index before it.
-	// The entry's effect is the difference between the two states.
+	// settledFactsSQL and settledPostingsSQL show a log entry's effect on a pending entry as the
+	// difference between two states. Their format arguments are the entry's log index and the index
+	// before it. The alias a is the state after the entry, and b the state before it. A pending
+	// entry that had already expired was released earlier, so its released amount is left out.
 	settledFactsSQL = "SELECT a.reference AS pending_reference, a.actor AS placed_by, a.holder, " +
 		"a.memo, nullif(a.log_index, %[1]d) AS placed_index, a.state AS state_after, " +
 		"nullif(b.expires_at, a.expires_at) AS deadline_before, a.expires_at, " +
@@ -51,8 +53,8 @@ const (
 	aloneSQL = "SELECT 1 " +
 		"WHERE NOT EXISTS (SELECT 1 FROM log AS OF %[1]d WHERE log_index > %[1]d) " +
 		"AND NOT EXISTS (SELECT 1 FROM log AS OF %[2]d WHERE log_index > %[2]d)"
-	// endedSQL finds the pending entries that a log entry has captured or expired. It is for an
-	// entry that has no command, or whose command the reader may not see.
+	// endedSQL finds the pending entries that a log entry has captured (1 in the last column) or
+	// expired (0). It is for an entry that has no command, or whose command the reader may not see.
 	endedSQL = "SELECT captures_reference, captures_actor, 1 FROM journal " +
 		"WHERE log_index = ?1 AND captures_actor IS NOT NULL UNION ALL " +
 		"SELECT name, actor, 0 FROM operations WHERE log_index = ?1 AND kind = 'expire'"
@@ -101,7 +103,9 @@ func (e *entryPage) pending(v *visit, command string) (err error) {
 	return nil
 }
 
-// noteStatements notes the statements of a journal command, unless it was refused or replayed.
+// noteStatements records the effects of the statements of a journal command: on pending entries in
+// e.Settled, and on tags in e.Tags. A command that was refused or replayed has no row in
+// operations, and so no effects.
 func (e *entryPage) noteStatements(v *visit, command string) error {
 	sender, err := v.one("SELECT actor FROM operations WHERE log_index = ? LIMIT 1",
 		juno.IndexValue(e.Index))
@@ -135,6 +139,7 @@ func (e *entryPage) noteStatements(v *visit, command string) error {
 		default:
 			continue
 		}
+		// Annotate is the verb of the command Tag.
 		if st.Verb != journal.Annotate {
 			e.note(name, st.Verb)
 			continue

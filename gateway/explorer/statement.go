@@ -36,6 +36,9 @@ const (
 	// says otherwise.
 	statementRows = 100
 
+	// summarySQL returns the opening balance, the debits, the credits and the closing balance of
+	// each currency. Its format argument is the source of the lines, a call of account_statement.
+	// That function marks each line as opening, posting or closing.
 	summarySQL = "SELECT currency, " +
 		"fixed(total(iif(line = 'opening', book_balance, NULL)), currency) AS opening, " +
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
@@ -116,6 +119,7 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 		currencies = append(currencies, row[0].Text)
 	}
 	s.Chart = v.chartOf("statement", s.filter, currencies)
+	// The list leaves out the opening and closing lines, which the summary shows.
 	return s.lines(v, source+append(c, "s.line = 'posting'").where())
 }
 
@@ -138,6 +142,7 @@ func (s *statementPage) summary(v *visit, account, lines string) error {
 	return err
 }
 
+// readSums reads the summary into t by sumsSQL. lines is the source of the statement's lines.
 func (s *statementPage) readSums(v *visit, t *Table, account, lines string) error {
 	sign, err := v.bookSign(account, true)
 	if err != nil {
@@ -172,6 +177,7 @@ func (s *statementPage) lines(v *visit, source string) error {
 	if err != nil && unlessRefused(err) == nil && s.bank.imported {
 		err = read("") // the nodes' release may lack open_items
 	}
+	// A warning that the summary already shows is not repeated.
 	s.Lines.Warnings = slices.DeleteFunc(s.Lines.Warnings,
 		func(text string) bool { return slices.Contains(s.Summary.Warnings, text) })
 	return err
@@ -184,14 +190,17 @@ func quotedOrNull(s string) string {
 	return quoted(s)
 }
 
+// lineCounterparties is counterparties for the line s of a statement.
 func lineCounterparties(aggregate string) string {
 	return counterparties(aggregate, "s.account", "s.debit IS NOT NULL",
 		"x.log_index = s.log_index AND x.entry = s.entry AND x.currency = s.currency")
 }
 
-// counterparties returns a SQL expression that aggregates the other side of a posting. If the
-// condition paid holds, these are the accounts that the account paid; otherwise, the accounts that
-// paid it. The condition same selects the rows x that belong to the same journal entry.
+// counterparties returns a SQL expression that lists the accounts on the other side of a posting.
+// aggregate is the SQL function that joins their names. The other arguments are SQL expressions.
+// account is the posting's account. If the condition paid holds, the result has the accounts that
+// it paid; otherwise, the accounts that paid it. The condition same selects the rows x that belong
+// to the same journal entry.
 //
 // In some transfers, nodes of release 0.3.0 (eb8a9c4) name only the transit account, a placeholder
 // for several accounts. The expression then uses the postings on the other side instead.

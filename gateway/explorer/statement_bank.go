@@ -27,7 +27,8 @@ const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM 
     sum(delta) OVER (PARTITION BY currency ORDER BY n) AS book_balance
   FROM paired WHERE net <> 0 OR reversals = 0 ORDER BY n)`
 
-// bankView says how a statement shows an account whose bank statements are imported.
+// bankView says how a statement shows an account whose bank statements are imported. A line is
+// cleared if an imported bank statement has shown it, and open otherwise.
 type bankView struct {
 	imported bool // the account has an import, so each line is marked open or cleared
 	hides    bool // reversed entries and their reversals are hidden

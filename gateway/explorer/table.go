@@ -100,7 +100,8 @@ func toPending(v *visit, text string) string {
 	return v.Link("/pending", paramReference, text, paramState, anyState)
 }
 
-// toAccount links to an account. The transit account is only a placeholder, and has no page.
+// toAccount links to an account. The transit account only stands for several accounts on one side
+// of a transfer, and has no page.
 func toAccount(v *visit, text string) string {
 	if text == journal.Transit {
 		return ""
@@ -224,8 +225,8 @@ var presentations = map[string]presentation{
 	"as_closed":       {heading: "Figures as closed", class: classLabeled, rewrite: asClosed},
 }
 
-// asClosed turns a closing date and the log index of its CloseBooks into a link to the balance
-// sheet as of that entry.
+// asClosed turns a closing date and the log index of the command that closed the books, as in
+// "2025-12-31 4711", into a link to the balance sheet as of that entry.
 func asClosed(v *visit, c *Cell, value *juno.Value) {
 	day, index, _ := strings.Cut(value.Text, " ")
 	c.Text = "at entry " + juno.Clean(index)
@@ -286,8 +287,10 @@ func (v *visit) read(
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
+	// The warning about a stale node is shown once for the whole page.
 	t.Warnings = slices.DeleteFunc(query.Wrap(rows).Warnings(),
 		func(text string) bool { return text == v.Stale })
+	// Missing history is known only after the last row.
 	if !more {
 		t.Lacks = query.Wrap(rows).Lacks()
 	}
@@ -427,6 +430,7 @@ func (t *Table) align() {
 	}
 }
 
+// These are Unicode's figure space and punctuation space.
 const (
 	digitBlank = "\u2007"
 	pointBlank = "\u2008"

@@ -15,6 +15,9 @@ type transfersPage struct {
 }
 
 const (
+	// transfersSQL is the statement of the downloads, and shownTransfersSQL is the statement of the
+	// page. Its last column, transfer_id, is not shown. It has the form of a place, and gives the
+	// link to the next page.
 	transfersSQL = "SELECT t.transfer_id, t.log_index, t.date, t.source, t.target,\n" +
 		"  fixed(t.amount, t.currency) AS amount, t.currency, t.kind, t.reference, t.memo,\n" +
 		"  t.actor, t.committed_at\nFROM transfers t"
@@ -40,6 +43,8 @@ func buildTransfers(v *visit) (any, error) {
 }
 
 func (p *transfersPage) read(v *visit, before place) (err error) {
+	// In double-entry books, the columns Debited and Credited can seem reversed, so the page
+	// explains them.
 	if kinds, _, err := v.hasKinds(); err != nil {
 		return err
 	} else if kinds {

@@ -36,7 +36,8 @@ func (s *sums) add(currency string, amounts []juno.Amount) (err error) {
 	return err
 }
 
-// omitted adds up the accounts that have no row of their own.
+// omitted adds up the accounts that have no row of their own. last is the account that was added
+// last, so that an account with several currencies is counted once.
 type omitted struct {
 	sums  sums
 	count int
@@ -50,7 +51,9 @@ func (o *omitted) add(b *balance) error {
 	return o.sums.add(b.currency, b.amounts)
 }
 
-// node is an account, or a parent of accounts.
+// node is an account, or a parent of accounts. own has the balances of the account with exactly
+// this name, and total includes all accounts below it. more adds up those below it that exceed the
+// limits.
 type node struct {
 	name       string
 	total, own sums
@@ -64,8 +67,8 @@ type balance struct {
 	amounts           []juno.Amount
 }
 
-// tree sums the balances of one section. They arrive in tree order, so its memory does not depend
-// on their number.
+// tree sums the balances of one section. They arrive in tree order (treeOrder), and only the nodes
+// that will be shown are kept, so its memory does not depend on their number.
 type tree struct {
 	section string
 	root    node   // its name is the filter's account, or empty
@@ -104,7 +107,9 @@ func (t *tree) add(b *balance) error {
 	return at.own.add(b.currency, b.amounts)
 }
 
-// treeOrder returns the ORDER BY terms that put every account right after its parent.
+// treeOrder returns the ORDER BY terms that put the accounts below a parent right after it. The
+// separator is replaced by a character that sorts before all others. Otherwise bank2 would come
+// between bank and bank:giro.
 func treeOrder(column string) string {
 	return "replace(" + column + ", " + quoted(separator) + ", char(1)), currency"
 }
@@ -149,6 +154,8 @@ type treeWriter struct {
 	err     error
 }
 
+// showTree formats a tree as a section with a title. spans are the periods of the columns, if the
+// report is by period. bare leaves out the currencies, because a heading names the only one.
 func (v *visit) showTree(
 	t *tree, title string, columns []string, spans []span, bare bool,
 ) (shownTree, error) {
@@ -184,6 +191,8 @@ func (t *tree) top() *node {
 
 // below adds the rows below a node.
 func (w *treeWriter) below(n *node, depth int) {
+	// A parent can have a balance of its own, which gets a row so that the rows add up to its
+	// total.
 	if n.own != nil && n.name != "" {
 		w.note(juno.Clean(n.name)+" itself", "", depth, n.own)
 	}
@@ -224,6 +233,7 @@ func (w *treeWriter) statementLinks(account string) (links []string) {
 	return links
 }
 
+// note adds a row that is not an account of the tree, such as "12 more accounts".
 func (w *treeWriter) note(text, href string, depth int, s sums) {
 	w.Rows = append(w.Rows, shownRow{
 		Text: text, Href: href, Depth: depth, Note: true, Cells: w.cells(s),

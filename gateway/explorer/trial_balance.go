@@ -6,19 +6,22 @@ import (
 	"time"
 )
 
-// Income and expenses begin each year at zero, although Juno needs no closing entry. So the trial
-// balance moves the balances that these accounts had before its year into one row.
+// Income and expenses begin each year at zero. Traditional books achieve that with a closing entry,
+// which Juno does not need. So the trial balance moves the balances that these accounts had before
+// its year into one row, the retained earnings.
 
 const (
 	// retainedName is the text in the column account of that row, in the downloads.
 	retainedName = "'(retained earnings)'"
-	// carriedSQL has the last day of the previous year as its format argument.
+	// carriedSQL begins a subquery, and defines its table carried: the amounts that cancel the
+	// earlier balance of each income and expense account, and add it to the retained earnings. Its
+	// format argument is the last day of the previous year.
 	carriedSQL = "(WITH earlier AS (SELECT account, currency, net_debit FROM balances(%s)\n" +
 		"    WHERE kind IN ('income', 'expense')),\n" +
 		"  carried AS (SELECT account, currency, -net_debit AS amount FROM earlier\n" +
 		"    UNION ALL SELECT " + retainedName + ", currency, net_debit FROM earlier)\n"
-	// carriedBalancesSQL and carriedTurnoversSQL have the report's table function as a second
-	// format argument.
+	// carriedBalancesSQL and carriedTurnoversSQL complete that subquery. They add those amounts to
+	// the rows of the report's table function, which is their second format argument.
 	carriedBalancesSQL = carriedSQL + "  SELECT account, currency, sum(net_debit) AS net_debit\n" +
 		"  FROM (SELECT account, currency, net_debit FROM %s\n" +
 		"    UNION ALL SELECT * FROM carried) b\n" +
@@ -36,8 +39,9 @@ const (
 )
 
 // trialBalance shows each account's balance on one day as a debit or a credit. If the filter has a
-// first date, the report in turnover is shown instead: the opening balance, debits, credits and
-// closing balance of the period. In both, ofTree writes the WHERE clause, with an empty section.
+// first date, the report in the field turnover is shown instead: the opening balance, debits,
+// credits and closing balance of the period. A trial balance has no sections, so both pass the
+// empty SQL string to ofTree, which writes the WHERE clause.
 var trialBalance = treeReport{
 	name:    "trial-balance",
 	params:  []string{paramAccount, paramFrom, paramTo, paramYear, paramCurrency},
@@ -81,6 +85,7 @@ func (f filter) carried(format, function string) string {
 // chooseTrialYear validates the first day of the financial year. If the filter has none, it chooses
 // the latest January 1 that follows a closed year and is not after the report's date. By default,
 // income and expenses thus count as retained earnings only once their calendar year is closed.
+// closedThrough is the date through which the books are closed. If it is empty, no year is chosen.
 func (f filter) chooseTrialYear(closedThrough string) error {
 	day := cmp.Or(f[paramFrom], f[paramTo], lastDate)
 	if f[paramYear] > day {

@@ -159,6 +159,8 @@ func (v *visit) dated(path string, pairs ...string) string {
 		v.values.Get(paramTo))...)
 }
 
+// address returns the address of a path with the parameters in values and pairs. It adds the point
+// in time and the read consistency of this visit, and modifies values.
 func (v *visit) address(path string, values url.Values, pairs []string) string {
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != "" {
@@ -218,7 +220,8 @@ func (v *visit) Ledger() string { return v.site.id }
 // Sandbox reports whether the ledger is a copy for tests.
 func (v *visit) Sandbox() bool { return recovery.IsSandbox(v.site.ledger.Genesis()) }
 
-// RecoveredGenesis returns the genesis in hexadecimal, if the ledger continues another one.
+// RecoveredGenesis returns the genesis in hexadecimal if the ledger was recovered from a lost one,
+// and otherwise "". The browser needs it to check a receipt from before the recovery.
 func (v *visit) RecoveredGenesis() string {
 	if g := v.site.ledger.Genesis(); len(g.Recoveries) > 0 {
 		return hex.EncodeToString(juno.AppendGenesis(nil, g))
@@ -280,7 +283,8 @@ func (v *visit) query(text string, args ...juno.Value) (juno.Rows, error) {
 	return v.start(juno.Query{Text: text, Args: juno.Args(args...)})
 }
 
-// start is query for a statement with settings.
+// start is like query, but takes a statement with settings such as a dialect. It records which
+// nodes have confirmed the result.
 func (v *visit) start(q juno.Query) (juno.Rows, error) {
 	q.At = v.At
 	rows, err := v.queries.Get(q)

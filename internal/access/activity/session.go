@@ -41,7 +41,7 @@ type Lock struct {
 	Granted          bool
 }
 
-// Session is an entry of a registry.
+// Session is an entry of a registry. Process is its id, which pg_stat_activity shows as pid.
 type Session struct {
 	Client
 	Process int32
@@ -114,12 +114,15 @@ func (s *Session) Begin(text string) {
 	if s.status.Transaction.IsZero() {
 		s.status.Transaction = now
 	}
+	// The timer of an earlier statement, if it has not fired yet, serves this one too; see
+	// checkSlow.
 	if s.slow == nil && s.registry.Slow > 0 {
 		s.slow = time.AfterFunc(s.registry.Slow, s.checkSlow)
 	}
 }
 
-// End ends the statement, if one runs.
+// End ends the statement, if one runs, and puts the session into the state next. Idle also ends its
+// transaction.
 func (s *Session) End(next State) {
 	now := time.Now()
 	s.mu.Lock()
@@ -130,7 +133,8 @@ func (s *Session) End(next State) {
 	}
 }
 
-// change sets the state. The caller holds mu.
+// change sets the state. If a statement was running, it counts that statement, and logs it if it
+// was slow. The caller holds mu.
 func (s *Session) change(next State, now time.Time) {
 	if s.status.State == Active {
 		took := now.Sub(s.status.Began)

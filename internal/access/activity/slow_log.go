@@ -60,6 +60,8 @@ func (s *Session) setWaiting(since time.Time) {
 // before the sessions that wait for it.
 const blockersLogged = 10
 
+// logLockWait logs a wait for a lock that has lasted for Registry.Slow, with the sessions that
+// block it. It logs nothing if they have gone meanwhile.
 func (s *Session) logLockWait() {
 	var processes, tokens []string
 	blockers := s.Blockers()

@@ -41,8 +41,9 @@ type Caller struct {
 	writing bool  // the current request has begun a write
 }
 
-// Rights describe what a token may do. For example, the token "till submit --accounts shop --client
-// shop" has Submits, and a Scope with the prefix shop and the client shop.
+// Rights describe what a token may do. Submits allows writes, and Monitor allows seeing and ending
+// the sessions of all tokens. For example, the token of "juno token till submit --accounts shop
+// --client shop" has Submits, and a Scope with the prefix shop and the client shop.
 type Rights struct {
 	Scope            scope.Scope
 	Submits, Monitor bool
@@ -99,10 +100,12 @@ func (c *Caller) Writing() bool {
 	return c.writing
 }
 
-// BeginRequest is called before each request of a session. The error is the cause of End.
+// BeginRequest is called before each request of a session, and forgets that the previous one wrote.
+// After End it returns the cause that was given to End.
 func (c *Caller) BeginRequest() error { return c.begin(false) }
 
-// BeginWrite is called before commands are submitted. The error is the cause of End.
+// BeginWrite is called before commands are submitted. After End it returns the cause that was given
+// to End, and the write must not be sent.
 func (c *Caller) BeginWrite() error { return c.begin(true) }
 
 func (c *Caller) begin(write bool) error {

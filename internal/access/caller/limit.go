@@ -18,7 +18,8 @@ const (
 	ClientMark   = "client="
 )
 
-// MonitorMark takes the place of a limit for a token that sees and ends all sessions.
+// MonitorMark is the word in a token file that lets a token see and end all sessions. It stands
+// where a limit would, because such a token cannot be limited.
 const MonitorMark = "monitor"
 
 // UntilMark begins the word with the time at which a token expires. Earlier releases refuse a line
@@ -94,13 +95,15 @@ func ParseLimit(text string) (s scope.Scope, err error) {
 func Within(inner, outer scope.Scope) bool { return inner.Intersect(outer) == inner }
 
 // Guarded is a ledger that confines each call to the scope of its context. The ports admit limited
-// tokens only to such a ledger. No other module can implement it.
+// tokens only to such a ledger. Another Go module cannot declare its method, because the parameter
+// has an internal type.
 type Guarded interface {
 	// Guards does nothing.
 	Guards(scope.Scope)
 }
 
-// ErrUnguarded refuses a limited token at a ledger that is not [Guarded].
+// ErrUnguarded refuses a limited token at a ledger that is not [Guarded], such as one that an
+// application has written for a port that it embeds.
 var ErrUnguarded = scope.Forbid("a server that another program has set up")
 
 // CheckClient refuses a limited caller that acts as any client other than the one that its token

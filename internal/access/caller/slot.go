@@ -6,8 +6,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Slot is a connection that its listener counts for a book and a token. A port finds it with
-// SlotOf. Its methods are safe for concurrent use.
+// Slot is a connection's place in a listener that limits connections, and counts them by book and
+// token. A port finds it with SlotOf. Its methods are safe for concurrent use.
 type Slot interface {
 	// Claim counts the connection for a token that has authenticated. If the port has too many
 	// connections, either another one is evicted, or the error is a *budget.Refusal.
@@ -20,8 +20,8 @@ type Slot interface {
 	Protect(on bool)
 }
 
-// SlotOf returns the slot of a connection, which may be nil. If the connection's listener counts
-// nothing, the slot refuses nothing.
+// SlotOf returns the slot of a connection. If the connection is nil, or its listener counts
+// nothing, it returns a slot that refuses nothing.
 func SlotOf(conn net.Conn) Slot {
 	if slot, ok := conn.(Slot); ok {
 		return slot

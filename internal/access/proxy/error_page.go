@@ -8,5 +8,7 @@ type ErrorPage struct {
 	http.ResponseWriter
 	Request *http.Request
 	Page    string // the requested path and parameters, without a proxy's prefix
-	Linked  bool   // the request may succeed if a page of the gateway makes it, not another site
+	// Linked says that the request was refused after a link from another site. It may succeed if
+	// the reader follows a link on the error page instead.
+	Linked bool
 }

@@ -39,7 +39,8 @@ func Lift(ctx context.Context) context.Context {
 	return context.WithValue(ctx, key{}, Scope{})
 }
 
-// Reader is a state.View whose dry runs and calls are confined to a scope.
+// Reader is implemented by a view of the ledger's state (state.View) that belongs to a limited
+// reader. Dry runs of commands and calls of contracts on that view are confined to its scope.
 type Reader interface {
 	// Scope returns the scope of whoever reads the view.
 	Scope() Scope
@@ -47,8 +48,9 @@ type Reader interface {
 
 type unresolvedKey struct{}
 
-// Unresolved returns the context of a client whose scope its server cannot look up. The ledger that
-// serves the read must then check the client itself, with [CheckResolved].
+// Unresolved returns a context for the reads of a client, which is identified by its key. A server
+// uses it if it cannot look up that client's scope. The ledger that serves the read must then check
+// the client itself, with [CheckResolved].
 func Unresolved(ctx context.Context, client juno.KeyID) context.Context {
 	return context.WithValue(ctx, unresolvedKey{}, client)
 }

@@ -2,12 +2,14 @@ package scope
 
 import "juno"
 
-// Report returns what the reader sees of a node's report. A limited one gets the positions and the
-// health of the node, and no hashes, sizes, counts of work or alarms.
+// Report returns what the reader sees of a node's status report. A limited reader gets the log
+// positions and the health of the node, and no hashes, sizes, counts of work or alarms.
 func (s Scope) Report(r *juno.NodeReport) *juno.NodeReport {
 	if !s.Limited() {
 		return r
 	}
+	// Only the listed fields are copied, so a new field is hidden by default. In the fields that
+	// are set to -1, that value means unknown or none, whereas 0 would be a measurement.
 	shown := &juno.NodeReport{
 		Node: r.Node, Version: r.Version, Address: r.Address, Role: r.Role, Term: r.Term,
 		Leader: r.Leader, Epoch: r.Epoch, Observing: r.Observing, Forgotten: r.Forgotten,

@@ -77,6 +77,7 @@ func New(prefixes []string) (Scope, error) {
 // Nothing returns the scope that covers no account.
 func Nothing() Scope { return of(nil) }
 
+// checked validates prefixes and returns their limited scope. It does not check their number.
 func checked(prefixes []string) (Scope, error) {
 	for _, p := range prefixes {
 		if err := juno.CheckName(p); err != nil {
@@ -102,6 +103,8 @@ func of(prefixes []string) Scope {
 	return Scope{text: string(text)}
 }
 
+// covers reports whether an account is the prefix itself, or is below it. The prefix of a module,
+// such as v:escrow, also covers its vaults.
 func covers(prefix, account string) bool {
 	rest, ok := strings.CutPrefix(account, prefix)
 	return ok && (rest == "" || rest[0] == separator ||
@@ -129,6 +132,8 @@ func (s Scope) Prefixes() []string { return slices.Collect(s.all()) }
 // Covers reports whether an account is in the scope.
 func (s Scope) Covers(account string) bool { return s.text == "" || s.lists(account) }
 
+// lists reports whether one of the prefixes of s covers an account. It is false for an unlimited
+// scope, which has no prefixes.
 func (s Scope) lists(account string) bool {
 	for p := range s.all() {
 		if covers(p, account) {
@@ -180,7 +185,8 @@ func (s Scope) For(client string) Scope {
 // Client returns the client that For has set, or "".
 func (s Scope) Client() string { return s.client }
 
-// Owns reports whether the reader sees what a client has signed.
+// Owns reports whether the reader sees what a client has signed. An unlimited reader sees that for
+// every client, and a limited one only for the client that For has set.
 func (s Scope) Owns(client string) bool {
 	return s.text == "" || client != "" && client == s.client
 }
@@ -193,6 +199,8 @@ func (s Scope) Intersect(other Scope) Scope {
 	case !other.Limited(), s == other:
 		return s
 	}
+	// A prefix is in the intersection if the other scope covers it. For example, alice and
+	// alice:savings have alice:savings in common.
 	both := of(append(
 		slices.DeleteFunc(s.Prefixes(), func(p string) bool { return !other.Covers(p) }),
 		slices.DeleteFunc(other.Prefixes(), func(p string) bool { return !s.Covers(p) })...))

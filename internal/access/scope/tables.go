@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Refused names the tables and table functions that cannot be filtered for a limited reader.
+// Refused names the tables and table functions that a limited reader may not query, because their
+// rows cannot be filtered by account. The names are separated by white space.
 const Refused = `proofs snapshots evidence denied guards verify_chain verify_signatures
 	verify_proofs verify_balances verify_snapshot verify_all`
 

@@ -45,6 +45,8 @@ func Decode(text string) (s Scope, err error) {
 	}
 	var prefixes []string
 	rest, nothing := strings.CutPrefix(text, wordNothing)
+	// Without the word nothing, the text must have at least one prefix. An intersection of two
+	// scopes can have twice PrefixesMax.
 	for !nothing && (prefixes == nil || strings.HasPrefix(rest, ` "`)) {
 		var p string
 		if p, rest, err = cutQuoted(strings.TrimPrefix(rest, " ")); err != nil {
@@ -71,6 +73,7 @@ func Decode(text string) (s Scope, err error) {
 var errSyntax = errors.New(`scope: want account prefixes in double quotes, with one blank ` +
 	`between them, such as "bob" "shared:bob"`)
 
+// cutQuoted returns the content of the double-quoted string that text begins with, and the rest.
 func cutQuoted(text string) (value, rest string, err error) {
 	quoted, err := strconv.QuotedPrefix(text)
 	if err != nil || quoted[0] != '"' {
