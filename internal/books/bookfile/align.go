@@ -19,11 +19,14 @@ type section struct {
 // alignRows rewrites the spool of a text file if it has sections with other columns, or rows whose
 // last text goes on in further cells.
 func (f *File) alignRows() error {
+	// Only a CSV or TSV file with a header is aligned. If it has stray quotation marks, the
+	// boundaries of its cells are too uncertain.
 	if f.decoded == nil || f.header == nil || f.strayQuotes {
 		return nil
 	}
 	// sections has an element for the index of each header row; it is nil if the rows below fit the
-	// table as they are. further holds the rows with cells that continue their last text.
+	// table as they are. shifted says that some section does not fit. further holds the rows with
+	// cells that continue their last text.
 	sections, width := map[int]*section{}, len(f.columns)
 	further, shifted := map[int]bool{}, false
 	var r row
@@ -46,6 +49,9 @@ func (f *File) alignRows() error {
 	}
 	// A last row that is merely shorter than an overlong row before it was not cut off.
 	f.lastRowCut = f.lastRowCut && int(f.widths[len(f.widths)-1]) < width
+	// current is the section of the row, or nil if the row has the table's columns. A section's
+	// header is replaced by the table's, and a section above that header moves the start of the
+	// table.
 	var current *section
 	return f.rewriteRows(func(r *row) ([]string, error) {
 		switch next, isHeader := sections[r.index]; {
@@ -93,9 +99,10 @@ func (f *File) columnNamed(name string) int {
 	return slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
 }
 
-// isOtherHeader reports whether r is the header of a section. Such a header shares names with the
-// table's header. Above the table it must also name a description column, which tells it from the
-// heading of a summary of debits and credits.
+// isOtherHeader reports whether r is the header of a section. Such a header has no digit. It shares
+// at least three names with the table's header, one of them a money column's. Within the table, it
+// is also enough that it names a date and an amount. Above the table, one of the shared names must
+// be a text column's, which tells it from the heading of a summary of debits and credits.
 func (f *File) isOtherHeader(r *row) bool {
 	const namesMin = 3
 	if len(r.cells) < namesMin || !isUnitsRow(r) || f.options.positional() {
@@ -127,6 +134,7 @@ func (f *File) sectionOf(header *row) *section {
 		}
 		s.columns = append(s.columns, at)
 	}
+	// free reports whether a column of the table exists, and has no column of the section yet.
 	free := func(at int) bool { return at != noColumn && !slices.Contains(s.columns, at) }
 	for i, name := range header.cells {
 		switch c := f.nameColumn(name); {
@@ -175,7 +183,8 @@ func (f *File) align(r *row, s *section) ([]string, error) {
 }
 
 // mayHaveFurtherTexts reports whether the cells of r beyond the header's width can continue the
-// text of the last column. They cannot if a comma may have split an amount into two cells.
+// text of the last column. That column must have a name, and a text role or no role. They also
+// cannot if a comma may have split an amount into two cells, as in 12,50.
 func (f *File) mayHaveFurtherTexts(r *row) bool {
 	last := &f.columns[len(f.columns)-1]
 	return last.name != "" && (last.role == roleNone || last.role >= rolePayee) && !f.strayQuotes &&
@@ -187,8 +196,9 @@ func (f *File) mayHaveFurtherTexts(r *row) bool {
 }
 
 // hasFurtherTexts reports whether the cells of r beyond the header's width do continue the text of
-// the last column. That is so if --columns gives that column a text role, or if no other reading is
-// likely: no text precedes an amount, and no further cell looks like a date or an amount.
+// the last column. That is so if --columns gives that column a text role. Without --columns, no
+// other reading may be likely: the separator is not a comma, no earlier column can hold free text,
+// and no further cell looks like a date or an amount.
 func (f *File) hasFurtherTexts(r *row) bool {
 	last := len(f.columns) - 1
 	if len(r.cells) <= len(f.columns) || !f.mayHaveFurtherTexts(r) {
@@ -208,6 +218,7 @@ func (f *File) hasFurtherTexts(r *row) bool {
 		!slices.ContainsFunc(r.cells[last:], isValue)
 }
 
+// furtherTextsHint returns the advice to append to the error for a row with too many cells, or "".
 func (f *File) furtherTextsHint(r *row) string {
 	if !f.mayHaveFurtherTexts(r) {
 		return ""

@@ -20,9 +20,10 @@ type chain struct {
 	// less the number of negative ones.
 	balances, positive int
 
-	// derived, late and sameDay qualify opening; see the fields of the same names in Opening.
-	derived, late, sameDay bool // see Opening
-	through                Date // see Opening.Through
+	// derived, late, sameDay and through qualify opening; see the fields of the same names in
+	// Opening.
+	derived, late, sameDay bool
+	through                Date
 }
 
 // reading is one hypothesis about how a statement's rows and balances belong together.
@@ -60,15 +61,20 @@ func (f *File) orderRows() error {
 		forward, backward = backward, forward
 	}
 	f.order = forward
+	// stated says that the file has a row with its opening or its closing balance.
 	stated := slices.Contains(f.kinds, openingRow) || slices.Contains(f.kinds, closingRow)
 	if f.Shape != Statement || f.options.account == "" || !f.has(roleBalance) && !stated {
 		return nil
 	}
 	// Some banks list the days in one order and the rows of a day in the other.
 	orders := [][]int32{forward, reverseWithinDays(forward, days)}
-	if !isByDate(forward, days) { // the balances may follow another date than the one that counts
+	// If the rows are not sorted by the date column, the balances may follow another date, such as
+	// the value date. The opposite order is then tried too.
+	if !isByDate(forward, days) {
 		orders = append(orders, backward)
 	}
+	// first is the error of the first reading. tryReading changes f.feeIncluded, so asNamed keeps
+	// the value that the names of the columns suggest.
 	var first error
 	asNamed := f.feeIncluded
 	for _, owed := range f.balanceSigns() {
@@ -113,8 +119,9 @@ func (f *File) balanceSigns() []bool {
 }
 
 // tryDayEnds tries the reading that every row shows the balance at the end of its day, and adopts
-// it if it fits. wrong is the error of the usual reading. If the file has such balances but they do
-// not fit or cannot be confirmed, tryDayEnds rewrites wrong to say so.
+// it if it fits. days has the date of each row. wrong is the error of the usual reading. If the
+// file has such balances but they do not fit or cannot be confirmed, tryDayEnds rewrites wrong to
+// say so.
 func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool, err error) {
 	early, firstDay := map[int32]bool{}, days[f.order[0]]
 	// uniform says that the rows of each day all show the same balance. confirmable says that such
@@ -151,6 +158,7 @@ func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool
 			f.note("the balances are those at the end of each day")
 			return true, err
 		}
+		// Report the difference under the usual sign of the balances.
 		if own, ok := errors.AsType[*Error](failed.error); ok && !owed {
 			*fault = *own
 		}
@@ -224,7 +232,8 @@ func (f *File) tryReading(how reading) error {
 	if err != nil {
 		return err
 	}
-	// The balance of a card is what its holder owes. Elsewhere it means that the signs are wrong.
+	// The balance of a card is what its holder owes, so it rises with money that goes out. For any
+	// other account, such a balance means that the signs of the amounts are probably wrong.
 	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" &&
 		f.options.positiveBalance != balanceOwed {
 		return f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]}, "the balance "+
@@ -266,6 +275,7 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		if !balance.present || how.early[i] {
 			continue
 		}
+		// The first balance cannot be checked. It gives the opening balance for the later ones.
 		if !c.known {
 			c.opening, c.known = minus(balance.Amount, c.moved), true
 		}
@@ -296,6 +306,8 @@ func (f *File) checkStatedBalances(c *chain) error {
 		if kind == closingRow {
 			name, want = "closing", plus(want, c.moved)
 		}
+		// An opening balance is adopted if no running balance has given one. A closing balance can
+		// be compared only if the opening balance is known.
 		switch {
 		case !stated.present:
 		case !c.known && kind == openingRow:
@@ -308,11 +320,13 @@ func (f *File) checkStatedBalances(c *chain) error {
 	return nil
 }
 
-// statedBalance returns the balance that a row states, which is its last cell with an amount.
+// statedBalance returns the balance that a row states, which is its last cell with an amount. For a
+// labelled row, it is the amount that settleLabel has recorded.
 func (f *File) statedBalance(r *row) amount {
 	if a, ok := f.stated[r.index]; ok {
 		return a
 	}
+	// like is the column whose decimal mark is used.
 	like := f.money[0]
 	if f.has(roleBalance) {
 		like = f.at[roleBalance]

@@ -19,8 +19,9 @@ const (
 type builder struct {
 	*File                      // the file that is read
 	visit func(*builder) error // called with each finished entry
-	// released makes the builder read the rows as release eb8a9c4 does, without the later
-	// improvements. revised says that such an improvement has changed the current entry.
+	// released makes the builder read the rows as release 0.3.0 (eb8a9c4) does, without the later
+	// improvements. revised says that such an improvement has changed the current entry, which
+	// releasedForm must then build again in the old way.
 	released, revised bool
 
 	entry       Entry    // the current entry; the fields below are about it too
@@ -49,6 +50,7 @@ func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) 
 	return (&builder{File: f, visit: visit}).run(indexes, edit)
 }
 
+// run builds the entries of the rows with the given indexes, and calls b.visit with each.
 func (b *builder) run(indexes []int32, edit func(*row)) error {
 	f := b.File
 	// A journal's entry is visited when the next one begins. In the other shapes, each row is an
@@ -92,6 +94,8 @@ func (b *builder) begin(r *row) (err error) {
 	if e.Date == 0 {
 		return b.fault(r, b.at[roleDate], "the date is missing")
 	}
+	// The description is part of a derived reference. The notes and the found texts, which are in
+	// columns without a role or in continuation rows, only extend the memo; see wording.go.
 	description, notes, kind := b.wording.describe(r, b.Shape)
 	b.description, b.revised, e.described = description, false, len(description)
 	if b.found, err = b.findText(r); err != nil {
@@ -104,6 +108,8 @@ func (b *builder) begin(r *row) (err error) {
 	}
 	b.tag("type", kind)
 	b.tag(codeTag, r.text(b.at[roleCode]))
+	// If another column has the ids, the reference column is kept as a tag. In a statement it is
+	// part of the description instead.
 	if b.Shape != Statement && b.has(roleID) {
 		e.label = r.text(b.at[roleReference])
 		b.tag(ReferenceTag, e.label)
@@ -172,6 +178,8 @@ func (b *builder) addMovement(r *row) (err error) {
 	if b.feesElsewhere[r.index] && !b.released {
 		m.gross.Amount, m.fee, b.revised = m.net(), juno.Amount{}, true
 	}
+	// bought is not nil if the row exchanges one currency for another within the account. Both
+	// sides are then postings to that account, and there is no counter account.
 	bought, err := b.readTarget(r)
 	if err != nil {
 		return err
@@ -212,14 +220,18 @@ func (b *builder) addPayment(r *row) error {
 			return b.fault(r, m.gross.column, "a payment is not negative: swap source and target")
 		}
 	}
+	// A gross or a net column means that the fee is taken from the payment: the source pays the
+	// gross amount, and the target receives the net amount. Otherwise the fee comes on top.
 	paid, received, currency := m.gross.Amount, m.net(), m.currency
-	if !b.has(roleNet) && !b.has(roleGross) { // the fee comes on top
+	if !b.has(roleNet) && !b.has(roleGross) {
 		paid, received = plus(paid, m.fee), paid
 	}
 	other, err := b.amount(r, roleTargetAmount)
 	if err != nil {
 		return err
 	}
+	// A target amount replaces what the target receives. It has its own currency if the target
+	// currency column, its cell or its header names one.
 	from := m.gross.column
 	if other.present {
 		if received, from = other.Amount, other.column; r.raw(b.at[roleTargetCurrency]) != "" ||
@@ -285,7 +297,7 @@ func (b *builder) addPosting(r *row) error {
 
 // noteJoin sets Entry.Joined if the rows before r balance already, so that only the entry column
 // joins r to them. That is worth a warning if no option chose the column, since it may number
-// something other than entries, such as the place in a command.
+// something other than entries.
 func (b *builder) noteJoin(r *row, m *movement) {
 	if b.entry.Joined != nil || len(b.indexes) < 2 || !b.has(roleEntry) || m.gross.Sign() == 0 {
 		return
@@ -306,25 +318,29 @@ func (b *builder) comment(text string) {
 	}
 }
 
-// startsEntry reports whether a row of a journal begins another entry. A new value in the key
-// column does, and so does the same value with a new date once the entry balances. Without a key, a
-// row with a date does if only first rows have dates, if the date is new, or if the entry balances
-// already and the row's amount is not zero.
+// startsEntry reports whether a row of a journal begins another entry. The key column is the column
+// that numbers the entries, if there is one.
 func (b *builder) startsEntry(r *row, m *movement) bool {
 	if len(b.entry.Postings) == 0 {
 		return true
 	}
 	key, date := r.text(b.key), b.date(r)
 	switch {
+	// A new key begins an entry.
 	case key != "" && key != b.label:
 		return true
+	// Otherwise a row without a date continues the entry.
 	case date == 0:
 		return false
+	// A key may be used again on another day, but only once its entry balances.
 	case key != "":
 		return date != b.entry.Date && len(b.sums.open()) == 0
+	// Without a key, a new date begins an entry. So does any date, if the file has rows without
+	// one, because only the first row of an entry then has its date.
 	case b.undated || date != b.entry.Date:
 		return true
 	}
+	// On the same day, an entry ends when it balances. A posting of zero still belongs to it.
 	return len(b.entry.Postings) > 1 && len(b.sums.open()) == 0 && m.gross.Sign() != 0
 }
 
@@ -355,6 +371,7 @@ func (b *builder) finishJournalEntry() error {
 	if b.has(roleEntry) && !allDigits(strings.TrimSuffix(b.label, ".0")) {
 		b.tag("entry", b.label)
 	}
+	// The number may be rounded when the file is saved as a workbook; see Entry.Joinable.
 	if isLong(b.label) {
 		b.entry.Joinable = len(b.indexes)
 	}
@@ -364,7 +381,8 @@ func (b *builder) finishJournalEntry() error {
 }
 
 // balance refuses an entry that does not sum to zero, unless it exchanges currencies and
-// --conversion-account is given. It then completes the entry with postings to that account.
+// --conversion-account is given. It then completes the entry with postings to that account. name
+// describes the entry in an error.
 func (b *builder) balance(name string) error {
 	open := b.sums.open()
 	if len(open) == 0 {

@@ -16,7 +16,8 @@ import (
 
 // postOtherSide posts the counterpart of a statement's row. The account comes from the row's
 // counter-account cell, from the first rule that matches, or from the default. A rule can split the
-// amount among several accounts. found is the result of findText.
+// amount among several accounts. found is the text that findText has added to the memo from columns
+// without a role, or from continuation rows.
 func (b *builder) postOtherSide(r *row, found string) error {
 	m := &b.moved
 	rest, from := m.gross.Neg(), r.cell(m.gross.column)
@@ -87,6 +88,8 @@ func (b *builder) tested(r *row, c *condition) []string {
 	return []string{r.text(b.ruleColumns[c.column])}
 }
 
+// meets reports whether the row r, whose money is in b.moved, meets a condition. An empty cell can
+// match a pattern only if the condition names its column.
 func (b *builder) meets(r *row, c *condition) bool {
 	if c.pattern == nil {
 		return slices.Contains(c.signs, b.moved.gross.Cmp(c.limit))
@@ -140,7 +143,9 @@ func (b *builder) shareOf(r *row, s share) (juno.Amount, error) {
 	return juno.ParseAmount(new(big.Rat).Mul(m.gross.Abs().Rat(), s.fraction).FloatString(places))
 }
 
-// otherAccount chooses the other side of a row that meets no rule.
+// otherAccount chooses the other side of a row that meets no rule: the fee account for a row that
+// is a fee (see findFeeRows), the conversion account for an exchange of currencies, or else the
+// default.
 func (b *builder) otherAccount(r *row) string {
 	if b.feeRows[r.index] && !b.released {
 		b.revised = true
@@ -163,7 +168,8 @@ func isConversion(kind string) bool {
 	return slices.ContainsFunc(words(kind), func(w string) bool { return conversionWords[fold(w)] })
 }
 
-// ownAccount returns the account that a row of a statement moves, if --account names it.
+// ownAccount returns the account that a row of a statement moves, or "" without --account. A cell
+// in the subaccount column selects the account that a rule maps it to, or else one below --account.
 func (f *File) ownAccount(r *row) string {
 	name := r.text(f.at[roleSubaccount])
 	if name == "" || f.options.account == "" {

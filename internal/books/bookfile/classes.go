@@ -32,8 +32,9 @@ func (f *File) KeepClass(name string) {
 	}
 }
 
-// counterRole returns the role of the column that names r's other account. That is the type column,
-// which has the category's whole name, if KeepClass was called for it.
+// counterRole returns the role of the column that names r's other account. That is normally the
+// counter-account column, which has the category without its class. If KeepClass was called for the
+// category, it is the type column, which has the whole name.
 func (f *File) counterRole(r *row) role {
 	if f.source != nil && f.source.classed[accountName(r.text(f.at[roleType]))] &&
 		strings.HasPrefix(r.text(f.at[roleType]), r.text(f.at[roleCounterAccount])) {

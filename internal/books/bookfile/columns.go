@@ -86,7 +86,8 @@ func (f *File) nameColumn(name string) column {
 	return c
 }
 
-// readName gives the column the meaning and the currency that a name suggests.
+// readName gives the column the meaning and the currency that a name suggests. It tries the whole
+// name, then shorter forms of it, and finally single keywords in it.
 func (c *column) readName(name string) {
 	name = strings.ReplaceAll(plain(name), "#", " no ")
 	c.meaning = meanings[fold(name)]
@@ -97,6 +98,8 @@ func (c *column) readName(name string) {
 	var kept []string
 	for _, part := range parts {
 		switch {
+		// A part names the currency unless the whole name is known already. A symbol such as €
+		// folds to nothing, and so is no part of a known name.
 		case len(parts) > 1 && isKnownUnit(part) && (c.role == roleNone || fold(part) == ""):
 			c.unit = strings.Clone(part)
 		case !strings.EqualFold(part, "utc") && !strings.EqualFold(part, "gmt"):
@@ -127,7 +130,8 @@ func sameName(a, b string) bool {
 	return strings.EqualFold(a, b) || fold(a) != "" && fold(a) == fold(b)
 }
 
-// headerScore is 0 unless the cells name a date and an amount, and grows with the known names.
+// headerScore rates cells as a header. The score is the number of cells that name a role. It is 0
+// unless they name a date and an amount, and also if one of them is a date.
 func (f *File) headerScore(cells []string) (score int) {
 	var date, money bool
 	for _, cell := range cells[:min(len(cells), columnsMax)] {
@@ -186,7 +190,8 @@ func (f *File) assignRoles(header *row) error {
 }
 
 // readQualifiers tells apart the columns that have an equal claim to be the amount, by what they
-// say in parentheses: "Amount (fee)", "Betrag (Fremdwährung)".
+// say in parentheses. "Amount (fee)" becomes the fee. A foreign amount, as in "Betrag
+// (Fremdwährung)", a tax and a part such as shipping lose the role.
 func (f *File) readQualifiers() {
 	var best []*column
 	for i := range f.columns {
@@ -225,7 +230,8 @@ func (f *File) drop(all ...role) {
 // amount, debit and credit, gross and net, and drops the roles of the others.
 func (f *File) dropNeedlessRoles() {
 	// A role is loose if the column's name only contains a keyword, as "Billing amount" does. whole
-	// says that the file has a convincing single column for the amount.
+	// says that the file has a convincing single column for the amount: an exactly named amount
+	// column, or a gross or a net column.
 	loose := func(r role) bool { return f.has(r) && f.columns[f.at[r]].rank == looseRank }
 	whole := f.has(roleAmount) && !loose(roleAmount) || f.has(roleGross) || f.has(roleNet)
 	// A debit column without a credit column, or the reverse, yields to any amount column. A
@@ -240,16 +246,22 @@ func (f *File) dropNeedlessRoles() {
 		if f.drop(roleGross, roleNet); loose(roleAmount) {
 			f.drop(roleAmount)
 		}
+	// The amount column yields to a pair of gross and net, and a loose one yields to either of
+	// them.
 	case f.has(roleGross) && f.has(roleNet), loose(roleAmount) && whole:
 		f.drop(roleAmount)
+	// Otherwise it wins. A net column stays only if a fee column can explain the difference.
 	case f.has(roleAmount):
 		if f.drop(roleGross); !f.has(roleFee) {
 			f.drop(roleNet)
 		}
 	}
+	// A source is of no use without a target, and the reverse.
 	if !f.has(roleSource) || !f.has(roleTarget) {
 		f.drop(roleSource, roleTarget)
 	}
+	// A target amount belongs to a payment list, or to the history of an account with several
+	// currencies (hasTargets).
 	if !f.has(roleSource) && !f.has(roleDebitAccount) && !f.hasTargets() {
 		f.drop(roleTargetAmount, roleTargetCurrency)
 	}
@@ -263,6 +275,8 @@ func (f *File) dropNeedlessRoles() {
 	}
 }
 
+// requireRoles fails unless the file has a column for the date and columns for the amount. A debit
+// column without a credit column, or the reverse, is accepted only from --columns.
 func (f *File) requireRoles(header *row) error {
 	missing := ""
 	switch {

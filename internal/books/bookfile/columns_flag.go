@@ -16,9 +16,10 @@ func (c columnOption) String() string {
 
 func (c columnOption) reverses() bool { return c.role == roleReverses }
 
-// setColumns sets the option columns. A later list replaces an earlier one, unless that would drop
-// the role reverses, so that refunded payments could be refunded again. In that case the later list
-// changes only the columns that it names.
+// setColumns sets the option columns. A later list, such as the flag after a rules file, normally
+// replaces an earlier one. But if it dropped the role reverses, the refunds would not be linked to
+// their payments, which could then be refunded again. In that case the later list changes only the
+// columns that it names.
 func (o *Options) setColumns(list string) error {
 	later, err := parseColumns(list)
 	if err != nil {
@@ -56,8 +57,9 @@ func (f *File) ColumnsFlag(roles string) string {
 	return "--columns " + roles
 }
 
-// columnsWith returns roles, preceded by the items of the option columns that they do not
-// contradict.
+// columnsWith returns a value for --columns that consists of the current items and then roles. It
+// leaves out the current items that roles contradicts: those for the same column, and those with
+// the same role, unless several columns can have that role.
 func (o *Options) columnsWith(roles string) string {
 	advised, _ := parseColumns(roles) // a name with a comma contradicts no item
 	var items []string
@@ -73,7 +75,9 @@ func (o *Options) columnsWith(roles string) string {
 	return strings.Join(append(items, roles), ",")
 }
 
-// roleFlag returns the flag that gives column i the role to, for use in advice.
+// roleFlag returns the flag that gives column i the role to, for use in advice. If the column's
+// name cannot identify it, or --columns is a list by position already, the advice names its
+// position.
 func (f *File) roleFlag(i int, to role) string {
 	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
 	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })

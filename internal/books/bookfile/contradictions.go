@@ -19,8 +19,8 @@ const (
 	balanceCredit = "credit"
 )
 
-// findContradictions runs the comparisons until one sets f.Ambiguity. That finding replaces an
-// earlier one about an ignored column, which becomes a note.
+// findContradictions runs the comparisons for a statement until one sets f.Ambiguity. That finding
+// replaces an earlier one about an ignored column, which becomes a note.
 func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
@@ -63,14 +63,16 @@ func (f *File) reversal() string {
 	return "give --negate"
 }
 
-// marksOf maps the values of column i to the sides that they name. It returns none if the column
-// does not hold marks to compare with the signs.
+// marksOf maps the values of column i to the sides that they name, such as "DR" to debitSide. It
+// returns none if the column does not hold marks to compare with the signs.
 func (f *File) marksOf(i int) map[string]side {
 	c := &f.columns[i]
 	if i == f.at[roleDirection] {
 		if !f.options.negate || !f.mainColumn().numbers.signed() {
 			return nil // the column gives the signs, or directedAmount has compared it with them
 		}
+		// Another column counts only in a file without a direction column. In a column about cards,
+		// "debit" and "credit" are kinds of card.
 	} else if !f.mayHoldMarks(i) || cardStems.in(c.name) || f.has(roleDirection) {
 		return nil
 	}
@@ -87,7 +89,9 @@ func (f *File) marksOf(i int) map[string]side {
 		}
 		marks[v.text], seen[s] = s, true
 	}
-	// A letter, a dash or a description is a mark only among other marks.
+	// evident says that the column clearly holds marks: its name says so, or all its values are
+	// marks and both sides occur. Otherwise a short value such as "D" or a dash does not count, and
+	// neither does any value of a text column.
 	evident := isDirectionName(c.name) || !seen[noSide] && seen[debitSide] && seen[creditSide]
 	for text, s := range marks {
 		if s == noSide || !evident && (len(fold(text)) <= 2 || c.role >= rolePayee) {
@@ -116,7 +120,9 @@ func (f *File) compareMarks() error {
 // other, it records an ambiguity, or adds a note if the user has confirmed the signs. If only some
 // rows do, it adds a note, unless running balances confirm the signs.
 func (f *File) compareColumn(column int, marks map[string]side) error {
-	// by side: the rows that contradict the mark, less the rows that agree
+	// excess has, for each side, the number of rows whose sign contradicts that mark, less the
+	// number that agree. first is the first contradiction, way describes its sign, and contrary
+	// counts them all.
 	var excess [creditSide + 1]int
 	var first Cell
 	way, contrary := "", 0
@@ -138,7 +144,8 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	})
 	// Running balances confirm the signs relative to each other, but not which way they point.
 	confirmed := f.source == nil && f.isBalanced() && !f.chains[0].derived
-	// Debit marks alone are enough evidence if no balance confirms the signs.
+	// mostly says that the signs seem reversed: most marked rows contradict their marks. If no
+	// balance confirms the signs, a majority of the debit marks is enough.
 	mostly := excess[debitSide]+excess[creditSide] > 0 || excess[debitSide] > 0 && !confirmed
 	switch {
 	case err != nil || contrary == 0:
@@ -154,8 +161,8 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	return err
 }
 
-// recordSignAmbiguity records that the signs may be reversed: as Ambiguity for a debt account, and
-// otherwise as SignAmbiguity.
+// recordSignAmbiguity records that the signs may be reversed. For a debt account that is an
+// Ambiguity. For any other account it is a SignAmbiguity, which is usually only a warning.
 func (f *File) recordSignAmbiguity(ambiguity error) {
 	if f.isDebtAccount() {
 		f.Ambiguity = ambiguity
@@ -184,6 +191,8 @@ func (f *File) compareDebts() error {
 		if !c.known || stated || !f.isInCredit(&c) {
 			continue
 		}
+		// If the file's balances have confirmed the rows, the amounts must be reversed together
+		// with them. A single balance can be reinterpreted alone.
 		remedy := "give --positive-balance owed if it is a debt"
 		if c.balances > 1 || !c.derived && slices.Contains(f.kinds, closingRow) {
 			remedy = f.reversal() + " if it is a debt and every sign is reversed"
@@ -191,7 +200,9 @@ func (f *File) compareDebts() error {
 		ambiguity := f.Errorf(Cell{c.first, noColumn},
 			"by the file's balance, %s would be in credit: "+
 				"%s, or give --positive-balance credit", c.account, remedy)
-		// A lone balance changes no amount, unless the opening balance is made of it.
+		// harmless says that the finding cannot change an entry. The user may have confirmed the
+		// signs of the amounts. Or the chain is derived from the file's only balance, and no
+		// opening balance is posted from it.
 		harmless := f.signsGiven && !c.derived || c.derived && (c.late || !o.postOpening)
 		switch debt := f.isDebtAccount(); {
 		case debt && harmless:
@@ -205,7 +216,8 @@ func (f *File) compareDebts() error {
 	return nil
 }
 
-// isInCredit reports whether most balances of a chain, as they are posted, are positive.
+// isInCredit reports whether most balances of a chain are positive, after the sign of a debt
+// (f.owed) is taken into account.
 func (f *File) isInCredit(c *chain) bool {
 	// The closing balance counts too, and so does the opening balance if the file states it.
 	excess := c.positive + plus(c.opening, c.moved).Sign()
@@ -228,11 +240,14 @@ var refundText = regexp.MustCompile(
 // current account can have such a text on its payment to a card, so for an account that is not a
 // debt account, the other rows must look reversed too.
 func (f *File) compareRepayments() error {
+	// in and out count the amounts that come in and that go out.
 	c := &f.mainColumn().numbers
 	in, out := c.positive, c.negative
 	if f.options.negate {
 		in, out = out, in
 	}
+	// Nothing is compared if an option or a column has settled the directions, or if nothing goes
+	// out.
 	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.hasSideColumn() || out == 0 {
 		return nil
 	}
@@ -269,6 +284,8 @@ func (f *File) compareRepayments() error {
 	ambiguity := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
 		"out: %s if every sign is reversed, or give --unmarked in if the money does go that way",
 		f.reversal())
+	// Without further evidence, the finding matters only if the ledger has the account as a
+	// liability.
 	if reversed || in >= out || f.isDebtAccount() {
 		f.recordSignAmbiguity(ambiguity)
 	} else if f.LiabilityAmbiguity == nil {
@@ -295,6 +312,8 @@ func (f *File) findListedBalances() error {
 	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
 		return nil
 	}
+	// series follows the rows with one text. first is the first of them, and steps counts how often
+	// their amount has changed. broken says that one of them did not behave like a balance.
 	type series struct {
 		first, steps int
 		// the amount of the text's last row, and the sum of all rows through it

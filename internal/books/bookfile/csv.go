@@ -32,8 +32,10 @@ func (f *File) readText(data *io.SectionReader, separatorOf func(head string) ru
 	if !errors.As(err, &syntax) {
 		return err
 	}
-	// Editors and banks leave blanks after a closing quotation mark. Banks also leave quotation
-	// marks in a text as they are, which is unambiguous within one line.
+	// There are two further attempts, and both drop the blanks at the ends of lines. The first also
+	// drops the blanks that editors and banks leave after a closing quotation mark. The second
+	// accepts quotation marks that a bank has not doubled inside a text, which is unambiguous
+	// within one line.
 	f.trimmed = true
 	for _, f.strayQuotes = range []bool{false, true} {
 		if err := f.rows.reset(); err != nil {
@@ -70,6 +72,8 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	}
 	in := newCSV(source, separator, lazy)
 	in.ReuseRecord, f.widths = true, nil
+	// width is the number of cells of the last row. short says that it has fewer than the row
+	// before it, which at the end of a file without a line end suggests that the file was cut off.
 	for width, short := 0, false; ; {
 		cells, err := in.Read()
 		switch {
@@ -96,6 +100,7 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 		if err := f.rows.add(line, cells); err != nil {
 			return err
 		}
+		// The spool drops blank rows, and those get no width.
 		if len(f.widths) < f.rows.count() {
 			f.widths = append(f.widths, uint16(min(width, columnsMax)))
 		}

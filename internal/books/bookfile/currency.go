@@ -28,8 +28,8 @@ var symbols = func() map[string][]string {
 	return all
 }()
 
-// minorUnits maps the hundredths in which shares are quoted to codes of their own. Only its case
-// tells GBp from the currency GBP.
+// minorUnits maps the units in which share prices are quoted, which are hundredths of a currency,
+// to codes of their own. Only its case tells GBp, for pence, from the currency GBP.
 var minorUnits = map[string]string{"GBp": "GBX", "ZAr": "ZAC"}
 
 // unitKey is the form in which symbols and codes are compared. GnuCash writes CURRENCY::USD.
@@ -62,9 +62,12 @@ type resolved struct {
 	family      []string // the currencies that the unit can mean, if it is a symbol
 }
 
-// resolveUnit returns the currency that a unit, which is a code or a symbol, stands for. If
-// --currency names a currency without a known symbol, the first ambiguous symbol is taken for it.
-// That symbol is recorded in f.namedSymbol, so that a second, different one is refused.
+// resolveUnit returns the currency that a unit, which is a code or a symbol, stands for. A symbol
+// can have a family of currencies, as $ has, among which --currency or the file's title chooses.
+//
+// --currency may also name a currency for which symbols lists no symbol. The first symbol without a
+// default is then taken for that currency. It is recorded in f.namedSymbol, so that a second,
+// different one is refused.
 func (f *File) resolveUnit(unit string) resolved {
 	key, given := unitKey(unit), f.options.currency
 	if code := f.options.symbols[key]; code != "" {
@@ -99,6 +102,7 @@ func (f *File) resolveUnit(unit string) resolved {
 	return resolved{code: given, family: family}
 }
 
+// hasSymbol reports whether symbols lists a symbol for a currency.
 func hasSymbol(code string) bool {
 	for _, family := range symbols {
 		if slices.Contains(family, code) {
@@ -119,6 +123,7 @@ func (f *File) currency(r *row, a amount, from role) (string, error) {
 	}
 	if unit == "" {
 		switch {
+		// A further posting of a journal's entry, which has no date, has the currency of the first.
 		case f.entryCurrency != "" && r.raw(f.at[roleDate]) == "":
 			return f.entryCurrency, nil
 		case f.options.currency != "":

@@ -52,7 +52,8 @@ const (
 
 var orderNames = [orders]string{"dmy", "mdy", "ymd"}
 
-// dateText is a cell that has the form of a date.
+// dateText is a cell that has the form of a date. For example, 03/04/2026 has the reading 3 April
+// under dmy, 4 March under mdy, and none under ymd.
 type dateText struct {
 	readings  [orders]Date // the day under each order; 0 if there is no such day
 	usual     int          // the order that the form implies, or orders
@@ -60,6 +61,7 @@ type dateText struct {
 	serial    bool         // a count of days, as spreadsheets store dates
 }
 
+// fixedDate returns a date that reads the same under every order.
 func fixedDate(d Date) dateText { return dateText{readings: [orders]Date{d, d, d}, usual: orders} }
 
 // lexDate splits a cell into its possible readings as a date. It ignores a time after the date, so
@@ -74,10 +76,12 @@ func lexDate(cell string) (d dateText, ok bool) {
 		allDigits(s[:4]) && allDigits(s[5:7]) && allDigits(s[8:10]) && isTime(s[10:]) {
 		return fixedDate(dayOf(s[:4], s[5:7], s[8:10])), true
 	}
+	// A number is read without its fraction, which in a spreadsheet is the time of day.
 	whole, fraction, _ := strings.Cut(strings.Replace(s, ",", ".", 1), ".")
 	if allDigits(whole) && (fraction == "" || allDigits(fraction)) {
 		return lexDigits(whole)
 	}
+	// YYYYMMDD can be followed by a time.
 	if len(s) > 8 && allDigits(s[:8]) && (isTime(s[8:]) || zonedStamp.MatchString(s[8:])) {
 		return lexDigits(s[:8])
 	}
@@ -121,12 +125,16 @@ func tokenEnd(s string) int {
 	return len(s)
 }
 
+// timeOfDay matches what may follow a date: a point, a zone, or a time such as " at 9.30" or
+// "T09:30:00Z".
 var timeOfDay = regexp.MustCompile(`^(?:\.?|Z|[+-]\d\d:\d\d|` +
 	`(?:T|,? +|,? +(?:at|um|à|om|-) +|:)\d\d?[:.h]?\d\d[^;|\t,]*(?:,\d+)?)$`)
 
 // zonedStamp matches what follows the day in a time of OFX, such as 20091224120000[0:GMT].
 var zonedStamp = regexp.MustCompile(`^(?:\d{4}|\d{6}(?:\.\d+)?)?\[[+-]?[\d.]+(?::\w+)?\]$`)
 
+// isTime reports whether s, the text after a date, is empty or may be a time. The first two tests
+// are shortcuts for common forms.
 func isTime(s string) bool {
 	if len(s) == len(" 00:00:00") && (s[0] == ' ' || s[0] == 'T') && s[3] == ':' && s[6] == ':' {
 		return true
@@ -150,6 +158,7 @@ func lexDigits(s string) (dateText, bool) {
 		return d, n >= 20000 && n < 80000
 	case 6:
 		return numericDate(s[:2], s[2:4], s[4:], false), true
+	// The forms are DDMMYYYY, MMDDYYYY and YYYYMMDD, with 14 digits if a time follows.
 	case 8, 14:
 		d := numericDate(s[:2], s[2:4], s[4:8], false)
 		d.readings[ymd], d.usual = dayOf(s[:4], s[4:6], s[6:8]), ymd
@@ -254,6 +263,7 @@ type dateColumn struct {
 	shortYears bool
 }
 
+// lex is lexDate with a cache of one cell.
 func (c *dateColumn) lex(cell string) (dateText, bool) {
 	if cell != c.lastCell {
 		c.last, c.lastOK = lexDate(cell)
@@ -265,6 +275,7 @@ func (c *dateColumn) lex(cell string) (dateText, bool) {
 	return c.last, c.lastOK
 }
 
+// survey adds the date d, from the row with the given index, to the counts.
 func (c *dateColumn) survey(d dateText, index int) {
 	if d.usual < orders {
 		c.usual[d.usual] = true
@@ -290,6 +301,9 @@ func (c *dateColumn) survey(d dateText, index int) {
 // candidates returns the orders that the survey leaves possible, and at least one. option is the
 // value of --date-order.
 func (c *dateColumn) candidates(option string) (left []int) {
+	// The option decides, or else an order that the form of some cell implies. dmy is implied by
+	// points, as in 01.02.2026, and holds even if no cell is valid under it. best is the order that
+	// fits most cells; it is returned if none fits all, so that the error names a likely cell.
 	best := dmy
 	for o := range orders {
 		if option == orderNames[o] || option == "" && c.usual[o] && (o == dmy || c.fits[o] > 0) {
@@ -303,7 +317,8 @@ func (c *dateColumn) candidates(option string) (left []int) {
 	for o := range orders {
 		fits := c.firstBad[o] == nil
 		// If days are misread as two-digit years, a few weeks spread over decades. So an order is
-		// ruled out if another one gives a much shorter span.
+		// ruled out if it spans more than about a year, and a valid order that takes the year from
+		// the other end spans less than a quarter of that.
 		for other := range orders {
 			if fits && c.shortYears && (o == ymd) != (other == ymd) && c.firstBad[other] == nil &&
 				span(o) > 360*24*time.Hour && span(o)/4 > span(other) {
@@ -320,12 +335,14 @@ func (c *dateColumn) candidates(option string) (left []int) {
 	return left
 }
 
-// decideDates chooses the order of the date column.
+// decideDates chooses the order of the date column. It fails if a cell is no valid day in that
+// order, or if another possible order reads some cell as a different day.
 func (f *File) decideDates() error {
 	c, column := &f.dates, f.at[roleDate]
 	left := c.candidates(f.options.dateOrder)
 	c.order = left[0]
 	if bad := c.firstBad[c.order]; bad != nil {
+		// The order is worth naming only if it makes a difference for some cell.
 		cause, option := "there is no such day", f.options.spell("date-order", "")
 		if c.differ[dmy] != nil || c.differ[mdy] != nil {
 			cause += fmt.Sprintf(" in the order %s, which %s", orderNames[c.order],

@@ -19,6 +19,8 @@ const (
 	surelyTotal
 )
 
+// isTotalQualifier reports whether a word can accompany a word for a total, as in "Grand total",
+// "Total March" and "Total debits".
 func isTotalQualifier(word string) bool {
 	return totalQualifiers[word] || months[word] > 0 || outWords[word] || inWords[word]
 }
@@ -152,13 +154,17 @@ func (t *datedTotals) settle() error {
 // says. A row that is not excluded is added to the sums.
 func (t *datedTotals) settleRow(r *row, moves bool) error {
 	name := t.names[r.index]
-	// last says that no ordinary transaction in the row's currency follows.
+	// last says that no ordinary transaction in the row's currency follows. Ordinary transactions
+	// are the rows that are not named like a total. sure says that the name cannot be a shop's.
 	last := r.index > t.lastPlain[r.text(t.at[roleCurrency])]
 	sure := name == surelyTotal || name == turnover && last && len(t.lastPlain) > 0
-	// Two equal payments in a row are common, so a sum of a single row needs more evidence: a sure
-	// name, or a place at the end of a longer file. The last argument of compareTotal also accepts
-	// the sum of only the debits or only the credits. That is allowed for a name such as "Total
-	// debits" or "Turnover", and at the end of a file with several rows that are named like totals.
+	// fits reports whether r equals the sums in of, which add up the given number of rows. Two
+	// equal payments in a row are common, so a sum of a single row needs more evidence: a sure
+	// name, or a place at the end of a longer file.
+	//
+	// The last argument of compareTotal, oneSide, also accepts the sum of only the debits or only
+	// the credits. That is allowed for a name such as "Total debits" or "Turnover", and at the end
+	// of a file with several rows that are named like totals.
 	fits := func(of tallies, rows int) bool {
 		return (rows > 1 || rows == 1 && (sure || last && t.all > 1)) &&
 			t.compareTotal(r, of, name >= turnover || last && len(t.names) > 1) == nil
@@ -167,6 +173,8 @@ func (t *datedTotals) settleRow(r *row, moves bool) error {
 	// The two empty cases take the row for a transaction. In the first, its name is ordinary, or
 	// the user asks to post such rows and this one is not at the end.
 	case name == noTotal, !last && t.options.balanceRows == "post":
+	// The amount confirms a total. Before the end of the file, a change of the running balance
+	// overrules that.
 	case (last || !moves) && (fits(t.section, t.inSection) || fits(t.whole, t.all)):
 		t.kinds[r.index], t.closed = textRow, true
 		t.note("line %d is not posted: it is the total of the rows", r.line)
@@ -183,6 +191,7 @@ func (t *datedTotals) settleRow(r *row, moves bool) error {
 		return t.fault(r, noColumn, "the row is named like a total, but the rows do not add up to "+
 			"it; %s", postOrSkip)
 	}
+	// The row is a transaction. After a total, it begins a new section.
 	if t.closed {
 		t.section, t.inSection, t.closed = tallies{}, 0, false
 	}
@@ -195,6 +204,7 @@ func (t *datedTotals) settleRow(r *row, moves bool) error {
 
 const postOrSkip = "give --balance-rows post if it is a transaction, or --balance-rows skip"
 
+// noteChecked adds a check to the list that Interpretation shows.
 func (f *File) noteChecked(what string) {
 	if !slices.Contains(f.checked, what) {
 		f.checked = append(f.checked, what)
@@ -237,8 +247,9 @@ func (f *File) vetLastRows() error {
 	return err
 }
 
-// findSums returns the last rows whose amounts equal a sum of the rows above: the sum of the
-// incoming rows, of the outgoing rows, or of all. sure says that this is unlikely to be chance.
+// findSums returns the rows, among the last lastRowsMax, whose amounts equal a sum of the rows
+// above: the sum of the incoming rows, of the outgoing rows, or of all. sure says that this is
+// unlikely to be chance.
 func (f *File) findSums() (totals []*row, sure bool, err error) {
 	order := slices.Sorted(slices.Values(f.order))
 	var in, out, all sideSum

@@ -81,7 +81,8 @@ func (o *Options) detectText(data *io.SectionReader, option string) (*textFile, 
 	return t, t.chooseByBytes(o.spell("encoding", ""))
 }
 
-// chooseByBytes decides between UTF-8 and Windows-1252, and refuses text that is neither.
+// chooseByBytes decides between UTF-8 and Windows-1252, and refuses text that is neither. option is
+// the name of the option for the encoding, for the error.
 func (t *textFile) chooseByBytes(option string) error {
 	in := bufio.NewReaderSize(t.open(), 64<<10)
 	var s byteSurvey
@@ -105,8 +106,9 @@ func (t *textFile) chooseByBytes(option string) error {
 	switch {
 	case s.invalid == 0:
 		t.name = "UTF-8"
-	// Windows-1252 text rarely forms valid UTF-8 by chance, so many valid sequences, or a byte
-	// order mark, show a mixture.
+	// Windows-1252 text rarely forms valid UTF-8 by chance. So the file is a mixture if it has more
+	// than one valid sequence for four invalid bytes, or if a byte order mark has set t.name
+	// already.
 	case t.name == "UTF-8" || s.valid*4 > s.invalid:
 		return &Error{Line: s.firstInvalid, Cause: "the file mixes UTF-8 with another encoding: " +
 			"save it as UTF-8, or give " + option}
@@ -126,6 +128,7 @@ type byteSurvey struct {
 	firstOdd       int // line of the first bytes that are unlikely in Windows-1252
 }
 
+// add surveys a chunk of the file that begins in the given line.
 func (s *byteSurvey) add(chunk []byte, line int) {
 	if utf8.Valid(chunk) {
 		s.valid += len(chunk) - utf8.RuneCount(chunk)

@@ -19,6 +19,7 @@ func (t *textFile) guessedWords() (string, error) {
 		return "", nil
 	}
 	var sample []string
+	// shown has all characters of the sample so far.
 	shown := ""
 	isNew := func(r rune) bool { return r > unicode.MaxASCII && !strings.ContainsRune(shown, r) }
 	endsWord := func(r rune) bool { return r <= unicode.MaxASCII && !unicode.IsLetter(r) }

@@ -9,8 +9,10 @@ import (
 	"juno"
 )
 
-// hash sets f.Digest.
+// This file has the facts about a file that the importer records with an import, or compares with
+// the ledger.
 
+// hash sets f.Digest.
 func (f *File) hash(data *io.SectionReader) error {
 	h := sha256.New()
 	_, err := io.Copy(h, io.NewSectionReader(data, 0, data.Size()))
@@ -67,7 +69,9 @@ func (f *File) Openings() (all []Opening, err error) {
 			})
 		}
 	}
-	// A statement without rows has no chain, so its first balance gives the opening balance.
+	// A statement without rows has no chain, so its first balance gives the opening balance. Every
+	// closing balance also extends the days that the opening of its currency covers, unless
+	// --balance has replaced the file's balances.
 	for _, b := range f.Balances {
 		if f.Rows()+len(all) == 0 && f.options.account != "" && !f.options.negate {
 			all = append(all, Opening{

@@ -14,6 +14,7 @@ type Origin struct {
 }
 
 // findExport sets f.Exported if the file has the postings of a ledger, as juno export writes them.
+// A table is recognized by the export's own columns log_index and actor.
 func (f *File) findExport() error {
 	named := func(name string) int {
 		is := func(c column) bool { return c.name == name && !c.given && !f.options.positional() }
@@ -28,6 +29,7 @@ func (f *File) findExport() error {
 // noteExported records the origin of the entry and the kind of the account, which a row of an
 // export has besides its posting.
 func (b *builder) noteExported(r *row) {
+	// The label is the log index and the entry's position within that log entry, as in 12.0.
 	index, _, _ := strings.Cut(b.label, ".")
 	n, _ := strconv.ParseInt(index, 10, 64)
 	b.entry.Origin = Origin{n, b.label, b.id}
@@ -37,7 +39,9 @@ func (b *builder) noteExported(r *row) {
 	}
 }
 
-// KindOf returns the kind that an export gives an account, or else the one that its name implies.
+// KindOf returns the kind that the file gives an account, or else the one that its name implies.
+// Customary names such as Cash count only in files about books, because in a list of transfers or
+// an export they may be wallets, which are accounts without a kind.
 func (f *File) KindOf(account string) string {
 	if kind := f.accountKinds[account]; kind != "" {
 		return kind

@@ -12,7 +12,8 @@ import (
 	"strings"
 )
 
-// notesMax is how many skipped rows are named one by one.
+// notesMax is how many skipped rows are named one by one. Some other notes are left out once a file
+// has that many.
 const notesMax = 20
 
 // File is an input file whose reading has been decided. It is not safe for concurrent use.
@@ -36,13 +37,16 @@ type File struct {
 	// other account. There the signs may be right: a seller's "Purchase" comes in, and "Payment
 	// received" lowers a receivable.
 	SignAmbiguity error
-	// UnmarkedOut says that amounts without a mark go out. MostlyUnmarked says that more amounts
-	// are positive than negative. UnmarkedAmbiguity applies only if unmarked amounts went out in
-	// another download of the account. It then counts like Ambiguity if MostlyUnmarked is set, and
-	// otherwise as a note.
+	// UnmarkedOut and the next two fields let the caller compare the signs with other downloads of
+	// the account. UnmarkedOut says that amounts without a mark go out in this file. MostlyUnmarked
+	// says that more amounts are positive than negative.
+	//
+	// UnmarkedAmbiguity applies only if unmarked amounts went out in another download. It then
+	// counts like Ambiguity if MostlyUnmarked is set, and otherwise as a note.
 	UnmarkedOut, MostlyUnmarked bool
 	UnmarkedAmbiguity           error
-	// UnitAmbiguity is nil unless the file names a unit, and no option does.
+	// UnitAmbiguity is nil unless the file names a scale, as the header amount_cents does, and
+	// --unit is not given.
 	UnitAmbiguity *UnitAmbiguity
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
@@ -108,6 +112,8 @@ type File struct {
 	titleCurrency string     // the currency that a row above the table names
 	entryCurrency string     // the currency of the first row of a journal's current entry
 
+	// wording says which columns give an entry's description, and otherWordings lists the choices
+	// that an earlier import may have made; see wording.go.
 	wording       wording
 	otherWordings []wording
 	foundTexts    []int          // columns without a role whose texts are added to the memo
@@ -182,6 +188,7 @@ func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
 	return read(ctx, io.NewSectionReader(scratch, 0, size), options)
 }
 
+// read reads a zip archive as several files, and anything else as one.
 func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
 	if archive := openArchive(data); archive != nil {
 		var all members
@@ -227,8 +234,9 @@ func (f *File) settle(fill func() error) (*File, error) {
 	return f, nil
 }
 
-// classifyRows decides which rows are posted. An error about a workbook's cell that does not hold
-// what it shows takes precedence, because that is the likely cause of any other error.
+// classifyRows decides which rows are posted. If a step fails, an error from checkCells takes
+// precedence. That error is about a workbook's cell whose stored value is not what a spreadsheet
+// shows, which is the likely cause of any other error.
 func (f *File) classifyRows() (err error) {
 	for _, step := range []func() error{
 		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels, f.checkTotals,
@@ -289,7 +297,8 @@ func (f *File) Rows() int {
 	return n
 }
 
-// PaymentRule returns "books" or "wallets" if an option says what a payment list means.
+// PaymentRule returns the value of --payments, or "". With "books", a payment credits its source,
+// as in double-entry books. With "wallets", it debits its source.
 func (f *File) PaymentRule() string { return f.options.payments }
 
 func (f *File) note(format string, args ...any) {

@@ -1,9 +1,10 @@
 package bookfile
 
-// The words in this file mostly decide whether to warn of a reading or refuse it, and which further
-// texts a memo keeps. Unlike the words in names.go, those uses affect no reference, so the lists
-// may grow. Some lists also help to choose a role, a direction or a row of totals, as in
-// readQualifiers and adoptDirection. A new word there can change the entries of a file.
+// This file lists words that hint at the meaning of a column or a cell. They mostly decide whether
+// to warn of a reading or refuse it, and which further texts a memo keeps. Those uses affect no
+// reference, so these lists may grow, unlike the lists in names.go. But some of them also help to
+// choose a role, a direction or a row of totals, as in readQualifiers and adoptDirection. A new
+// word there can change the entries of a file.
 
 // These stems classify the names of ignored columns.
 var (

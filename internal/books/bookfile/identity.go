@@ -25,7 +25,8 @@ func (s Series) Reference(n int) string {
 	return referenceOf(s.stem)
 }
 
-// series returns the series of the references that are derived from the content of b's entry.
+// series returns the series of the references that are derived from the content of b's entry. Its
+// stem is the first reference without the occurrence number.
 func (h *hasher) series(b *builder) Series {
 	return Series{strings.TrimSuffix(h.derivedReference(h.content(b), 1), "1"), true}
 }
@@ -33,8 +34,9 @@ func (h *hasher) series(b *builder) Series {
 // Name is a value that can identify an entry, such as its id or its payment id.
 type Name struct {
 	ID string
-	// Given is the series of the entry's reference if ID identified the entries of its file.
-	// Derived is the series if the file had ID but derived the references from the content.
+	// Given is the series that the entry's reference has in a file in which ID identifies the
+	// entry. Derived is its series in a file that has ID, but derives the references from the
+	// content.
 	Given, Derived Series
 }
 
@@ -84,7 +86,7 @@ func (f *File) HasNotes() bool {
 }
 
 // Descriptions yields each text that can have been the Description of an entry with this memo, the
-// longest first.
+// longest first. For the memo "Rent | March", these are "Rent | March" and "Rent".
 func Descriptions(memo string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		end := len(memo)
@@ -112,8 +114,8 @@ func IDOf(reference string) string {
 	return reference
 }
 
-// EndsInNumber reports whether reference is what a file of this shape makes of an id that is a
-// number.
+// EndsInNumber reports whether a reference was made from an id that is a number. For a statement,
+// it ignores the account that precedes the id, as in "assets:bank/17".
 func (f *File) EndsInNumber(reference string) bool {
 	id := strings.TrimSuffix(IDOf(reference), ".0")
 	if f.Shape == Statement {
@@ -126,6 +128,7 @@ func (f *File) EndsInNumber(reference string) bool {
 // does not count if --columns gave it a role other than id or reference.
 func (f *File) findPaymentIDs() error {
 	f.paymentColumn = slices.IndexFunc(f.columns, func(c column) bool {
+		// If --columns is a list by position, it must give the column a role.
 		listed := c.role != roleNone || !f.options.positional()
 		return c.name == "payment_id" && listed &&
 			(!c.given || c.role == roleID || c.role == roleReference)

@@ -23,6 +23,7 @@ func (f *File) isUsed(i int) bool {
 	}
 	switch c.role {
 	case roleNone:
+		// adoptDirection can make a column the direction without changing its role.
 		return i == f.at[roleDirection]
 	case roleBalance:
 		return f.Shape == Statement && f.options.account != ""
@@ -138,7 +139,8 @@ func (f *File) vetReading() error {
 	if f.Exported || f.source != nil || len(f.order) == 0 { // these formats are unambiguous
 		return err
 	}
-	// An ignored direction is the likely cause of a wrong balance.
+	// A direction column that was ignored is the likely cause of a wrong balance, so its error
+	// takes precedence over err.
 	if refusal := f.vetDirection(); refusal != nil {
 		return refusal
 	}
@@ -150,9 +152,10 @@ func (f *File) vetReading() error {
 			err = step()
 		}
 	}
+	// After an error, the caller never sees f.Ambiguity. But an ignored column or a sign flag that
+	// does not fit may explain the error, so such a finding is returned instead.
 	if err != nil {
 		failed := f.compareSignFlags()
-		// The column or the flag may explain the later fault.
 		return cmp.Or(f.Ambiguity, err, failed)
 	}
 	return nil

@@ -9,8 +9,9 @@ import (
 	"juno"
 )
 
-// bearing says how the numbers in an ignored column relate to the amount of their row. From taxed
-// on, they may change it.
+// bearing says how the numbers in an ignored column relate to the amount of their row. The values
+// are ordered: with taxed and all later ones, the numbers may mean that the account moved another
+// amount.
 type bearing uint8
 
 const (
@@ -42,6 +43,7 @@ func (f *File) bearingOf(c *column) bearing {
 	switch {
 	case namesIdentifier(c.name):
 		return unrelated
+	// A discount changes the amount only if that is a list price, as "Gross" or "Subtotal" is.
 	case adjustmentStems.in(c.name), discountStems.in(c.name) && listStems.in(f.mainColumn().name):
 		return adjusting
 	case foreignStems.in(c.name) && feeStems.hasWordOf(c.name) && !f.has(roleFee):
@@ -81,8 +83,9 @@ type amountVetting struct {
 	*File
 	all        []*numbers
 	currencies []int // the ignored columns of currency codes
-	// beforeTax and afterFees are what the name of the amount column says about the amounts. chosen
-	// says that --columns chose that column.
+	// beforeTax says that the amount column is named net, and so may exclude a tax. afterFees says
+	// that it is named net or total, and so includes any fee. chosen says that --columns chose that
+	// column.
 	beforeTax, afterFees, chosen bool
 	unsigned                     bool        // no amount has a sign, and no option gives one
 	trades                       bool        // rows are trades, whose amount is what was settled
@@ -105,6 +108,8 @@ func (f *File) vetAmounts() error {
 	for i := range f.columns {
 		c := &f.columns[i]
 		v.trades = v.trades || tradeStems.in(c.name)
+		// A column of tags is used, and an unnamed column beyond a list in --columns is left out on
+		// purpose.
 		if f.isUndecided(i) && c.profile.holdsNumbers() && c.tagging == noTags &&
 			(c.name != "" || !f.options.positional()) {
 			v.all = append(v.all, &numbers{
@@ -132,6 +137,7 @@ func (f *File) writtenAmount(r *row, column int) amount {
 	if !ok {
 		return a
 	}
+	// The mark of the file's amounts is tried first, and then the other one.
 	mark := f.columns[f.money[0]].numbers.mark
 	if !n.fits(mark) {
 		mark = point + comma - mark
@@ -207,10 +213,14 @@ const idDigitsMin = 9
 // the amount column (v.chosen), most other columns no longer call it into question.
 func (v *amountVetting) mayChange(r *row, m *movement, n *numbers, itemized bool) bool {
 	size, gross := n.cell.Abs(), m.gross.Abs()
+	// repeats says that the cell has the same size as the row's amount, with or without its fee.
 	repeats := size.Equal(gross) || size.Equal(m.net().Abs())
 	switch {
+	// The column is harmless by its name. A journal's entries balance, so only a second amount
+	// matters there.
 	case n.bearing < taxed, v.Shape == Journal && n.bearing != rival:
 		return false
+	// A long whole number is an id.
 	case !v.columns[n.column].profile.cents && wholeDigits(r.text(n.column)) >= idDigitsMin:
 		return false
 	// A refund is harmless only in a row that is itself that refund: it goes out, and has the same
@@ -327,6 +337,8 @@ const feeRowsApart = 8
 // findFeeRows finds the fees that are in the fee column of one row and also have a row of their
 // own, so that they are not posted twice.
 func (f *File) findFeeRows() error {
+	// The search is needless if a net column checks the fees, or if the balances confirm that each
+	// fee is paid on top of its amount.
 	if f.Shape != Statement || !f.has(roleFee) || f.has(roleNet) ||
 		!f.feeIncluded && f.isBalanced() {
 		return nil
@@ -348,6 +360,8 @@ func (f *File) findFeeRows() error {
 			this.text = strings.Join(r.cells, " ")
 		}
 		for i := len(window) - 1; i >= 0 && err == nil; i-- {
+			// Either of the two rows can be the payment, which is the one with a fee in its fee
+			// column.
 			paid, fee := &this, &window[i]
 			if paid.fee.Sign() == 0 {
 				paid, fee = fee, paid
@@ -371,6 +385,8 @@ func (f *File) findFeeRows() error {
 					"give %s if it was paid once, or %s if twice",
 					f.roleFlag(f.at[roleFee], roleNone), f.roleFlag(f.at[roleFee], roleFee))
 			}
+			// If the amounts exclude the fee, the user has said that it was paid twice, and nothing
+			// is marked.
 			f.feeRows[fee.index], f.feesElsewhere[paid.index] = f.feeIncluded, f.feeIncluded
 		}
 		if len(window) == feeRowsApart {

@@ -15,6 +15,8 @@ func (f *File) ignoredCurrencies() (all []int) {
 // adoptCurrency makes the only ignored column of currency codes the currency column, if nothing
 // else names a currency.
 func (f *File) adoptCurrency() error {
+	// A column does not count if --columns ignores it, if it is named like the currency of another
+	// amount, or if some rows lack it.
 	found := slices.DeleteFunc(f.ignoredCurrencies(), func(i int) bool {
 		c := &f.columns[i]
 		return c.given || foreignStems.in(c.name) || feeStems.in(c.name) ||
@@ -27,7 +29,7 @@ func (f *File) adoptCurrency() error {
 	if err := f.rows.read(int(f.order[0]), &r); err != nil {
 		return err
 	}
-	// The first row shows whether anything else names a currency: if not, currency fails.
+	// The first row shows whether anything else names a currency: if not, f.currency fails.
 	if a, err := f.signedAmount(&r); err == nil {
 		if _, err := f.currency(&r, a, roleCurrency); err != nil {
 			f.columns[found[0]].role, f.at[roleCurrency] = roleCurrency, found[0]
@@ -80,7 +82,9 @@ func (f *File) vetCurrency(column int) error {
 		stated := r.raw(f.at[roleCurrency]) != "" || m.gross.unit != "" ||
 			f.columns[m.gross.column].unit != ""
 		// paired says that the row has an ignored amount to which the other currency can belong,
-		// such as the original price of a purchase abroad.
+		// such as the original price of a purchase abroad. A tax or a copy of the row's amount does
+		// not count as one, except in a journal or if the other currency is the one that --currency
+		// names.
 		paired := slices.ContainsFunc(amounts, func(i int) bool {
 			a := f.ignoredAmount(r, i)
 			return a.Sign() != 0 && (f.Shape == Journal || means(unit, f.options.currency) ||

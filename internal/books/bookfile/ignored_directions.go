@@ -30,6 +30,7 @@ func (f *File) direction(cell string) side {
 		if s := f.options.directions[directionKey(cell)]; s != noSide {
 			return s
 		}
+		// In the history of an account with several currencies, an exchange sends the row's amount.
 		if f.Shape == Statement && f.hasTargets() && isExchangeMark(cell) {
 			return debitSide
 		}
@@ -50,7 +51,8 @@ func (f *File) isUnsigned() bool {
 	return !c.signed() && c.positive > 0
 }
 
-// unsignedSide returns the side that every row of an unsigned statement gets.
+// unsignedSide returns the side that every row of an unsigned statement gets. Its amounts come in
+// by default; --unmarked out and --negate each reverse that.
 func (f *File) unsignedSide() side {
 	if f.options.negate != (f.options.unmarked == "out") {
 		return debitSide
@@ -58,7 +60,8 @@ func (f *File) unsignedSide() side {
 	return creditSide
 }
 
-// mayHoldMarks reports whether column i has few distinct values and could hold directions.
+// mayHoldMarks reports whether column i has few distinct values and could hold directions. A column
+// to which --columns gives a role other than type never does.
 func (f *File) mayHoldMarks(i int) bool {
 	c := &f.columns[i]
 	switch {
@@ -94,6 +97,8 @@ func (f *File) adoptDirection() error {
 			return nil
 		}
 	}
+	// --directions must find its column, unless it gives a side to the empty cell. The column may
+	// then be empty throughout.
 	if f.options.directions != nil && f.options.directions[""] == noSide {
 		return f.Errorf(Cell{int(f.order[0]), noColumn}, "no column has the values of "+
 			"--directions: name it with %s", f.ColumnsFlag("NAME=direction"))
@@ -101,7 +106,7 @@ func (f *File) adoptDirection() error {
 	return nil
 }
 
-// letterPair matches a name such as D/K.
+// letterPair matches a name such as D/K or +/-.
 var letterPair = regexp.MustCompile(`^\pL{1,2} ?[/|-] ?\pL{1,2}$|^\+ ?/ ?-$`)
 
 func isDirectionName(name string) bool {
@@ -109,7 +114,8 @@ func isDirectionName(name string) bool {
 }
 
 // vetDirection refuses unsigned amounts beside a column that may say which way they go. A column
-// that merely has two short values, or whose first value names spending, gets a note.
+// that merely has two short values, or whose first value names spending, gets a note. Amounts that
+// have a direction are left to vetSigns.
 func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
 		return f.vetSigns()
@@ -138,6 +144,7 @@ func (f *File) vetDirection() error {
 		// A card statement may mark only its credits, so that the empty cell is the second value.
 		halfMarked := len(values) == 1 && f.direction(values[0].text) != noSide &&
 			c.profile.filled < len(f.order)-len(f.labels)
+		// Any other column gets the note unless it is free text, or is named like an id or a place.
 		if halfMarked || c.role < rolePayee && !identifierStems.in(c.name) &&
 			!placeStems.in(c.name) &&
 			(len(values) == 2 && len(f.order) > 2 && len(values[0].text+values[1].text) <= 24 ||
@@ -203,17 +210,20 @@ func (f *File) vetSigns() error {
 // all rows of an unsigned statement get, or -1.
 func (f *File) contraryValue(c *column) int {
 	values := c.profile.values
-	// letters says that the column may use single letters as marks: it has at most two values and
-	// is not free text.
+	// contrary has further words for the other side. letters says that the column may use single
+	// letters as marks: it has at most two values and is not free text.
 	contrary, letters := moreOutWords, len(values) <= 2 && c.role < rolePayee
 	if f.unsignedSide() == debitSide {
 		contrary = moreInWords
 	}
 	at := slices.IndexFunc(values, func(v value) bool {
 		word, s := fold(v.text), f.direction(v.text)
-		// A lone letter or a dash means little in a column that is not about directions.
+		// weak says that the value is a lone letter or a dash that is no evidence. In a column that
+		// may use letters, it is evidence if it is one of two values and no dash, if it is the D of
+		// debit, or if the column is named like a direction.
 		weak := len(word) < 2 && !(letters && (len(values) == 2 && word != "" ||
 			word == "d" || isDirectionName(c.name)))
+		// A category such as "Expenses" is evidence only as one of two values.
 		spends := spendingWords[word] && len(values) == 2 && f.unsignedSide() == creditSide
 		return contrary[word] || spends || s != noSide && s != f.unsignedSide() && !weak
 	})
@@ -283,6 +293,7 @@ func (f *File) unknownMark(c *column) int {
 		answerWords[fold(values[1].text)] {
 		return -1
 	}
+	// Both values must look like marks, except that -1 is suspect by itself.
 	marks := c.isMark(values[0]) && c.isMark(values[1])
 	return slices.IndexFunc(values, func(v value) bool { return marks || v.text == "-1" })
 }
@@ -302,6 +313,8 @@ func (f *File) vetCard() error {
 		return nil
 	}
 	column := f.at[f.mainAmount()]
+	// If some amounts have signs, the file is only suspect if most are positive and none has a
+	// suffix.
 	if c := &f.columns[column].numbers; c.signed() || c.positive == 0 {
 		if c.positive > c.negative && c.sides == [len(c.sides)]int{} {
 			f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
@@ -315,7 +328,8 @@ func (f *File) vetCard() error {
 		return nil
 	}
 	// Rows are repayments if their texts say so, or if all have the same text. Charges name a
-	// different shop each time.
+	// different shop each time. Words with digits, such as dates and ids, are not compared. first
+	// is the first text that names no repayment.
 	var first []string
 	return f.eachRow(func(r *row) error {
 		text := joined(f.textOf(r), r.text(f.at[roleType]))

@@ -23,6 +23,8 @@ func (f *File) isLedgerCSV(head []row) bool {
 		head[0].raw(0) != head[1].raw(0) || head[0].raw(2) != head[1].raw(2) {
 		return false
 	}
+	// Every row must have all columns, with a date (0), an account (3), a plausible currency (4), a
+	// number (5), and a status (6) that is empty, * or !.
 	return !slices.ContainsFunc(head, func(r row) bool {
 		_, isNumber := lexNumber(r.raw(5))
 		return int(f.widths[r.index]) < len(ledgerColumns) || !isWrittenDate(r.raw(0)) ||
@@ -35,7 +37,8 @@ func (f *File) isLedgerCSV(head []row) bool {
 // the number of a cheque or of a row, so they count only in a file that has no other amount.
 var beancountAmounts = keywords("number, position, units position, weight")
 
-// findBeancountHeader is findHeader for the output of bean-query.
+// findBeancountHeader is findHeader for the output of Beancount's bean-query. If the first row is
+// such a header, it adds the role of the amount column to the option columns.
 func (f *File) findBeancountHeader(head []row) *row {
 	first := &head[0]
 	at := slices.IndexFunc(first.cells, func(s string) bool { return beancountAmounts[fold(s)] })
@@ -47,7 +50,7 @@ func (f *File) findBeancountHeader(head []row) *row {
 	return first
 }
 
-// commentTag matches a tag in a comment of hledger.
+// commentTag matches a tag in a comment of hledger, such as "project: garden".
 var commentTag = regexp.MustCompile(`([^\s,:]+):[ \t]*([^,\n]*)`)
 
 // commentTagsMax leaves some of an entry's 32 tags for its other texts.

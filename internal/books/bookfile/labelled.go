@@ -7,6 +7,9 @@ import (
 	"juno"
 )
 
+// This file handles labelled rows: rows with a date whose text names a balance, such as
+// "2026-01-01, Opening balance, 500.00". Posting such a row would count money that never moved.
+
 // labelStarts holds the first three letters of every name of a balance. It rules out most texts
 // before they are folded, which is slow.
 var labelStarts = func() map[[3]byte]bool {
@@ -30,10 +33,13 @@ type label struct {
 func (f *File) balanceLabel(r *row) (label, bool) {
 	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
 		s := r.raw(f.at[of])
+		// Setting the bit of ' ' makes an ASCII letter lower case.
 		if len(s) < 3 || len(s) > 80 || !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
 			continue
 		}
 		all := words(s)
+		// The name has up to three words. Only a date, or a word such as "as" in "as of", may
+		// follow it.
 		for n := min(len(all), 3); n > 0; n-- {
 			if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
 				continue
@@ -87,6 +93,8 @@ func (f *File) settleLabels() error {
 	if days[order[0]] > days[order[len(order)-1]] {
 		slices.Reverse(order)
 	}
+	// first is the starting state of the first currency that occurs. Other currencies begin without
+	// a known balance.
 	first, err := f.openingWithoutAmount()
 	if err != nil {
 		return err
@@ -125,8 +133,8 @@ func (f *File) settleLabels() error {
 	return nil
 }
 
-// openingWithoutAmount returns the opening balance that the file states above its table, or in a
-// row that is not data.
+// openingWithoutAmount returns the opening balance that the file states outside its rows of data,
+// for example above its table. The result is not known if there is none.
 func (f *File) openingWithoutAmount() (running, error) {
 	i := slices.Index(f.kinds, openingRow)
 	if i < 0 {
@@ -156,8 +164,11 @@ func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error
 
 // settleLabel reports whether a row that is named like a balance is one, and fails if that cannot
 // be decided. It sets the row's kind, and restarts b at the stated balance unless --balance-rows
-// skips the row. atBreak says that the row stands where a balance is expected, such as at the end
-// of a day, and last that it is the last row.
+// skips the row.
+//
+// m is the row's money, and balance is its cell in the balance column. atBreak says that the row
+// stands where a balance is expected, such as at the end of a day. last says that it is the last
+// row.
 func (f *File) settleLabel(
 	r *row, m *movement, balance amount, b *running, atBreak, last bool,
 ) (bool, error) {
@@ -165,21 +176,28 @@ func (f *File) settleLabel(
 	// want is the balance that the rows give. owed is the same for a debt that is written as a
 	// positive number, which falls when money comes in.
 	want, owed := plus(b.base, b.moved), minus(b.base, b.moved)
+	// A row that has both an amount and a running balance is a transaction if the balance moves by
+	// that amount, or if the two differ in size. Otherwise the balance column has what the row
+	// states.
 	if balance.present {
 		follows := b.known && plus(want, net).Equal(balance.Amount)
 		if net.Sign() != 0 && (follows || !net.Abs().Equal(balance.Abs())) {
-			return false, nil // the running balance, which is checked, moves by the amount
+			return false, nil // orderRows checks the amount against the running balance
 		}
 		stated = balance
 	}
+	// fits says that the stated balance agrees with the rows. A debt may have either sign.
 	fits := stated.Equal(want)
 	if f.options.negate || KindOf(f.options.account) == "liability" {
 		fits = stated.Abs().Equal(want.Abs()) || stated.Abs().Equal(owed.Abs())
 	}
+	// opens says that the row is the opening balance: it is named so, comes first, and does not
+	// contradict an opening balance above the table.
 	opens := l.kind == openingRow && !b.started && (!b.known || fits)
 	// Without a known earlier balance, want is just the sum of the rows. A purchase at the shop New
 	// Balance would then fit whenever it equals the rows before it, so that name is not enough.
 	sure := b.known || b.started && fold(r.text(l.column)) != fold("new balance")
+	// The row is not posted, unless a case below makes it data again.
 	switch f.kinds[r.index] = textRow; {
 	case opens && net.Sign() == 0:
 		f.kinds[r.index], f.stated[r.index] = openingRow, stated

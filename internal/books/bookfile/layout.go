@@ -60,6 +60,7 @@ func (f *File) findLayout() error {
 }
 
 // findHeader returns the row with the most known column names before the first row of data, or nil.
+// A row of data is recognized by a date and at least three cells.
 func (f *File) findHeader(head []row) (header *row) {
 	best := 0
 	for i := range head[:min(len(head), headRowsMax)] {
@@ -73,9 +74,9 @@ func (f *File) findHeader(head []row) (header *row) {
 	return header
 }
 
-// readCamelCaseHeader looks for a header with names such as amountCents, and returns refusal if
-// there is none. It is the last attempt, because further roles could change the entries of a file
-// that can be read without them.
+// readCamelCaseHeader looks for a header with names such as amountCents. If there is none, it
+// returns refusal, the error of the earlier attempts. It is the last attempt, because further roles
+// could change the entries of a file that can be read without them.
 func (f *File) readCamelCaseHeader(head []row, refusal error) (*row, error) {
 	f.camelCase, f.columns = true, nil
 	header := f.findHeader(head)
@@ -99,6 +100,7 @@ func isWrittenDate(cell string) bool {
 	return !isNumber || !n.fits(point) && !n.fits(comma)
 }
 
+// readHeader makes a column of each cell of the header, with the meaning that its name suggests.
 func (f *File) readHeader(head []row, header *row) error {
 	f.first, f.header = header.index+1, slices.Clone(header.cells)
 	for i, name := range header.cells {
@@ -116,6 +118,7 @@ func (f *File) readHeader(head []row, header *row) error {
 			return f.fault(header, noColumn, "--columns names %q, which the header lacks", o.name)
 		}
 	}
+	// A row below the header can name the currency of each column, as in "(EUR)".
 	if f.first < len(head) && isUnitsRow(&head[f.first]) {
 		for i := range f.columns {
 			if unit := strings.Trim(head[f.first].text(i), "()[]"); isKnownUnit(unit) {
@@ -199,8 +202,10 @@ func (f *File) guessColumns(head []row) error {
 	if f.first < 0 {
 		return refuse(&head[0])
 	}
+	// A row above the data that is as wide as the data is probably a header with unknown names, so
+	// guessing would be wrong. A pending transaction, which has no date yet, is no such header.
 	for i := range head[:f.first] {
-		if len(head[i].cells) >= max(len(head[f.first].cells), 3) && // a header of unknown names
+		if len(head[i].cells) >= max(len(head[f.first].cells), 3) &&
 			!slices.ContainsFunc(head[i].cells, isPending) {
 			return refuse(&head[i])
 		}
@@ -233,8 +238,9 @@ func (f *File) guessColumns(head []row) error {
 	return nil
 }
 
-// guessRole returns the role that the values of column i suggest. Numbers in only some of the rows
-// give roleCode if they are whole, and roleDebit otherwise.
+// guessRole returns the role that the values of column i suggest, in the dated rows of a file
+// without a header. For a column that has numbers in only some rows, the result is a signal to
+// guessColumns: roleCode if they are whole, and roleDebit otherwise.
 func guessRole(rows []row, i int) role {
 	var filled, dates, numbers, whole, units, sides, texts int
 	for _, r := range rows {
@@ -261,6 +267,8 @@ func guessRole(rows []row, i int) role {
 	switch {
 	case dates == len(rows):
 		return roleDate
+	// A column of mostly decimal numbers is the amount even if some cells are faulty, so that the
+	// error names such a cell.
 	case numbers == len(rows) || numbers > whole && filled == len(rows) && numbers > texts:
 		return roleAmount
 	case units == len(rows):
@@ -284,6 +292,7 @@ func (f *File) readTitle(title []row) {
 		if kind := labelKind(r.cells); kind == openingRow || kind == closingRow {
 			f.kinds[i] = kind
 		}
+		// The currency is in a row such as "Currency, EUR". It must be a code, and not a symbol.
 		label := meanings[fold(r.text(0))]
 		if len(r.cells) == 2 && label.role == roleCurrency && len(r.text(1)) == 3 &&
 			isKnownUnit(r.text(1)) && symbols[unitKey(r.text(1))] == nil {

@@ -12,6 +12,7 @@ func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
 	if n.typed || n.exponent <= 0 && !strings.HasSuffix(n.digits, "000") || n.isZero() {
 		return
 	}
+	// places counts the digits after the last point or comma.
 	at, places := strings.LastIndexAny(n.digits, markBytes), 0
 	if at >= 0 {
 		places = len(n.digits) - at - 1
@@ -25,8 +26,9 @@ func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
 	}
 }
 
-// checkLostDigits reports the numbers that surveyLostDigits has found in a column of a table. Minor
-// units have no fraction, so there 25.000 is more likely 25000 than 25.
+// checkLostDigits reports the numbers that surveyLostDigits has found in a column. A number such as
+// 25.000 is reported only under --unit minor: minor units have no fraction, so there it is more
+// likely 25000 than 25.
 func (f *File) checkLostDigits(column int) (err error) {
 	c := &f.columns[column].numbers
 	if c.padded != nil && f.IsTable() {

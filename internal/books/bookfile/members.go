@@ -104,10 +104,12 @@ func (s *members) addArchive(archive *zip.Reader, prefix string) error {
 	const encrypted = 1 // a bit of the flags
 	for _, part := range archive.File {
 		lower := partName(part)
+		// Skip folders, and the hidden files that macOS and Windows add to an archive.
 		if base := path.Base(lower); strings.HasSuffix(lower, "/") || base[0] == '.' ||
 			base == "thumbs.db" || base == "desktop.ini" {
 			continue
 		}
+		// The name is only for messages, so it is shortened and made safe to print.
 		name := prefix + strings.Map(func(r rune) rune {
 			if !unicode.IsGraphic(r) {
 				return '?'
@@ -154,6 +156,8 @@ func (s *members) add(m member, r io.Reader) (err error) {
 	return nil
 }
 
+// read opens the members, and returns them as one File. They are sorted by name, and the digests
+// too, so that the order of the arguments does not matter.
 func (s *members) read(ctx context.Context, options Options) (f *File, err error) {
 	slices.SortStableFunc(s.all, func(a, b member) int { return cmp.Compare(a.name, b.name) })
 	each := options
@@ -184,6 +188,7 @@ func (s *members) readEach(ctx context.Context, options Options) (files []*File,
 	if err != nil {
 		return nil, err
 	}
+	// none is the error if no file remains.
 	none := errors.New("there is no table, bank statement or journal among the files")
 	for _, group := range groups {
 		var f *File
@@ -197,6 +202,8 @@ func (s *members) readEach(ctx context.Context, options Options) (files []*File,
 			f, err = readOne(ctx, group[0].open(), options)
 			err = inFile(name, err)
 		}
+		// A file of another account than --bank-account is left out, and is no error unless all
+		// are.
 		switch _, other := errors.AsType[bankfile.OtherAccountError](err); {
 		case other:
 			none, s.notes = err, append(s.notes, name+" is left out: it is of another account")

@@ -7,9 +7,9 @@ import (
 	"juno"
 )
 
-// Misread returns the references under which release eb8a9c4 may have imported an entry wrongly. A
-// derived reference depends on the amount, so a row that was once misread and is now read correctly
-// would otherwise look new, and be posted a second time.
+// Misread returns the references under which release 0.3.0 (eb8a9c4) may have imported an entry
+// wrongly. A derived reference depends on the amount, so a row that was once misread and is now
+// read correctly would otherwise look new, and be posted a second time.
 func (f *File) Misread(e *Entry) ([]string, error) {
 	f, e = f.local(e)
 	if f.Exported || !e.Derived {
@@ -27,6 +27,7 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 // month of its date were swapped, or "" if the date has no such reading.
 func (f *File) Exchanged(e *Entry) (string, error) {
 	f, e = f.local(e)
+	// A day above 12 cannot be a month.
 	if f.Shape != Statement || f.dates.order == ymd || e.Date%100 > 12 {
 		return "", nil
 	}
@@ -35,6 +36,7 @@ func (f *File) Exchanged(e *Entry) (string, error) {
 		return "", err
 	}
 	d, _ := lexDate(r.raw(f.at[roleDate]))
+	// The index is mdy if the order is dmy, and the reverse.
 	other := d.readings[dmy+mdy-f.dates.order]
 	if other == 0 || other == d.readings[f.dates.order] {
 		return "", nil
@@ -54,6 +56,8 @@ func (f *File) misreadColumns(e *Entry) (references []string, err error) {
 			!f.options.positional()
 	}
 	// rival says that the user chose the amount column, so another one may have been read before.
+	// directed says that a chosen column or --unmarked gives the sign, without which all amounts
+	// came in.
 	rival := f.has(roleAmount) && f.columns[f.at[roleAmount]].given && !f.options.positional()
 	directed := chosen(roleDirection) || f.isUnsigned() && f.options.unmarked == "out"
 	if f.Shape != Statement || !rival && !directed && !slices.ContainsFunc(
@@ -136,7 +140,7 @@ func (f *File) misreadCells(e *Entry) (references []string, err error) {
 }
 
 // misreadings returns an edit for each way in which r's amounts, texts and fee may have been
-// misread.
+// misread: an amount as 1, and the fee or a text as 0 or as empty.
 func (f *File) misreadings(r *row) (all []func(*row)) {
 	set := func(value string, columns ...int) {
 		all = append(all, func(r *row) {
@@ -145,6 +149,7 @@ func (f *File) misreadings(r *row) (all []func(*row)) {
 			}
 		})
 	}
+	// optional lists the columns of the fee and the texts. A row is valid even if they are empty.
 	var optional []int
 	for i := range f.columns {
 		switch of := f.columns[i].role; {
@@ -159,7 +164,9 @@ func (f *File) misreadings(r *row) (all []func(*row)) {
 	if len(optional) > 1 {
 		set(typedMark+"0", optional...)
 	}
-	const combined = 4 // bounds the subsets: further cells are emptied together with the fourth
+	// Each bit of subset selects one of those columns to be emptied. To bound the number of
+	// subsets, the fourth bit selects all further columns too.
+	const combined = 4
 	for subset := 1; subset < 1<<min(len(optional), combined); subset++ {
 		var empty []int
 		for at, i := range optional {

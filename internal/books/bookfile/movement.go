@@ -2,7 +2,8 @@ package bookfile
 
 import "juno"
 
-// movement is the money of one row.
+// movement is the money of one row. In a statement, a positive gross amount comes in. In the other
+// shapes it is a debit.
 type movement struct {
 	gross    amount      // before the fee; positive is a debit, or money that comes in
 	fee      juno.Amount // positive is a cost
@@ -31,6 +32,8 @@ func (f *File) signedAmount(r *row) (amount, error) {
 	if err != nil {
 		return a, err
 	}
+	// If the file also has an amount column, the two must agree. The debit and credit columns give
+	// the value, because their sign is certain, and the amount column may still give the currency.
 	if f.has(roleDebit) || f.has(roleCredit) {
 		sided, err := f.sidedAmount(r)
 		switch {
@@ -67,7 +70,8 @@ func (f *File) agree(a, sided amount) bool {
 	return a.Abs().Equal(sided.Abs())
 }
 
-// directedAmount reads an amount and gives it the sign of the direction column.
+// directedAmount reads the amount of a role, and applies the direction column and --negate. The
+// direction gives the sign if the column of the amounts has no signs. Otherwise the two must agree.
 func (f *File) directedAmount(r *row, of role) (amount, error) {
 	a, err := f.amount(r, of)
 	if err == nil && a.Sign() != 0 && f.has(roleDirection) {
@@ -105,9 +109,9 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 		if !a.present {
 			continue
 		}
-		// Some files repeat the side as a sign. Otherwise a negative amount is a correction. lowers
-		// says that this column's amounts must come out negative: the debits of a statement, or the
-		// credits of any other file.
+		// Some files repeat the side as a sign. Otherwise a negative amount is a correction;
+		// --minus overrides that guess. lowers says that this column's amounts must come out
+		// negative: the debits of a statement, or the credits of any other file.
 		c := &f.columns[a.column].numbers
 		switch lowers := f.lowers(side(s)); {
 		case c.sides[s] > 0: // the column has suffixes such as DR, which f.amount has applied
@@ -127,6 +131,7 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 		case lowers:
 			a.Amount = a.Neg()
 		}
+		// Errors about the row's amount name the side that is not zero.
 		if a.Sign() != 0 || !total.present {
 			total.column, total.unit = a.column, a.unit
 		}
@@ -155,6 +160,7 @@ func (f *File) readFee(r *row, m *movement) error {
 		m.gross.Amount = plus(m.gross.Amount, m.fee)
 		return nil
 	}
+	// With a net column too, the fee is the difference, and the fee column only checks its size.
 	net, err := f.directedAmount(r, roleNet)
 	if err != nil || !net.present {
 		return err

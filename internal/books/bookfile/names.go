@@ -2,7 +2,10 @@ package bookfile
 
 import "strings"
 
-// role is what a column means.
+// role is what a column means. The order of the roles matters, because the code tests ranges of
+// them. Gross and net are an amount before and after its fee. The target amount and its currency
+// are what arrives, if that differs from what was sent. The entry column numbers the entries of a
+// journal, and the code is a document's number, such as a cheque's.
 type role int
 
 const (
@@ -141,6 +144,8 @@ type meaning struct {
 	rank int
 }
 
+// meanings maps each folded name in headerNames to its role, with its position in the list as the
+// rank.
 var meanings = func() map[string]meaning {
 	all := map[string]meaning{}
 	for r, list := range headerNames {
@@ -156,7 +161,8 @@ var meanings = func() map[string]meaning {
 // looseRank is the rank of a name that only contains a keyword, such as "Billing amount".
 const looseRank = 1000
 
-// looseNames gives a role to a name by one of its words. The first match wins.
+// looseNames gives a role to a name by one of its words. The first match wins, so the row with
+// roleNone keeps a name such as "Credit card number" or "Tax amount" from getting a later role.
 var looseNames = []struct {
 	role  role
 	words map[string]bool
@@ -172,6 +178,7 @@ var looseNames = []struct {
 }
 
 var (
+	// outWords and inWords are the values of a direction column.
 	outWords = keywords(`debit, d, dr, db, dbit, out, outgoing, withdrawal, expense, s, soll,
 		belastung, ausgang, ausgabe, sortie, dépense, debe, cargo, débito, gasto, af, debet, uit`)
 	inWords = keywords(`credit, c, cr, crdt, in, incoming, deposit, income, h, haben, gutschrift,
@@ -193,14 +200,17 @@ var (
 		fehlgeschlagen, abgebrochen, refusé, annulé, échoué, rejeté, denegado, rechazado, rechazada,
 		cancelado, cancelada, anulado, fallido, geweigerd, geannuleerd, mislukt, afgewezen`)
 
+	// conversionWords are the types of row that exchange one currency for another.
 	conversionWords = keywords(`conversion, exchange, fx, umrechnung, währungsumrechnung, umtausch,
 		change, cambio, omrekening, valutaomrekening, wissel`)
 
+	// These words label a row that is a total or a count, and not a transaction.
 	totalWords = keywords(`total, totals, subtotal, sum, summe, gesamt, gesamtsumme, gesamtbetrag,
 		zwischensumme, insgesamt, totaux, somme, totales, suma, sumas, totaal, subtotaal, som`)
 	totalPrefixes = keywords("grand, sub, sous, net")
 	countWords    = keywords("count, number, rows, records, anzahl, nombre, número, aantal")
 
+	// These phrases label a row that states a balance.
 	openingWords = keywords(`opening balance, beginning balance, starting balance, start balance,
 		previous balance, balance brought forward, brought forward, balance forward, anfangssaldo,
 		anfangsbestand, alter kontostand, alter saldo, startsaldo, solde initial, ancien solde,

@@ -47,7 +47,9 @@ func isBlank(cell string) bool {
 	return rest == "" && strings.Contains(plain(cell), "-")
 }
 
-// lexNumber splits an amount into its digits and what stands around them.
+// lexNumber splits an amount into its digits and what stands around them, such as a sign,
+// parentheses, a currency or a suffix like CR. It does not decide which character is the decimal
+// mark.
 func lexNumber(cell string) (n numberText, ok bool) {
 	s, typed := strings.CutPrefix(cell, typedMark)
 	if len(s) > 100 {
@@ -67,8 +69,9 @@ func lexNumber(cell string) (n numberText, ok bool) {
 			end = i + 1
 		}
 	}
+	// A leading mark, as in .5, belongs to the digits, unless it ends an abbreviation as in "Fr.5".
 	if start > 0 && (s[start-1] == '.' || s[start-1] == ',') &&
-		(start == 1 || s[start-2] < 'A' || s[start-2] > 'z') { // but not the point of "Fr.5"
+		(start == 1 || s[start-2] < 'A' || s[start-2] > 'z') {
 		start--
 	}
 	n.digits = s[start:end]
@@ -112,7 +115,8 @@ var sideSuffixes = map[string]side{
 	"AF": debitSide, "CR": creditSide, "C": creditSide, "H": creditSide, "BIJ": creditSide,
 }
 
-// readAffixes accepts at most one sign and one unit.
+// readAffixes reads the texts before and after the digits. It accepts at most one sign and one
+// unit. A sign is a plus, a minus, a pair of parentheses, or a word for a side.
 func (n *numberText) readAffixes(before, after string) bool {
 	signs := 0
 	if strings.Contains(before, "(") && strings.Contains(after, ")") {
@@ -153,6 +157,7 @@ func (n *numberText) fits(mark int) bool {
 	if whole == "" || allDigits(whole) {
 		return true
 	}
+	// The first group has one to three digits, and no leading zero.
 	at := strings.IndexAny(whole, ".,' ")
 	if at < 1 || at > 3 || whole[0] == '0' || n.exponent != 0 {
 		return false
@@ -202,6 +207,7 @@ func (n *numberText) value(mark int) (juno.Amount, bool) {
 		a, err = juno.NewRatio(small, unit)
 	} else {
 		r, _ := new(big.Rat).SetString(string(digits) + "e" + strconv.Itoa(-places))
+		// An empty divisor does not parse, so this applies only to a ratio.
 		if divisor, ok := new(big.Rat).SetString(n.divisor + "e0"); ok {
 			if divisor.Sign() == 0 {
 				return a, false
@@ -266,8 +272,9 @@ func (c *numberColumn) signed() bool {
 	return c.negative+c.sides[debitSide]+c.sides[creditSide] > 0
 }
 
-// decideNumbers chooses the decimal mark of each money column. A column whose cells do not tell
-// takes the mark of the others, if those agree.
+// decideNumbers chooses the decimal mark of each money column. A column whose cells do not show it
+// takes the mark of the others, if those agree. If they do not, and a cell such as 1,234 has two
+// readings, it fails.
 func (f *File) decideNumbers() error {
 	var seen [marks]bool
 	for _, column := range f.money {
@@ -291,6 +298,7 @@ func (f *File) decideNumbers() error {
 		case seen[comma]:
 			c.mark = comma
 		}
+		// The index is the other mark.
 		if bad := c.firstOnly[point+comma-c.mark]; bad != nil {
 			return f.Errorf(Cell{*bad, column}, "not a number with the decimal mark %q, which %s",
 				markBytes[c.mark], reason)
@@ -342,6 +350,7 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	if a.Amount, ok = n.value(c.mark); !ok {
 		return a, f.fault(r, column, "the number is too large, or has too many decimal places")
 	}
+	// The row is being read as a spreadsheet would have rounded it; see File.round.
 	if slices.Contains(r.rounded, cell) {
 		a.Amount = roundAmount(a.Amount)
 	}

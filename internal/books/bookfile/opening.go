@@ -20,6 +20,8 @@ func (f *File) ImpliedOpenings() (all []Entry, err error) {
 		if err := part.rows.read(index, &r); err != nil {
 			return nil, err
 		}
+		// The entry has a fixed id, so that an account's opening balance is posted only once,
+		// whichever statement implies it.
 		const memo = "Opening balance"
 		b := builder{File: f, id: "opening " + c.currency, cells: []string{memo}}
 		at := Cell{c.first, part.at[roleBalance]}

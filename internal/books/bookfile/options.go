@@ -59,8 +59,8 @@ type Options struct {
 func (o *Options) Account() string { return o.account }
 
 // Set sets the option that a flag or a line of a rules file names. The options match, when, skip,
-// subaccount, symbol, post-status and skip-status add to their earlier values; the others replace
-// them, but columns never drops the role reverses unasked.
+// subaccount, symbol, post-status and skip-status add to their earlier values. The others replace
+// them, except that a new value of columns cannot drop the role reverses by leaving it out.
 func (o *Options) Set(name, value string) (err error) {
 	switch name {
 	case "account":
@@ -150,8 +150,9 @@ func (o *Options) setBalances(name, value string) (err error) {
 	return err
 }
 
-// spell returns an option as the user writes it, a flag or an argument of read_csv, for use in a
-// message. It includes value unless that is empty.
+// spell returns an option as the user writes it, for use in a message. That is a flag, as in
+// --date-order dmy, or an argument of read_csv, as in date_order => 'dmy'. It includes value unless
+// that is empty.
 func (o *Options) spell(name, value string) string {
 	if !o.inSQL {
 		return strings.TrimSpace("--" + name + " " + value)
@@ -207,8 +208,9 @@ func (o *Options) addSymbol(value string) (err error) {
 	return err
 }
 
-// ReadRules calls set for each line of a rules file, with the line's first word and the rest.
-// Blank lines and lines that begin with # are skipped.
+// ReadRules calls set for each line of a rules file, with the line's first word and the rest. The
+// two may also be separated by = or a colon, and the word may begin with --. Blank lines and lines
+// that begin with # are skipped.
 func ReadRules(path string, set func(name, value string) error) error {
 	file, err := os.Open(path)
 	if err != nil {

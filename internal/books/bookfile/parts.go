@@ -30,6 +30,7 @@ func unite(files []*File, options Options) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	// --balance is the balance at the end, so it applies to the part with the latest entry.
 	newest := slices.MaxFunc(parts, func(p, q *part) int { return cmp.Compare(p.to, q.to) })
 	if options.balance != nil || options.balanceOn != 0 {
 		newest.options.balance, newest.options.balanceOn = options.balance, options.balanceOn
@@ -40,7 +41,9 @@ func unite(files []*File, options Options) (*File, error) {
 	if len(parts) == 1 {
 		return newest.File, nil
 	}
-	// The whole has the shape and the columns of its newest part.
+	// The whole begins as a copy of its newest part, from which it has its shape and columns. The
+	// fields that adoptPart and the union collect from all parts are cleared. The union finds the
+	// entries that several parts share, and joins their balances.
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
 	f.Skipped, f.Notes, f.Ambiguity, f.LiabilityAmbiguity = 0, nil, nil, nil
@@ -87,6 +90,7 @@ func orderParts(files []*File) (parts []*part, err error) {
 func (p *part) fits(earlier *part) error {
 	cause := ""
 	switch alike := p.hasLayoutOf(earlier); {
+	// A file without entries fits any other.
 	case p.to == 0 || earlier.to == 0:
 	case p.Shape != earlier.Shape || p.Transfers != earlier.Transfers ||
 		p.Exported != earlier.Exported || p.HasPaymentIDs() != earlier.HasPaymentIDs():
@@ -104,6 +108,8 @@ func (p *part) fits(earlier *part) error {
 	return fmt.Errorf("%s and %s %s", earlier.name, p.name, cause)
 }
 
+// hasLayoutOf reports whether two parts are sources of the same format, or tables with the same
+// header.
 func (p *part) hasLayoutOf(q *part) bool {
 	if p.source != nil && q.source != nil {
 		return p.source.format.Name == q.source.format.Name
@@ -136,6 +142,8 @@ func (f *File) adoptPart(p *part) {
 	maps.Copy(f.accountKinds, p.accountKinds)
 }
 
+// eachOfParts is Each for a file with parts. It skips the entries that an earlier part has too, and
+// adds each part's base to the rows of the cells.
 func (f *File) eachOfParts(visit func(*Entry) error) error {
 	for _, p := range f.parts {
 		n := -1

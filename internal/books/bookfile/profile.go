@@ -20,8 +20,8 @@ type profile struct {
 	values []value // the distinct values in the order of first use; nil if many
 	many   bool    // there are more than valuesMax distinct values
 
-	// sampled counts the cells looked at, up to sampleCells and without zeros. The others count how
-	// many of them are prose, currency codes and numbers.
+	// sampled counts the cells that were looked at, up to sampleCells and without zeros. prose,
+	// codes and numbers count how many of them are prose, currency codes and numbers.
 	sampled, prose, codes, numbers int
 	cents                          bool // a number has two decimal places, or a currency
 	fine                           bool // a number has more than three decimal places
@@ -72,6 +72,7 @@ func (f *File) eachRow(visit func(*row) error) error {
 	return nil
 }
 
+// add adds a cell of r, which is not empty, to the profile.
 func (p *profile) add(r *row, column int) {
 	text := r.text(column)
 	p.filled++
@@ -88,6 +89,7 @@ func (p *profile) add(r *row, column int) {
 	}
 }
 
+// sample classifies one cell as a number, a currency or prose.
 func (p *profile) sample(cell string) {
 	n, isNumber := lexMoney(cell)
 	switch {
@@ -97,10 +99,12 @@ func (p *profile) sample(cell string) {
 		places := 0
 		if at := strings.LastIndexAny(n.digits, markBytes); at >= 0 {
 			places = len(strings.TrimRight(n.digits[at+1:], "0"))
+			// A workbook stores 12.50 as 12.5, so one place counts as cents there.
 			p.cents = p.cents || len(n.digits)-at-1 == 2 || n.typed && places == 1
 		}
 		p.numbers++
 		p.cents, p.fine = p.cents || n.unit != "", p.fine || places > 3
+	// A symbol in ASCII, such as R or KR, is too easily something else.
 	case len(cell) == 3 && isKnownUnit(cell), symbols[unitKey(cell)] != nil && !isASCII(cell):
 		p.codes++
 	case isProse(cell):
@@ -130,6 +134,8 @@ func isProse(cell string) bool {
 		!isWrittenDate(cell)
 }
 
+// holdsText, holdsNumbers and holdsCurrencies say what a column holds. It holds text if a third of
+// the sampled cells are prose, numbers if half are numbers, and currencies if all are.
 func (p *profile) holdsText() bool       { return p.prose > 0 && 3*p.prose >= p.sampled }
 func (p *profile) holdsNumbers() bool    { return p.numbers > 0 && 2*p.numbers >= p.sampled }
 func (p *profile) holdsCurrencies() bool { return p.codes > 0 && p.codes == p.sampled }

@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// checkStrayQuotes refuses a row in which a stray quotation mark may have joined or split cells.
-// Only the number of its cells can show that the marks were taken as they were meant.
+// checkStrayQuotes refuses a row in which a stray quotation mark may have joined or split cells. A
+// stray mark is one inside a cell that is not doubled, as in a memo about a 5" pipe. Only the
+// number of the row's cells can show that the marks were taken as they were meant.
 func (f *File) checkStrayQuotes() error {
 	if !f.strayQuotes {
 		return nil
@@ -54,6 +55,8 @@ func (f *File) strayCells(r *row) (joined, split int) {
 	joined = slices.IndexFunc(r.cells, func(cell string) bool {
 		return strings.Contains(cell, `"`) && strings.ContainsRune(cell, f.separator)
 	})
+	// A split cell has a mark, and a later cell ends with the unpaired mark that should have closed
+	// it.
 	split = slices.IndexFunc(r.cells, func(cell string) bool { return strings.Contains(cell, `"`) })
 	if split < 0 || !slices.ContainsFunc(r.cells[split+1:], func(cell string) bool {
 		return strings.HasSuffix(cell, `"`) && strings.Count(cell, `"`)%2 == 1
@@ -74,6 +77,9 @@ func (f *File) checkJoinedRows(r *row) error {
 		}
 		separator := string(f.separator)
 		second, _, _ := strings.Cut(rest, "\n")
+		// next has the cells that the second line would have as a row of its own. The first line
+		// must supply the cells that the row still lacks, and the second those before the joined
+		// cell.
 		next := slices.Concat(strings.Split(second, separator), r.cells[column+1:])
 		if date := f.at[roleDate]; column+1+strings.Count(first, separator) >= len(r.cells) &&
 			strings.Count(second, separator) >= column && 0 <= date && date < len(next) &&

@@ -66,7 +66,9 @@ func (f *File) surveyIDs() error {
 		key := binary.BigEndian.Uint64(id[:])
 		this := first{binary.BigEndian.Uint32(content[:]), uint32(b.first)}
 		earlier, repeated := seen[key]
-		// An entry with the same id and content gets its own error or note below.
+		// Only the first payment that seems to be listed twice is reported. An entry with the same
+		// id and content gets its own error or note below, unless the file has refunds, for which a
+		// note is not enough.
 		if !reported && (earlier.content != this.content || f.HasRefunds()) {
 			if fault := b.repeatedPayment(earlier.line); fault != nil {
 				reported = true
@@ -87,6 +89,8 @@ func (f *File) surveyIDs() error {
 			equal = earlier.line
 		}
 		further[both] = this.line
+		// With the role id, an exact copy of an entry is refused, and other repeats are numbered.
+		// In a reference column, a repeat only means that the column does not identify the entries.
 		switch {
 		case equal != 0 && f.has(roleID):
 			flag := "--columns"
@@ -121,6 +125,7 @@ func (f *File) surveyIDs() error {
 	})
 }
 
+// listSkippedIDs fills f.SkippedIDs. posted reports whether a posted row has a reference.
 func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 	var r row
 	for i, kind := range f.kinds {
@@ -213,6 +218,7 @@ func (h *hasher) content(b *builder) [sha256.Size]byte {
 	for word := range strings.FieldsSeq(b.description) {
 		h.text(word)
 	}
+	// An empty text ends the words of the description.
 	h.text("")
 	// An id that is a number may be a row number, so it is left out.
 	if id := strings.TrimSuffix(b.id, ".0"); !allDigits(id) {
@@ -268,6 +274,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 	repeats := map[string]int{}
 	err := f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
+		// Every entry first gets its derived reference. The switch below replaces it if the entry
+		// has an id that identifies it.
 		if counter.entries++; !f.counted {
 			f.occurrences = append(f.occurrences[:counter.entries-1], counter.add(e.Date, content))
 		}
@@ -324,8 +332,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 }
 
 // occurrenceCounter numbers the entries of equal content. Only the first complete pass of Each uses
-// it, and later passes use the stored numbers: they run beside a busy ledger, which needs the
-// memory.
+// it. Later passes use the stored numbers, to save the memory of its map while the entries are
+// posted.
 type occurrenceCounter struct {
 	entries int
 	byDate  bool

@@ -4,8 +4,9 @@ package bookfile
 // such payments.
 
 // refuseOrNote reports something that is probably wrong, but that a right file can have too.
-// Earlier releases imported such files, so it becomes a note. No release had the role reverses, so
-// a file with that role is refused instead.
+// Earlier releases imported such files, and must not be contradicted by a new refusal, so it
+// becomes a note. They could not import a file with the role reverses, so such a file is refused
+// instead.
 func (f *File) refuseOrNote(fault error) error {
 	if f.HasRefunds() {
 		return fault
@@ -58,6 +59,8 @@ func repeatsPostings(postings []Posting) bool {
 // after other rows. Those may be a changed copy of the payment.
 func (b *builder) resumedEntry() error {
 	var sums sums
+	// moves says that some posting so far is not zero. Posting i comes from the row before index,
+	// and follows says that the two rows are adjacent in the file.
 	moves := false
 	for i, index := range b.indexes[1:] {
 		p := &b.entry.Postings[i]

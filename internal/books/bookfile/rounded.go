@@ -9,6 +9,10 @@ import (
 	"juno"
 )
 
+// A spreadsheet keeps 15 significant digits of a number, so it changes a long id or amount. This
+// file computes the references that an entry gets after such rounding, so that the importer can
+// recognize the entry if it was imported in that form.
+
 // shownDigits is how many significant digits of a number a spreadsheet shows.
 const shownDigits = 15
 

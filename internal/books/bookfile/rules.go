@@ -14,7 +14,9 @@ import (
 	"juno"
 )
 
-// rule chooses the counter accounts for the rows of a statement that meet all its conditions.
+// rule chooses the counter accounts for the rows of a statement that meet all its conditions. It is
+// a line of the rules file, such as "match rent -> expenses:rent", or "when out and text ~ hotel ->
+// assets:vat = 19/119, expenses:travel", which has two conditions and one share.
 type rule struct {
 	line       string // as it was written
 	conditions []condition
@@ -42,11 +44,13 @@ type share struct {
 // everyText is the name by which a condition refers to all texts of a row.
 const everyText = "text"
 
+// compilePattern compiles a pattern that ignores case, and in which ^ and $ match at each line of a
+// cell.
 func compilePattern(text string) (*regexp.Regexp, error) {
 	return regexp.Compile("(?im)" + norm.NFC.String(strings.TrimSpace(text)))
 }
 
-// cutArrow splits a value at its last arrow.
+// cutArrow splits a value at its last arrow. form names the left side in the error.
 func cutArrow(value, form string) (left, right string, err error) {
 	at := strings.LastIndex(value, "->")
 	if at < 0 || strings.TrimSpace(value[:at]) == "" {
@@ -55,6 +59,7 @@ func cutArrow(value, form string) (left, right string, err error) {
 	return strings.TrimSpace(value[:at]), strings.TrimSpace(value[at+2:]), nil
 }
 
+// addMatch adds a rule from the text PATTERN -> ACCOUNT.
 func (o *Options) addMatch(value string) error {
 	left, right, err := cutArrow(value, "PATTERN")
 	if err != nil {
@@ -72,6 +77,8 @@ func (o *Options) addMatch(value string) error {
 	return err
 }
 
+// addSkip adds a pattern for the rows to leave out. It refuses a pattern that matches the empty
+// text, and so every row.
 func (o *Options) addSkip(value string) error {
 	pattern, err := compilePattern(value)
 	switch {
@@ -91,6 +98,7 @@ func (o *Options) skipsRow(r *row) bool {
 	})
 }
 
+// addWhen adds a rule from the text CONDITION [and CONDITION …] -> [ACCOUNT = SHARE, …] ACCOUNT.
 func (o *Options) addWhen(value string) error {
 	left, right, err := cutArrow(value, "CONDITION")
 	if err != nil {
@@ -138,6 +146,8 @@ var (
 	shareNumber = regexp.MustCompile(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
 )
 
+// parseCondition reads COLUMN ~ PATTERN, a comparison such as amount < -9.99, or the words in and
+// out.
 func parseCondition(text string) (c condition, err error) {
 	if column, pattern, ok := strings.Cut(text, "~"); ok && column != "" && pattern != "" {
 		if c.column = strings.TrimSpace(column); c.column == everyText {
@@ -158,6 +168,8 @@ func parseCondition(text string) (c condition, err error) {
 	return c, err
 }
 
+// parseShare reads ACCOUNT = SHARE. The share is a fraction such as 19/119 or 30%, a fixed amount,
+// or else the name of a column.
 func parseShare(text string) (s share, err error) {
 	sides := splitUnquoted(text, '=')
 	if len(sides) != 2 || sides[1] == "" {

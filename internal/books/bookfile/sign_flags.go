@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// A download that has only charges does not show how its bank marks a refund. The flag that the
-// user chose for it stays in the rules file, and may not fit the marks of the next download. This
-// file detects that.
+// A download that has only charges does not show how its bank marks a refund. The user chooses
+// --unmarked or --negate for it, and that flag stays in the rules file, although it may not fit the
+// marks of the next download. This file detects that.
 
 // amountForms holds, for each way to mark an amount, the first cell in the amount column that is
 // marked so, or nil.
@@ -38,13 +38,15 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 }
 
 // inferUnmarked sets UnmarkedOut, or else MostlyUnmarked and UnmarkedAmbiguity, for a table that is
-// read without --unmarked and --negate. If only credits have a suffix, the unmarked amounts go out.
-// If no debit has one, they come in, which the caller compares with earlier downloads.
+// read without --unmarked and --negate.
 func (f *File) inferUnmarked() {
 	switch c := &f.mainColumn().numbers; {
 	case f.source != nil:
+	// Only credits have a suffix, so the unmarked amounts go out.
 	case c.impliedSide() == debitSide:
 		f.UnmarkedOut = true
+	// No debit has a suffix, so the unmarked amounts come in. The caller compares that with earlier
+	// downloads.
 	case c.sides[debitSide] == 0:
 		f.MostlyUnmarked = c.positive > c.negative
 		f.UnmarkedAmbiguity = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark "+
@@ -65,9 +67,12 @@ func (f *File) compareSignFlags() error {
 		f.inferUnmarked()
 		return nil
 	}
+	// --unmarked out and --negate cancel each other.
 	f.UnmarkedOut = out != o.negate && f.source == nil
 	c := &f.mainColumn().numbers
 	forms, err := f.amountForms()
+	// outgoing and incoming are a cell that is marked as going out, and one that is marked as
+	// coming in.
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
 	// report records a serious finding as the ambiguity, and any other as a note. Each case below
 	// is a flag that contradicts a mark or the other flag, as its message explains.

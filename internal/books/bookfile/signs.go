@@ -42,9 +42,10 @@ func (f *File) checkSigns() error {
 	return nil
 }
 
-// SignFlags returns the flags that would fix the signs of a statement, if the sign of a row was
-// inferred from the other rows. Another download may then have read the same row with the opposite
-// sign. Otherwise the result is empty.
+// SignFlags returns, as advice, the flags with which the user can state what the signs of a
+// statement mean. It does so only if the sign of a row may have been inferred from the other rows,
+// because another download may then have read the same row with the opposite sign. Otherwise the
+// result is empty.
 func (f *File) SignFlags() string {
 	switch {
 	case f.Shape != Statement:
@@ -61,7 +62,8 @@ func (f *File) SignFlags() string {
 	return ""
 }
 
-// Opposite returns the derived reference that a statement's entry has with the opposite sign.
+// Opposite returns the derived reference that a statement's entry has with the opposite sign. The
+// entry's own reference must be a derived one, whose occurrence number it keeps.
 func (f *File) Opposite(e *Entry) string {
 	p := e.Postings[0]
 	p.Amount = p.Amount.Neg()

@@ -53,7 +53,8 @@ type field struct {
 	role role
 }
 
-// record is what a row has beside its cells.
+// record is what a row has beside its cells. See the fields of Entry for batch, statement and
+// assignments.
 type record struct {
 	number      int    // the number of a bank's transaction in its file, from 1
 	file        string // the row's file, if a journal includes it or several are joined
@@ -117,8 +118,9 @@ func isZip(data *io.SectionReader) bool {
 var defaultEncoding = regexp.MustCompile(`(?i)utf|ascii`)
 
 // loadText decodes a file, and subtracts its size from *left, the bytes that the limit still
-// allows. Banks declare one encoding and write UTF-8, so the declared encoding counts only for a
-// text that is not Unicode.
+// allows. declared is the encoding that the file names for itself, or "". Banks declare one
+// encoding and write UTF-8, so the declaration counts only for a text that is not Unicode, and only
+// without --encoding.
 func (f *File) loadText(
 	data *io.SectionReader, declared string, left *int64,
 ) (text, encoding string, err error) {
@@ -174,6 +176,7 @@ func (f *File) newTable(fields []field, filled func(i int) bool) (*sourceTable, 
 			f.source.fields = append(f.source.fields, c)
 		}
 	}
+	// Row 0 is the header, which has an empty record.
 	f.source.records, f.widths = []record{{}}, []uint16{uint16(len(names))}
 	return t, f.rows.add(1, names)
 }
@@ -194,6 +197,8 @@ func (t *sourceTable) cells(values []string) []string {
 	return cells
 }
 
+// add adds a row with the values of all fields. If the row is blank, the spool drops it, and its
+// record is dropped too.
 func (t *sourceTable) add(line int, values []string, r record) error {
 	n := t.rows.count()
 	err := t.rows.add(line, t.cells(values))
@@ -235,7 +240,7 @@ func (s *source) locate(e *Error, r record) {
 }
 
 // withRecord wraps add, which adds a row to an entry, so that the entry also gets what the row's
-// record has: tags, batch, statement, assignments and split parts.
+// record has: tags, batch, statement, assignments and split parts. It also replaces b.visit.
 func (b *builder) withRecord(add func(*row) error) func(*row) error {
 	visit := b.visit
 	b.visit = func(b *builder) error {

@@ -38,6 +38,7 @@ type BankStatement struct {
 // Batch is an amount that the bank booked as a whole, and whose payments are consecutive entries.
 type Batch = bankfile.Batch
 
+// bankFields are the columns that a statement in a bank's format can have.
 var bankFields = []field{
 	{"date", roleDate},
 	{"amount", roleAmount},
@@ -100,6 +101,8 @@ func (f *File) parseBank(
 	for value, s := range o.directions {
 		options.Outgoing[value] = s == debitSide
 	}
+	// With --negate, the user has said how the signs are meant, so the reader must not ask for
+	// --unmarked.
 	if o.negate {
 		options.Unmarked = cmp.Or(o.unmarked, "in")
 	}
@@ -121,7 +124,9 @@ func (f *File) readBank(file *bankfile.File) error {
 	if err != nil {
 		return bankFault(err)
 	}
-	if !file.Loose { // the reader has given every amount its sign
+	// Unless the format is loose, the reader has given every amount its sign. The options that it
+	// has applied must not be applied a second time to the table.
+	if !file.Loose {
 		if o.unmarked == "out" {
 			o.directions = nil
 		}
@@ -199,6 +204,8 @@ func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 	return err
 }
 
+// recordOf returns the record of a bank's row. A split row, whose amount is divided among several
+// categories, gets the cells of each part, and a tag that lists the parts.
 func (t *sourceTable) recordOf(r *bankfile.Row) record {
 	all := record{number: r.Number, file: r.File, batch: r.Batch}
 	if len(t.Statements) > 0 {

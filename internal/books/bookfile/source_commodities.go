@@ -9,15 +9,17 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// Price is what one unit of a currency is worth from a day on, as a journal says.
+// Price is what one unit of a currency is worth from a day on, as a Ledger journal says: Rate units
+// of the currency Quote. Such a journal calls a currency a commodity.
 type Price struct {
 	Date            Date
 	Currency, Quote string
 	Rate            juno.Amount
 }
 
-// Assignment is a balance from which a journal has computed an amount. The amount is right only if
-// the books have that balance before the entry.
+// Assignment is a balance from which a Ledger journal has computed an amount. For example, the
+// posting "assets:cash = 50 EUR" has whatever amount brings the account to that balance. The amount
+// is right only if the books have the balance Before before the entry, as the journal has.
 type Assignment struct {
 	Account, Currency string
 	Inclusive         bool // with the accounts below it
@@ -37,11 +39,14 @@ func (f *File) codeOf(commodity string) string {
 	return strings.Clone(f.resolveUnit(cleanCell(commodity)).code)
 }
 
+// placesOf returns the decimal places of a commodity's currency, and whether ISO 4217 gives any.
 func (f *File) placesOf(commodity string) (int, bool) {
 	places, ok := iso4217.Places(f.codeOf(commodity))
 	return max(places, 0), ok && places != iso4217.NoMinorUnit
 }
 
+// addPrices adds a journal's prices to f.Prices. A price is left out, with a note, if one of its
+// commodities has no currency code.
 func (f *File) addPrices(all []plaintext.Price) {
 	var first *plaintext.Price
 	for i, p := range all {

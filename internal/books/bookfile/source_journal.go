@@ -84,6 +84,7 @@ func (f *File) readJournal(text string, left *int64) error {
 	return nil
 }
 
+// loadIncluded returns the text of a file that the journal includes from its own folder, root.
 func (f *File) loadIncluded(root *os.Root, name string, left *int64) (string, error) {
 	// Opening a named pipe would wait for its writer.
 	info, err := root.Stat(name)
@@ -105,7 +106,8 @@ func (f *File) loadIncluded(root *os.Root, name string, left *int64) (string, er
 	return text, err
 }
 
-// adoptCurrencies keeps the codes of an export, such as KR, from being taken for symbols.
+// adoptCurrencies makes the codes of an export, such as KR, stand for themselves, so that they are
+// not taken for symbols. It also records the decimal places that the export declares.
 func (f *File) adoptCurrencies(j *plaintext.Journal) {
 	codes := map[string]string{}
 	for symbol := range symbols {
@@ -134,7 +136,9 @@ func (t *sourceTable) addTransaction(j *plaintext.Journal, n int, places map[str
 		index, reference, r.tags = decodeExported(x)
 		label = index + "." + strconv.Itoa(places[index])
 		places[index]++
-	} else if t.source.exported { // a number would be taken for a log index
+	} else if t.source.exported {
+		// Somebody has added this transaction to an export. Its label is its place in the file,
+		// because a number would be taken for a log index.
 		label = x.Place.String()
 	}
 	comment := strings.Join(x.Comments, "\n")
@@ -195,7 +199,9 @@ func isExported(x plaintext.Transaction) bool {
 	})
 }
 
-// decodeExported restores the memo of a transaction, and takes the tags out of its comments.
+// decodeExported reads the comments of a transaction that juno export wrote. It restores the memo,
+// of which the comments may have further parts, and removes the comments that it has read. It
+// returns the entry's log index, its reference and its tags.
 func decodeExported(x *plaintext.Transaction) (index, reference string, tags []Tag) {
 	memo := []string{x.Description}
 	x.Comments = slices.DeleteFunc(x.Comments, func(line string) bool {
@@ -220,6 +226,8 @@ func decodeExported(x *plaintext.Transaction) (index, reference string, tags []T
 	return index, reference, slices.DeleteFunc(tags, func(t Tag) bool { return t.Name == "actor" })
 }
 
+// decodeExportedPosting restores the account's name, and an amount such as 1/3, which the export
+// has in a comment because no decimal number equals it.
 func decodeExportedPosting(p *plaintext.Posting) {
 	p.Account = unescape(p.Account)
 	if ratio, found := strings.CutPrefix(p.Comment, "exact: "); found {
@@ -235,6 +243,8 @@ func decodeExportedPosting(p *plaintext.Posting) {
 
 var escaped = regexp.MustCompile(`%[[:xdigit:]]{2}`)
 
+// unescape decodes the percent escapes with which an export writes characters that the journal
+// format cannot hold.
 func unescape(text string) string {
 	if !strings.Contains(text, "%") {
 		return text

@@ -76,10 +76,12 @@ func (s *spool) add(line int, cells []string) error {
 		}
 		s.pending = binary.LittleEndian.AppendUint32(s.pending, uint32(len(cell)))
 		s.pending = append(s.pending, cell...)
+		// The lengths and the line number do not count against the limit.
 		if len(s.pending)-start > rowBytesMax+4*(columnsMax+1) {
 			return tooLong(line)
 		}
 	}
+	// This limit keeps the offsets in s.ends within 32 bits.
 	if s.flushed+len(s.pending) > 2*fileBytesMax {
 		return &Error{Line: line, Cause: "the decoded cells of a file have at most 2 GiB"}
 	}
@@ -111,7 +113,7 @@ func (s *spool) flush() (err error) {
 	return errors.Join(err, s.ctx.Err())
 }
 
-// finish ends the writing.
+// finish ends the writing. If no file was needed, the window holds all rows.
 func (s *spool) finish() (err error) {
 	if s.file == nil {
 		s.window = string(s.pending)

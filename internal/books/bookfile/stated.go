@@ -32,8 +32,9 @@ func (f *File) adoptBalance() error {
 	case f.Account() == "" || len(f.order) == 0:
 		return nil
 	}
-	// The running balances of an unproven source were computed from its only balance, so they
-	// confirm nothing.
+	// The running balances of a source were computed from its balances. If the source is not
+	// proven, it has only one, so they confirm nothing, unless a row states the opening balance
+	// too.
 	for i := range f.chains {
 		if f.source != nil && !f.source.proven && len(f.stated)+len(f.openings) == 0 {
 			f.chains[i].derived = true
@@ -48,6 +49,7 @@ func (f *File) adoptBalance() error {
 		return err
 	case len(f.chains) > 1 && o.balance != nil:
 		return errors.New("the file has several currencies or accounts: leave out --balance")
+	// The file's own balance is ignored if it is not evident which account and currency it is of.
 	case len(f.chains) > 1 || b.Currency != "" && !means(b.Currency, f.chains[0].currency):
 		return nil
 	}
@@ -63,8 +65,9 @@ func (f *File) adoptBalanceWithoutRows() error {
 	return nil
 }
 
-// openBy derives the opening balance of c from b and the rows. If c has an opening balance already,
-// it compares the two.
+// openBy derives the opening balance of c from b, by subtracting the rows up to b's date. If c has
+// an opening balance already, it compares the two. A difference is an error only if b comes from
+// --balance, which also replaces an opening balance that was itself derived.
 func (f *File) openBy(c *chain, b *loneBalance) error {
 	opening, given := b.Amount, f.options.balance != nil
 	var lastDay Date
@@ -142,7 +145,8 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 		switch b, ok := f.balanceOfRow(&r); {
 		case !ok:
 		case kind == closingRow:
-			// a closing balance follows all rows, whatever their dates
+			// A closing balance follows all rows, whatever their dates. Its date is cleared if it
+			// might exclude some of them.
 			if !f.byDate || b.Date < lastDay {
 				b.Date = 0
 			}
@@ -195,7 +199,8 @@ func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 		b.Amount = b.Amount.Neg()
 	}
 	for i, cell := range r.cells {
-		// The date can end a label, as in "Balance as of 31 Jan 2026:".
+		// The date can end a label, as in "Balance as of 31 Jan 2026:". So words are dropped from
+		// the front until a date is left.
 		for text := strings.TrimSuffix(cell, ":"); text != "" && i != stated.column; {
 			if d, _ := lexDate(text); isWrittenDate(text) {
 				b.Date = cmp.Or(d.readings[f.dates.order], slices.Max(d.readings[:]))

@@ -12,6 +12,8 @@ const (
 	failedStatus
 )
 
+// statusOf returns the status that a cell names. The lines post-status and skip-status of the rules
+// take precedence over the known words.
 func (f *File) statusOf(cell string) status {
 	word := fold(cell)
 	posted, given := f.options.statuses[word]
@@ -28,7 +30,8 @@ func (f *File) statusOf(cell string) status {
 	return unknownStatus
 }
 
-// These are the values of a column that is itself named like a status, such as "pending".
+// trueWords and falseWords are the values of a column that is itself named like a status, such as
+// "pending" or "is_pending".
 var trueWords, falseWords = keywords("true, yes, y, 1"), keywords("false, no, n, 0")
 
 // statusIn is like statusOf, but also reads true and false in a column that is named like
@@ -88,6 +91,7 @@ func (f *File) vetStatusColumn() error {
 			return err
 		}
 		cell := r.text(f.at[roleStatus])
+		// Short values prove nothing, because they can abbreviate a region.
 		if len(fold(cell)) > 2 && f.statusOf(cell) != unknownStatus {
 			return nil
 		}

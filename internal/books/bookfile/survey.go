@@ -73,12 +73,14 @@ func (f *File) survey() error {
 	if err := cmp.Or(f.decideDates(), f.decideNumbers()); err != nil {
 		return err
 	}
+	// The rows of an entry can be brought together only if every row has a key and a date.
 	if f.Shape == Journal && keys.scattered && !keys.gaps {
 		return f.gatherEntries()
 	}
 	return nil
 }
 
+// noteSkipped counts a skipped row, and says why it is skipped in a note, up to notesMax.
 func (f *File) noteSkipped(r *row) {
 	f.Skipped++
 	status := r.text(f.at[roleStatus])
@@ -156,6 +158,8 @@ func (f *File) classify(r *row) (rowKind, error) {
 			(strings.HasSuffix(date, ":") || isWrittenDate(r.cells[1])) {
 			return textRow, nil
 		}
+		// A row of bare amounts below the data is a total. Any other row with money counts as data,
+		// so that its date is refused unless its status skips it.
 		if f.onlyMoney(r) && len(f.order) > 0 {
 			return totalRow, nil
 		}
@@ -207,6 +211,8 @@ func labelKind(cells []string) rowKind {
 	return dataRow
 }
 
+// surveyData surveys a row of data. In a statement, it first looks for a text that names a balance,
+// unless the file's balances have shown that all rows are transactions.
 func (f *File) surveyData(r *row) error {
 	if f.options.account != "" && !f.source.isProven() {
 		if l, ok := f.balanceLabel(r); ok {
@@ -219,6 +225,9 @@ func (f *File) surveyData(r *row) error {
 // timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
 var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
 
+// surveyRow adds the date, the numbers and the possible directions of a row to the surveys of their
+// columns. It fails for a cell that cannot be a date or a number. A row may lack its date only if
+// it names an account, as a further posting of a journal's entry does.
 func (f *File) surveyRow(r *row) error {
 	if len(r.cells) > len(f.columns) {
 		return f.fault(r, len(r.cells)-1, "the row has %d cells and the header %d: a cell that "+
@@ -297,7 +306,8 @@ func (f *File) findDirection() {
 		c := &f.columns[i]
 		n := c.values.sides
 		// The column must name some debit. If it names no credit, single letters are not enough. It
-		// must name a side in every row, unless it is the type column of a statement.
+		// must name a side in every row, unless it is the type column of a statement. A column such
+		// as "Card funding" only names kinds of card.
 		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
 			!(fundingStems.in(c.name) && cardStems.in(c.name)) &&
 			(c.role == roleType && f.Shape == Statement ||
@@ -320,7 +330,8 @@ func (f *File) mainAmount() role {
 	return roleNet
 }
 
-// keySurvey finds out whether the rows of a file with an account column belong together.
+// keySurvey finds out whether the rows of a file with an account column belong together as the
+// entries of a journal. A row's key is its cell in the keyColumn together with its date.
 type keySurvey struct {
 	account  string // the account of the first row
 	accounts bool   // the rows name more than one account
@@ -394,6 +405,7 @@ func (f *File) gatherEntries() error {
 // decideShape sets f.Shape from the roles of the columns, the option --account and the survey of
 // the keys.
 func (f *File) decideShape(keys *keySurvey) error {
+	// given says that --account names the account of a statement.
 	given := f.options.account != ""
 	signed := f.has(f.mainAmount()) && f.columns[f.at[f.mainAmount()]].numbers.signed()
 	// grouped says that several rows seem to form one entry: they share a number, or some have no
@@ -430,6 +442,8 @@ func (f *File) decideShape(keys *keySurvey) error {
 	case !given:
 		return f.Errorf(at, "the file is a statement of one account: name that account with "+
 			"--account, such as --account assets:bank")
+	// --account is given, but the rows are not grouped and name several accounts. Without a running
+	// balance to confirm that they move one account, the user must say what the column means.
 	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
 		at.column = f.at[roleAccount]
 		as := func(role string) string {

@@ -162,6 +162,8 @@ func (t *tableReader) cutHeader() error {
 			return len(r.cells) > 1 && slices.Equal(r.cells, t.header) // repeated on each page
 		})
 	}
+	// The table is at most as wide as its first row. Columns at the end that have neither a name
+	// nor a value are left out.
 	used := len(t.header)
 	for _, r := range t.data {
 		used = max(used, len(r.cells))
@@ -186,6 +188,7 @@ func (t *tableReader) cutHeader() error {
 // dataCell returns the column of a cell in the first row that is a number, a date, or an id like
 // the one below it. It returns -1 if there is none.
 func (t *tableReader) dataCell() int {
+	// An id is like the one below it if only their digits differ, as in INV-17 and INV-18.
 	letters := func(s string) []string { return strings.FieldsFunc(s, unicode.IsDigit) }
 	for i, cell := range t.data[0].cells {
 		if !strings.ContainsFunc(cell, unicode.IsDigit) {
@@ -209,6 +212,7 @@ func (t *tableReader) cutFooter() error {
 	case last > 0 && isTotal(t.data[last].cells):
 		t.note("line %d is left out as a total; footer => 0 keeps it", t.data[last].line)
 		t.data, t.total = t.data[:last], &t.data[last]
+	// A last row that is shorter than the row before it may be a footer, but is kept.
 	case last > 0 && int(t.widths[t.data[last].index]) < len(t.columns) &&
 		int(t.widths[t.data[last-1].index]) >= len(t.columns):
 		t.note("the last row, in line %d, lacks cells; footer => 1 leaves it out",
@@ -235,7 +239,8 @@ func isTotal(cells []string) bool {
 	return labels == 1 && amounts > 0
 }
 
-// fill copies the cells into the table.
+// fill copies the cells into the table, and empties those that the option nullstr names. It also
+// checks that the columns which the options text and numeric name exist.
 func (t *tableReader) fill() error {
 	for i := range t.data {
 		r := &t.data[i]

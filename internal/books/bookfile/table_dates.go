@@ -13,7 +13,8 @@ var clockSuffix = regexp.MustCompile(
 
 const midnight = "00:00:00"
 
-// lexClock returns the time of day of a date and its zone, as SQL reads them.
+// lexClock returns the time of day in a cell with a date, and its zone, in the forms that SQL
+// reads, such as "17:30:00" and "+01:00". A cell without a time has midnight and no zone.
 func lexClock(cell string) (clock, zone string, ok bool) {
 	if !strings.Contains(cell, ":") {
 		return midnight, "", true
@@ -40,6 +41,8 @@ func lexClock(cell string) (clock, zone string, ok bool) {
 func (t *tableReader) surveyDates(i int) string {
 	t.dates, t.at[roleDate] = dateColumn{}, i
 	named := t.columns[i].role == roleDate
+	// timed and zoned say that some cell has a time other than midnight, or a zone. unclear is the
+	// first row whose time cannot be read.
 	timed, zoned := false, false
 	var unclear *row
 	fit := t.fit(i, "a date", named, func(r *row) bool {
@@ -80,8 +83,9 @@ func (t *tableReader) convertDates(i int) error {
 		return err
 	}
 	if t.dates.order == ymd {
-		// Unlike a bank statement, a list can have the same day of the month over many years. So
-		// decide again without the heuristic for two-digit years.
+		// decideDates may have ruled out another order because its two-digit years span decades.
+		// But unlike a bank statement, a list can have the same day of the month over many years.
+		// So decide again without that heuristic, which fails if the dates are ambiguous.
 		t.dates.shortYears = false
 		if err := t.decideDates(); err != nil {
 			return err

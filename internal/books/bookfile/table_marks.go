@@ -50,6 +50,7 @@ func (t *tableReader) decideMark(i int) error {
 	return t.decideNumbers()
 }
 
+// convertNumbers rewrites the cells of a numeric column as plain numbers with a decimal point.
 func (t *tableReader) convertNumbers(i int) error {
 	if err := t.decideMark(i); err != nil {
 		return err
@@ -93,7 +94,9 @@ func (t *tableReader) protectText(i int) {
 	}
 }
 
-// misreadBySQL reports whether a cell is a bare number with a separator other than a decimal point.
+// misreadBySQL reports whether a cell, read with the given decimal mark, is a bare number with a
+// comma, or with a point that separates thousands. SQL would take 1.234,50 for another number. It
+// also returns the number.
 func misreadBySQL(cell string, mark int) (numberText, bool) {
 	if !strings.Contains(cell, ",") && (mark == point || !strings.Contains(cell, ".")) {
 		return numberText{}, false

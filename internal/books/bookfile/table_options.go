@@ -10,7 +10,9 @@ import (
 // allColumns stands for every column in the option text.
 const allColumns = "*"
 
-// TableOptions are the named arguments of read_csv. The zero value detects everything.
+// TableOptions are the named arguments of read_csv. The zero value detects everything. header, skip
+// and footer are nil unless they are given. skip is a number of lines at the top, and footer a
+// number of rows at the bottom.
 type TableOptions struct {
 	shared          Options // the options that an import has too
 	delimiter       rune

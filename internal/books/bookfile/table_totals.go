@@ -15,7 +15,8 @@ import (
 // totalsListed is how many lines a warning names.
 const totalsListed = 50
 
-// carriedWords matches the folded label of a balance that is carried over from another period.
+// carriedWords matches the folded label of a balance that is carried over from another period, such
+// as "Übertrag" or "Balance b/f".
 var carriedWords = regexp.MustCompile(`^saldo|saldo$|vortrag|^ue?bertrag|^solde|anouveau|` +
 	`^riporto|^(balance|bal)[bc][fd]|(brought|carried|balance)(forward|fwd|down)|` +
 	`^previousbalance`)
@@ -42,6 +43,8 @@ func (t *tableReader) checkTotals() error {
 	if t.given.footer != nil && *t.given.footer == 0 {
 		return nil
 	}
+	// labelled marks the rows whose text names a total or a balance. totals also gets the rows that
+	// findTotals finds by their amounts.
 	labelled := make([]bool, len(t.data))
 	for k := range t.data {
 		labelled[k] = t.hasTotalLabel(k)
@@ -104,6 +107,7 @@ func (t *tableReader) findTotals(i int, labelled, totals []bool) {
 			below.add(a)
 		}
 	}
+	// A total can also stand in the first row.
 	if below.terms > 0 {
 		first, err := juno.ParseAmount(t.table.Rows[0][i])
 		totals[0] = totals[0] || err == nil && first.Sign() != 0 && below.explains(first, 2)

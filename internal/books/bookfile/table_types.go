@@ -45,6 +45,7 @@ func (t *tableReader) chooseTypes() error {
 			return err
 		}
 	}
+	// This second pass needs the decimal marks of all columns.
 	for i, c := range t.table.Columns {
 		switch c.Type {
 		case typeNumeric:
@@ -87,6 +88,8 @@ func (t *tableReader) chooseType(i int) error {
 			return t.convertDates(i)
 		}
 		c.Type = t.surveyNumbers(i)
+		// The column is named like a date. It gets this note unless the surveys have explained its
+		// type.
 		if t.columns[i].role == roleDate && c.Type == typeText && len(t.Notes) == notes {
 			t.note("column %s has no dates in a known form, and compares as text", t.columnName(i))
 		}
@@ -98,6 +101,8 @@ func (t *tableReader) hasCell(i int, test func(string) bool) bool {
 	return slices.ContainsFunc(t.data, func(r row) bool { return r.raw(i) != "" && test(r.raw(i)) })
 }
 
+// namesDocument reports whether the header of column i, such as "Invoice", suggests ids but can
+// stand over amounts too.
 func (t *tableReader) namesDocument(i int) bool {
 	return t.holdsIDs(i) && documentHeader.MatchString(strings.Join(words(t.columns[i].name), " "))
 }
@@ -135,8 +140,9 @@ func (t *tableReader) holdsMoney(i int) bool {
 	return t.columns[i].role >= roleAmount && t.columns[i].role <= roleBalance
 }
 
-// holdsIDs reports whether the header of column i suggests ids, which must stay text. Under a
-// header such as "Item", that is so only if some cell has a point, as 1.10 has.
+// holdsIDs reports whether the header of column i suggests ids, which must stay text. The roles
+// from roleID to roleSubaccount are ids, codes and accounts. Under a header such as "Item", the
+// cells are ids only if one of them has a point, as 1.10 has.
 func (t *tableReader) holdsIDs(i int) bool {
 	c := &t.columns[i]
 	if t.holdsMoney(i) || c.role == roleDate {
@@ -159,9 +165,10 @@ const (
 	allCells
 )
 
-// fit reports how many of the cells of column i that are not blank pass the test fits. If most
-// pass, it warns of the first that does not; noun names what is expected. suggested says that the
-// header suggests the type, which a column without cells then gets.
+// fit calls fits for the cells of column i that are not blank, and reports whether all, most or few
+// of them pass. If most pass, it warns of the first that does not; noun names what is expected.
+// suggested says that the header suggests the type. A single cell that passes then counts as most,
+// and a column without cells as all.
 func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) bool) coverage {
 	var misfit *row
 	good, bad := 0, 0
@@ -229,14 +236,19 @@ func lexQuantity(cell string) (numberText, bool) {
 	if !ok || n.divisor != "" || n.unit != "" && !isKnownUnit(n.unit) {
 		return n, false
 	}
+	// Letters that touch plain digits, as in 12E3 or R100, suggest an id.
 	serial := strings.ContainsFunc(cell, unicode.IsLetter) &&
 		!strings.ContainsAny(plain(cell), "., ")
 	return n, !serial && (n.fits(point) || n.fits(comma))
 }
 
-// surveyNumbers returns the type of a column that holds no dates.
+// surveyNumbers returns the type of a column that holds no dates: an integer type, a numeric type,
+// or text. It warns where numbers stay text or lose their currency.
 func (t *tableReader) surveyNumbers(i int) string {
 	var units []string
+	// forced says that the option numeric names the column. integers says that every cell is a
+	// plain 64-bit integer, decimals that some cell has a point or a comma, and padded that some
+	// cell has a leading zero.
 	forced := t.given.numerics.has(t.table.Columns[i].Name)
 	money, integers, decimals, padded := forced || t.holdsMoney(i), true, false, false
 	survey := &t.columns[i].numbers

@@ -65,6 +65,8 @@ func (t *tableReader) noteBrokenRows() {
 		t.note("line %d has fewer cells than the header, so its last columns are NULL",
 			t.data[short].line)
 	}
+	// A cell that begins with the separator and spans lines is what the reader makes of a cell that
+	// is a lone quotation mark.
 	joins := func(cell string) bool {
 		return strings.Contains(cell, "\n") && strings.HasPrefix(cell, string(t.separator))
 	}
@@ -77,7 +79,10 @@ func (t *tableReader) noteBrokenRows() {
 	}
 }
 
+// noteSuspectText warns of a text column whose cells will probably not compare or add up as the
+// user expects.
 func (t *tableReader) noteSuspectText(i int) {
+	// marksSides reports whether the column has both values of a pair in sideMarks, and no others.
 	marksSides := func(marks []string) bool {
 		is := func(mark string) func(string) bool {
 			return func(cell string) bool { return strings.EqualFold(cell, mark) }

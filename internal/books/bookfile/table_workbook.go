@@ -46,7 +46,8 @@ func (w workbook) tableCell(cell string, of *sheetCells, line, column int) strin
 	return number
 }
 
-// checkSheet looks for cells that do not hold what a spreadsheet shows in their place.
+// checkSheet warns of cells whose values may differ from what the user expects of the sheet: merged
+// cells, and numbers with more digits than a spreadsheet keeps.
 func (t *tableReader) checkSheet() error {
 	if !t.workbook || len(t.data) == 0 {
 		return nil
@@ -96,6 +97,7 @@ func (t *tableReader) noteSheetNumbers(i int) {
 			"round(x, 2) for cents; numeric => '%s' confirms them", t.columnName(i),
 			t.data[k].text(i), name)
 	}
+	// Digits that the sheet stores as text may be ids, unless the header names money or a document.
 	if k := slices.IndexFunc(t.data, func(r row) bool {
 		return !t.cells.numeric.has(r.line, i) && !isBlank(r.raw(i))
 	}); k >= 0 && !t.holdsMoney(i) && !t.namesDocument(i) {
