@@ -10,8 +10,9 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// tagging says how a column gives tags. It is independent of the column's role, so that the column
-// of the date can also keep its time, and no tag changes an amount or a reference.
+// tagging says how a column gives tags, which are pairs of a key and a value that the ledger keeps
+// with an entry. It is independent of the column's role, so that the column of the date can also
+// keep its time, and no tag changes an amount or a reference.
 type tagging uint8
 
 const (
@@ -23,8 +24,8 @@ const (
 // taggingNames spells the taggings for --columns.
 var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 
-// foreignPrefix is put before a key from the file that is one of ownTags, because the import
-// recognizes rows by those tags.
+// foreignPrefix is put before a key from the file that is one of ownTags, the keys that the import
+// sets itself and by which it recognizes rows. For example, "type" becomes "source.type".
 const foreignPrefix = "source."
 
 // ClosingTag is the only key that has a meaning in reports: the income statement leaves out an
@@ -35,7 +36,8 @@ func (o *Options) hasTagColumns() bool {
 	return slices.ContainsFunc(o.columns, func(c columnOption) bool { return c.tagging != noTags })
 }
 
-// addTags adds the tags of an entry's rows. It runs after the import has set its own.
+// addTags adds to the current entry the tags from the tag columns of all its rows. It runs after
+// the import has set its own tags.
 func (b *builder) addTags() error {
 	if !b.options.hasTagColumns() {
 		return nil
@@ -54,6 +56,7 @@ func (b *builder) addTags() error {
 	return nil
 }
 
+// addTagsOf adds the tags that cell i of r gives.
 func (b *builder) addTagsOf(r *row, i int) error {
 	c, cell := &b.columns[i], r.text(i)
 	switch {
@@ -96,6 +99,7 @@ func (b *builder) mergeTag(r *row, column int, key, value string) error {
 	} else if value != "" && !strings.Contains("\n"+tags[at].Value+"\n", "\n"+value+"\n") {
 		tags[at].Value += "\n" + value
 	}
+	// The import splits a long value into several tags, so each piece counts against the limit.
 	count := 0
 	for _, t := range b.entry.Tags {
 		count += (len(t.Value) + journal.TagValueBytesMax - 1) / journal.TagValueBytesMax

@@ -1,7 +1,8 @@
 package bookfile
 
-// The history of an account with several currencies has two amounts in a row: the one that was sent
-// and the one that arrived. Which of them is the account's depends on the row's direction.
+// A statement of an account with several currencies can have two amounts in a row: the amount that
+// was sent, and the target amount, which arrived. For example, a row sends 100 USD, and 90 EUR
+// arrive. Which of them is the account's depends on the row's direction.
 
 // hasTargets reports whether a statement has a column of the amounts that arrived. Unless --columns
 // names that column, the file must have the typical layout of such a history: a target currency, a
@@ -17,10 +18,13 @@ func (f *File) hasTargets() bool {
 // only changes its currency.
 func isExchangeMark(cell string) bool { return fold(cell) == "neutral" || isConversion(cell) }
 
-// readTarget applies the target amount of a statement's row. For an incoming row it replaces
-// b.moved with the amount that arrived. For an exchange within the account it returns what was
-// bought. For an outgoing payment it does nothing, since the target amount is what the payee got.
+// readTarget applies the target amount of a statement's row to b.moved, the money that the row
+// moves. For an incoming row it replaces b.moved with the amount that arrived. For an exchange
+// within the account it returns what was bought. For an outgoing payment it does nothing, since the
+// target amount is what the payee got.
 func (b *builder) readTarget(r *row) (bought *movement, err error) {
+	// b.released asks for the entry as release 0.3.0 built it, which ignored the target amount.
+	// b.revised, below, records that the entry differs from that form.
 	if b.released || !b.hasTargets() {
 		return nil, nil
 	}
@@ -30,6 +34,7 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 	}
 	m := &b.moved
 	target.gross.Amount, target.currency = target.gross.Abs(), m.currency
+	// The target has its own currency if a currency column, the cell or the header names one.
 	if r.raw(b.at[roleTargetCurrency])+target.gross.unit+b.columns[target.gross.column].unit != "" {
 		if target.currency, err = b.currency(r, target.gross, roleTargetCurrency); err != nil {
 			return nil, err
@@ -43,13 +48,16 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 		(direction+kind == "" || isExchangeMark(direction) || isExchangeMark(kind)):
 		b.revised = true
 		return &target, nil
+	// The row is an outgoing payment, or the amount that arrived is the one that was read already.
 	case m.gross.Sign() <= 0, target.currency == m.currency && target.gross.Equal(m.net()):
 		return nil, nil
-	// without an id, the new amount would change the reference that earlier releases gave
+	// A row without an id is recognized by its content. The new amount would change the reference
+	// that earlier releases gave it, so it would be posted again.
 	case b.id == "":
 		return nil, b.fault(r, target.gross.column, "the account received another amount than was "+
 			"sent: give the column of the ids with %s, or %s", b.ColumnsFlag("NAME=id"),
 			b.roleFlag(target.gross.column, roleNone))
+	// The amount that arrived is net of the fee, while gross must include it.
 	case target.currency == m.currency:
 		target.gross.Amount, target.fee = plus(target.gross.Amount, m.fee), m.fee
 	}

@@ -135,6 +135,7 @@ func accountName(s string) string {
 // number of short values.
 type memoized[T any] map[string]T
 
+// get returns compute(s), from the cache if possible.
 func (m *memoized[T]) get(s string, compute func(string) T) T {
 	const entriesMax, keyMax = 1024, 128
 	v, ok := (*m)[s]

@@ -9,14 +9,17 @@ import (
 	"juno"
 )
 
-// tallyKey says which cells a tally adds up.
+// tallyKey says which cells a tally adds up: the cells of one money column in one currency, in
+// either the posted or the skipped rows. A skipped row is a row of data that is not posted, such as
+// a pending payment. A total may include such rows or not.
 type tallyKey struct {
 	column   int
 	currency string // as written
 	skipped  bool
 }
 
-// tally holds the sum of the amounts that come in, and of those that go out.
+// tally holds the sum of the amounts that come in, and the sum of the amounts that go out, which is
+// negative.
 type tally struct{ in, out juno.Amount }
 
 type tallies map[tallyKey]tally
@@ -29,8 +32,9 @@ func (t tallies) add(key tallyKey, x tally) {
 	t[key] = tally{plus(old.in, x.in), plus(old.out, x.out)}
 }
 
-// checkTotals compares each total row with the sum of the rows since the last total, or else of all
-// rows above it. A total above the first row must be the total of the whole file.
+// checkTotals checks the rows that state a total. Each must equal the sum of the rows since the
+// previous total, as a subtotal does, or else the sum of all rows above it. A total above the first
+// row must be the total of the whole file.
 func (f *File) checkTotals() error {
 	if !slices.Contains(f.kinds, totalRow) {
 		return nil
@@ -76,12 +80,15 @@ func (f *File) checkTotals() error {
 	return nil
 }
 
+// tallyRow adds the amounts of a row, apart from its balance, to into.
 func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 	for _, column := range f.money {
 		a, err := f.amountAt(r, column, column)
 		if err != nil || column == f.at[roleBalance] {
 			continue // only a skipped row can have a cell that is no number
 		}
+		// An amount goes out if it has a minus, or if the direction column says so. That column
+		// does not apply to a fee.
 		x := tally{in: a.Amount}
 		if a.Sign() < 0 {
 			x = tally{out: a.Amount}
@@ -93,6 +100,7 @@ func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 	}
 }
 
+// checkTotal is compareTotal for a row whose label says whether it may be the total of one side.
 func (f *File) checkTotal(r *row, of tallies) error {
 	// "Total debits" is the sum of one side, and "Total" is not.
 	oneSide := slices.ContainsFunc(r.cells, func(cell string) bool {
@@ -149,14 +157,15 @@ func spellSums(byCurrency map[string]juno.Amount) string {
 	return cmp.Or(strings.Join(all, " and "), "0")
 }
 
-// isTotalOf reports whether stated is a total of t. The sign does not count outside the main amount
-// column, or in a file with a direction column, whose total may also add up the amounts as they are
-// written. oneSide is as in compareTotal.
+// isTotalOf reports whether stated is a total of t. oneSide is as in compareTotal.
 func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {
 	sum, size := plus(t.in, t.out), stated.Abs()
 	switch {
+	// Outside the main amount column, such as in a column of fees, the sign does not count.
 	case stated.column != f.at[f.mainAmount()] && size.Equal(sum.Abs()):
 		return true
+	// With a direction column the sign does not count either. The total may then also add up the
+	// amounts as they are written, so that 5 in and 3 out give 8.
 	case f.has(roleDirection) && (size.Equal(minus(t.in, t.out)) || size.Equal(sum.Abs())):
 		return true
 	}

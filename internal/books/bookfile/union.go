@@ -9,7 +9,9 @@ import (
 	"juno"
 )
 
-// union finds the entries that several parts of a file share, and joins their balances.
+// union joins the parts of a file, which are downloads that may overlap. It finds the entries that
+// several parts share, so that each is posted once, and checks that the parts' balances agree. The
+// parts are added in order.
 type union struct {
 	*File
 	byReference map[string]*listed // the entries so far
@@ -18,22 +20,25 @@ type union struct {
 	repeats     int                 // the number of entries that an earlier part had too
 }
 
-// datedAmount is the date and the first posting of an entry.
+// datedAmount is the date of an entry, with the account, the currency and the amount of its first
+// posting.
 type datedAmount struct {
 	date   Date
 	of     *span
 	amount string
 }
 
-// listed is an entry of the union.
+// listed is an entry that some part lists.
 type listed struct {
 	datedAmount
 	cell       Cell  // the entry's date cell, relative to part
 	part, last *part // the first and the last part that have the entry
-	derived    bool
+	// derived says that the entry's reference is derived from its content, and not from an id.
+	derived bool
 }
 
-// span is what the parts so far say of one account in one currency.
+// span is what the parts so far say of one account in one currency. Its chain has the sum of the
+// entries (moved) and, if a part has a balance, the balance before the first entry (opening).
 type span struct {
 	chain
 	to     Date  // the day of the latest entry
@@ -79,8 +84,11 @@ func (u *union) add(p *part) error {
 		key, earlier := datedAmount{e.Date, s, amount.String()}, u.byReference[e.Reference]
 		isNew := false
 		switch {
-		// a later opening balance is the result of the earlier parts' rows
+		// The opening entry of a later part is left out, because its amount is the result of the
+		// earlier parts' rows.
 		case e.IsOpening() && s.to != 0:
+		// The entry is new. The date of the latest balance (through) is reset, because that balance
+		// does not cover the entry; joinBalances sets it again if p has a balance.
 		case earlier == nil:
 			l := &listed{key, e.DateCell, p, p, e.Derived}
 			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)
@@ -106,8 +114,9 @@ func (u *union) add(p *part) error {
 	return u.joinBalances(p, flows)
 }
 
-// refuseTwins refuses a new entry of p that has the day and the amount of an earlier entry which p
-// lacks. The two may be one payment, whose text the bank has changed between two downloads.
+// refuseTwins refuses a new entry of p that has a twin: an earlier entry with the same day and
+// amount, which p lacks. The two may be one payment, whose text or id the bank has changed between
+// two downloads. added lists the new entries of p.
 func (u *union) refuseTwins(p *part, added []*listed) error {
 	type kind struct {
 		datedAmount
@@ -120,7 +129,9 @@ func (u *union) refuseTwins(p *part, added []*listed) error {
 		}
 		checked[kind{l.datedAmount, l.derived}] = true
 		for _, twin := range u.byMoney[l.datedAmount] {
-			// A download can begin between two equal payments, which their ids tell apart.
+			// If both entries have ids, they are two payments, except within a statement, which
+			// should list all payments of its days. Its first day is exempt, because a download can
+			// begin between two equal payments.
 			distinct := !l.derived && !twin.derived && (p.Shape != Statement || l.date == p.from)
 			if twin.last != p && !distinct {
 				return p.Errorf(l.cell, "%s has a row of this day and amount with another text or "+
@@ -140,14 +151,16 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 	openings, err := p.Openings()
 	for _, o := range openings {
 		s := u.spans[[2]string{o.Account, o.Currency}]
-		if s == nil || !flows[s].added || flows[s].to < s.to { // the part ends before the union
+		// Ignore the balance of a part that adds nothing, or that ends before the earlier parts do.
+		if s == nil || !flows[s].added || flows[s].to < s.to {
 			continue
 		}
 		// implied is the opening balance of the whole: p's closing balance less all entries so far.
 		implied := minus(plus(o.Amount, flows[s].moved), s.moved)
 		switch {
-		// A late balance may include later rows, so it yields to the next one, and a difference
-		// from it is no error.
+		// The first balance sets the opening balance. A late balance (Opening.Late) may include
+		// rows after the end of its part, so the next balance replaces it, and it is no error if it
+		// differs.
 		case !s.known || s.late:
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
 			s.through, s.source, s.sameDay = o.Through, p, o.sameDay
@@ -165,6 +178,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 	return err
 }
 
+// finish stores the joined balances in the File, and adds the notes about the whole.
 func (u *union) finish() {
 	for _, s := range u.spans {
 		if s.known {

@@ -13,8 +13,9 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// Unit says what the number 1 in a table is worth: [MinorUnit], or a factor such as "1000". The
-// text is canonical, so units can be compared with ==.
+// Unit says what the number 1 in a table is worth: [MinorUnit], or a factor such as "1000". For
+// example, the cell 1250 is 12.50 EUR in MinorUnit. The text is canonical, so units can be compared
+// with ==.
 type Unit string
 
 // The units that have names.
@@ -44,8 +45,8 @@ func (f *File) Unit() (_ Unit, given bool) {
 	return cmp.Or(f.options.unit, WholeUnit), f.options.unit != ""
 }
 
-// HeaderDigest returns a short hash of the names of a table's columns. The files of one export job
-// have the same digest.
+// HeaderDigest returns a short hash of the names of a table's columns. The importer uses it to
+// recognize later files with the same header, which probably have the same unit.
 func (f *File) HeaderDigest() string {
 	h := sha256.New()
 	for i := range f.columns {
@@ -56,8 +57,8 @@ func (f *File) HeaderDigest() string {
 
 func (f *File) isScaled() bool { return f.options.unit != "" && f.options.unit != WholeUnit }
 
-// checkTableOptions refuses, for a source, the options that apply only to tables. For MinorUnit it
-// loads the ledger's decimal places.
+// checkTableOptions refuses the options that apply only to tables if the file is a source, such as
+// OFX. For MinorUnit it loads the decimal places of the ledger's currencies into f.scales.
 func (f *File) checkTableOptions() (err error) {
 	switch o := &f.options; {
 	case f.source != nil && f.isScaled():
@@ -71,13 +72,15 @@ func (f *File) checkTableOptions() (err error) {
 	return err
 }
 
-// factor is the worth of a unit in one currency, or why it has none.
+// factor is what a unit is worth in one currency, such as 0.01 for the minor unit of EUR. If that
+// is not known, cause says why.
 type factor struct {
 	juno.Amount
 	cause string
 }
 
-// in returns the factor of a currency, given the ledger's decimal places.
+// in returns the factor of u in a currency. scales has the decimal places of the ledger's
+// currencies.
 func (u Unit) in(currency string, scales map[string]int) factor {
 	if u != MinorUnit {
 		a, _ := juno.ParseAmount(string(u)) // ParseUnit has checked the text
@@ -85,6 +88,7 @@ func (u Unit) in(currency string, scales map[string]int) factor {
 	}
 	places, inLedger := scales[currency]
 	standard, inStandard := iso4217.Places(currency)
+	// A negative number means that the currency has no fixed number of places.
 	inLedger, inStandard = inLedger && places >= 0, inStandard && standard >= 0
 	switch {
 	case !inLedger && !inStandard:
@@ -107,7 +111,8 @@ func lastPlace(places int) juno.Amount {
 	return a
 }
 
-// inCurrency converts a cell from the unit of the file.
+// inCurrency converts the amount of a cell from the unit of the file to whole units of its
+// currency.
 func (f *File) inCurrency(r *row, a amount) (_ juno.Amount, err error) {
 	if !f.isScaled() {
 		return a.Amount, nil
@@ -143,12 +148,16 @@ func (f *File) currencyOfCell(r *row, a amount) (string, error) {
 	if a.column == f.at[roleTargetAmount] && (isNamed(a) || r.raw(f.at[roleTargetCurrency]) != "") {
 		return f.currency(r, a, roleTargetCurrency)
 	}
+	// A cell that names no currency takes the symbol or the header of the row's amount, debit or
+	// credit.
 	for _, of := range [...]role{f.mainAmount(), roleDebit, roleCredit} {
 		if n, ok := lexNumber(r.raw(f.at[of])); ok && !isNamed(a) {
 			a.column, a.unit = f.at[of], n.unit
 		}
 	}
 	a.column = min(a.column, len(f.columns)-1) // a balance above the table may be beyond it
+	// Only a row that is not data, such as a total, and that names no currency falls back to the
+	// first posted row.
 	if f.kinds[r.index] == dataRow || len(f.order) == 0 || int(f.order[0]) == r.index ||
 		isNamed(a) || isUnit(r.text(f.at[roleCurrency])) {
 		return f.currency(r, a, roleCurrency)

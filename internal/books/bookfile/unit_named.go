@@ -10,12 +10,15 @@ import (
 )
 
 // UnitAmbiguity describes a table that names a unit, as the header amount_cents does, although
-// --unit is not given. The amounts are not scaled by that unit.
+// --unit is not given. The amounts are not scaled by that unit, and the caller decides whether to
+// refuse the file.
 type UnitAmbiguity struct {
 	Fault error // describes the finding and its remedy
 	// Minor says that the unit is a fraction of the currency, such as the cent, and not a multiple.
 	Minor bool
-	// Weak says that the amounts may be right as they are, whatever the ledger has.
+	// Weak says that the finding does not justify a refusal, because the amounts may be right as
+	// they are: the user has named the column in --columns, or a column of minor units has
+	// fractions.
 	Weak bool
 }
 
@@ -62,8 +65,9 @@ func unitAmong(units map[string]Unit, name string) Unit {
 	return ""
 }
 
-// findNamedUnit sets f.UnitAmbiguity, or else adds a note if a title or an abbreviation may name a
-// unit.
+// findNamedUnit looks for a unit that a table names although --unit is not given. A word in the
+// header of a money column, or a currency such as USD/2 in the first row, is an ambiguity
+// (recordUnitAmbiguity). A title or an abbreviation gives only a note.
 func (f *File) findNamedUnit() error {
 	if f.options.unit != "" || f.source != nil || len(f.order) == 0 {
 		return nil
@@ -112,6 +116,7 @@ func (f *File) noteHintedUnit() error {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
+		// Skip the header, and the first row after it unless that row is only text.
 		if i == f.first && f.kinds[i] != textRow || slices.Equal(r.cells, f.header) {
 			continue
 		}
@@ -143,8 +148,8 @@ func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string)
 		Fault: f.Errorf(at, "%s: give --unit %s to convert the amounts, or --unit 1 to post them "+
 			"as they are written", cause, unit),
 	}
-	// No earlier release could read this header, so no recurring job posts these amounts as they
-	// are written.
+	// Earlier releases could not read a header in camel case, such as amountCents, so refusing it
+	// breaks no recurring job.
 	if f.camelCase {
 		return d.Fault
 	}
@@ -160,7 +165,8 @@ func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string)
 	})
 }
 
-// amountFlags spells the flags that make a column the amount.
+// amountFlags returns, for a hint, the flags that make column i the amount, with --unit if its name
+// has a unit.
 func (f *File) amountFlags(i int) string {
 	if unit := unitNamedBy(f.columns[i].name); unit != "" {
 		return f.roleFlag(i, roleAmount) + " --unit " + string(unit)

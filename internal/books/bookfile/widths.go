@@ -6,15 +6,17 @@ import (
 	"strings"
 )
 
-// splitNumber matches two cells that are one number with a comma in it.
+// splitNumber matches two cells, joined by a comma, that look like one number, such as 1,234.50 or
+// 12,50.
 var splitNumber = regexp.MustCompile(`^\D{0,4}\d{1,3},(\d{3}(\.\d+)?|\d\d)\)?$`)
 
 // splitThousands is like splitNumber, but matches only if the second cell, such as 234.50, cannot
 // plausibly be a text.
 var splitThousands = regexp.MustCompile(`^\D{0,4}\d{1,3},\d{3}\.\d\d\)?$`)
 
-// checkWidths refuses a row of a text file that has more fields than the header and the other rows,
-// even if the last ones are empty: a separator in a cell has moved the cells after it.
+// checkWidths refuses a row of a text file that has more fields than the header and the narrowest
+// row, even if the last fields are empty. An unquoted separator in a cell has then moved the cells
+// after it.
 func (f *File) checkWidths() error {
 	if f.workbook || len(f.order) == 0 {
 		return nil
@@ -36,7 +38,8 @@ func (f *File) checkWidths() error {
 			return err
 		}
 		// A row that is wider than only one of the two, the header or the narrowest row, is refused
-		// only if an amount seems to have been split at its comma.
+		// only if an amount seems to have been split at its comma. at is the money column that
+		// reads as one number with the cell after it, which must be ignored or a text.
 		at := slices.IndexFunc(f.money, func(c int) bool {
 			return f.separator == ',' && c+1 < len(f.columns) && !slices.Contains(f.money, c+1) &&
 				(f.columns[c+1].role == roleNone || f.columns[c+1].role >= rolePayee) &&
@@ -58,6 +61,7 @@ func (f *File) checkWidths() error {
 // checkThousands refuses an amount that was split at its comma, so that its end is in the text
 // column after it. checkWidths misses such a row if the row also leaves out its last cell.
 func (f *File) checkThousands() error {
+	// before lists the money columns that are followed by a text column whose role was not given.
 	before := slices.DeleteFunc(slices.Clone(f.money), func(c int) bool {
 		return c+1 == len(f.columns) || f.columns[c+1].role < rolePayee || f.columns[c+1].given
 	})

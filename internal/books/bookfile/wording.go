@@ -6,23 +6,26 @@ import (
 	"strings"
 )
 
-// An entry's description is part of its derived reference, so only the column names in names.go and
-// --columns may decide which columns give it. Any other text that is found follows the description
-// in the memo, as notes do.
+// The description of an entry is the text from which, among other things, its reference is derived.
+// If it changed, a second import would post the entry again. So only the column names in names.go
+// and --columns decide which columns give the description. Any other text that is found follows the
+// description in the memo, as the notes do, and does not affect the reference.
 
-// wording says which columns give the description of an entry.
+// wording says which columns give the description and the notes of an entry.
 type wording struct {
 	texts []textColumn
 	kind  int // the type column
 }
 
+// textColumn is the index of a column that is part of a wording, with its role.
 type textColumn struct {
 	at   int
 	role role
 }
 
-// wordingOf returns the wording for columns with the given meanings. It orders the text columns by
-// role and name, so that a memo does not depend on the order of the columns.
+// wordingOf returns the wording that results if column i has the meaning roles[i]. A meaning is a
+// role with a rank, and the lower rank is preferred. The text columns are ordered by role, rank and
+// name, so that a memo does not depend on the order of the columns.
 func (f *File) wordingOf(roles []meaning) wording {
 	w := wording{kind: noColumn}
 	for i, m := range roles {
@@ -44,6 +47,7 @@ func (f *File) wordingOf(roles []meaning) wording {
 // a statement's reference.
 func (t textColumn) place() role {
 	if t.role == roleReference {
+		// roles is the number of roles, so it sorts after each of them.
 		return roles
 	}
 	return t.role
@@ -56,6 +60,7 @@ func (f *File) meanings() (all []meaning) {
 	return all
 }
 
+// listTexts sets f.wording and f.texts from the roles of the columns.
 func (f *File) listTexts() {
 	f.wording = f.wordingOf(f.meanings())
 	for _, t := range f.wording.texts {
@@ -65,12 +70,13 @@ func (f *File) listTexts() {
 
 // describe joins the texts of a row into its description and its notes. kind is the cell of the
 // type column; if the row has no other description, that cell is the description and kind is empty.
-// A journal's further texts are left for its comments.
 func (w *wording) describe(r *row, shape Shape) (description, notes, kind string) {
 	described := false
 	for _, t := range w.texts {
 		switch text := r.text(t.at); {
 		case text == "" || text == description:
+		// A journal's description ends with its first memo. Its further texts and its notes are
+		// left for the entry's comments.
 		case shape == Journal && (described || t.role == roleNote):
 		case t.role == roleNote:
 			notes = joined(notes, text)
@@ -84,10 +90,12 @@ func (w *wording) describe(r *row, shape Shape) (description, notes, kind string
 	return description, notes, r.text(w.kind)
 }
 
-// adoptTexts sets f.foundTexts to the ignored columns that describe the rows. These are numbered
-// text columns, such as "Text 1" and "Text 2". A file without a memo column also gets the columns
-// that are named like a text, or, failing that, whose cells are prose.
+// adoptTexts sets f.foundTexts to the ignored columns that describe the rows, so that their texts
+// are not lost. These are numbered text columns, such as "Text 1" and "Text 2". A file without a
+// memo column also gets the columns that are named like a text. A statement without any text gets,
+// as a last resort, the columns whose cells are prose.
 func (f *File) adoptTexts() {
+	// If --columns lists the columns in order, the user has chosen every role.
 	if f.options.positional() {
 		return
 	}
@@ -95,6 +103,7 @@ func (f *File) adoptTexts() {
 		c := &f.columns[t.at]
 		return t.role == roleMemo && (c.profile.filled > 0 || c.given)
 	})
+	// series counts the columns whose names differ only in a final number.
 	series := map[string]int{}
 	for _, c := range f.columns {
 		series[strings.TrimRight(fold(c.name), "0123456789")]++
@@ -110,6 +119,7 @@ func (f *File) adoptTexts() {
 		switch {
 		case numbered && (textStems.in(stem) || meanings[stem].role >= roleMemo):
 			named = append(named, i)
+		// The remaining cases need a file without a memo, and a column with some prose.
 		case described || c.profile.prose == 0:
 		case textStems.in(c.name):
 			named = append(named, i)
@@ -125,7 +135,8 @@ func (f *File) adoptTexts() {
 }
 
 // findContinuations finds the rows without a date and an amount that continue the text of the row
-// above them, and records them in f.continued.
+// above them, and records them in f.continued. It warns of a text within the table that continues
+// no row.
 func (f *File) findContinuations() error {
 	f.continued = map[int]int{}
 	last := int(slices.Max(f.order))
@@ -143,6 +154,8 @@ func (f *File) findContinuations() error {
 		// lines. After the last row of data, a blank line sets off a footer.
 		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
 		switch {
+		// A row with a date, with an amount or without a text continues nothing, and nor do the
+		// text rows after it.
 		case r.raw(f.at[roleDate]) != "" || f.textOf(&r) == "" || i > last && !below,
 			slices.ContainsFunc(f.money, func(i int) bool { return !isBlank(r.raw(i)) }):
 			owner = noColumn
@@ -157,8 +170,8 @@ func (f *File) findContinuations() error {
 }
 
 // isStrayText reports whether r, a row within the table that is not posted, has a text that may be
-// lost: it is not a header, a balance or a page number. A journal can have a heading for each
-// account.
+// lost: it is not a header, a balance or a page number. In a journal only the text columns count,
+// because a journal can have a heading for each account.
 func (f *File) isStrayText(r *row) bool {
 	return (f.Shape != Journal || f.textOf(r) != "") && !slices.Equal(r.cells, f.header) &&
 		!isWrittenDate(r.raw(f.at[roleDate])) && labelKind(r.cells) == dataRow &&
@@ -176,6 +189,7 @@ func (f *File) textOf(r *row) (text string) {
 // findText returns the texts of a row that are not part of its description: the cells of
 // foundTexts, and the rows that continue it.
 func (b *builder) findText(r *row) (text string, err error) {
+	// Release 0.3.0 did not add these texts; see releasedForm.
 	if b.released {
 		return "", nil
 	}
@@ -198,16 +212,19 @@ func (b *builder) findText(r *row) (text string, err error) {
 	return text, nil
 }
 
-// wordingsMax bounds the other wordings, each of which costs a look-up for a row that the ledger
-// lacks.
+// wordingsMax bounds the length of File.otherWordings, because each wording costs a look-up for
+// every row that the ledger lacks.
 const wordingsMax = 24
 
-// listOtherWordings lists the wordings that an earlier import may have used with another --columns:
-// without the flag, with a different role for one column, and with every text as a memo.
+// listOtherWordings sets f.otherWordings to the wordings that an earlier import of the file may
+// have used with another --columns. The importer looks for the rows under these too, so that it
+// does not post them again. They are the wording without the flag, with the found texts as memos,
+// with every text as a memo, and with a different role for one column.
 func (f *File) listOtherWordings() error {
 	current := f.meanings()
 	// byName has the roles that the text columns would have without --columns. optional lists the
-	// columns that an earlier flag may have included or left out.
+	// columns that an earlier flag may have included or left out, and everyText makes each of them
+	// a memo. The rank -1 is the rank of a role from --columns.
 	byName, everyText := slices.Clone(current), slices.Clone(current)
 	var optional []int
 	for i, c := range f.columns {
@@ -252,7 +269,7 @@ func (f *File) listOtherWordings() error {
 func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
 	f, e = f.local(e)
 	// If the file ends with a blank after a closing quotation mark, earlier releases took that mark
-	// for text.
+	// for a part of the last cell. quoted says that e is the last row of a file that may be such.
 	quoted := f.trimmed && e.DateCell.row == f.rows.count()-1
 	if !e.Derived || len(f.otherWordings) == 0 && !quoted {
 		return nil, nil
@@ -282,7 +299,8 @@ func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
 	return all, nil
 }
 
-// releasedForm builds the entry again as release eb8a9c4 does, or returns nil if that is the same.
+// releasedForm builds the current entry again as release 0.3.0 (eb8a9c4) does. It returns nil if no
+// later improvement has changed the entry, which b.revised records.
 func (b *builder) releasedForm() (form *Entry, err error) {
 	if !b.revised {
 		return nil, nil

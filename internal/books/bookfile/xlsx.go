@@ -14,7 +14,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// readWorkbook fills the spool from the one sheet of a workbook that holds a table.
+// readWorkbook fills the spool from one sheet of an xlsx workbook. The library excelize reads the
+// cells, from a temporary copy that has only the parts with cells (copyCellParts).
 func (f *File) readWorkbook(data *io.SectionReader) (err error) {
 	dir, err := os.MkdirTemp("", "juno-import-")
 	if err != nil {
@@ -59,16 +60,20 @@ func (f *File) readWorkbook(data *io.SectionReader) (err error) {
 
 func damaged(err error) error { return fmt.Errorf("the workbook is damaged: %w", err) }
 
+// workbook is an open xlsx file.
 type workbook struct {
 	*excelize.File
 	parts *cellParts
 
-	// These fields are used only by tableCell.
+	// These fields are for a table that read_csv reads in SQL (inSQL), whose dates must be
+	// recognized by their styles; see tableCell. since1904 says that the workbook counts its days
+	// from 1904, and not from 1900.
 	inSQL, since1904 bool
 	dateStyles       map[string]bool
 }
 
-// chooseSheet returns the sheet that the option names, or the only visible one with a table.
+// chooseSheet returns the sheet that the option names, or else the only visible sheet with a known
+// header. If none has such a header, it returns the only visible sheet that is not empty.
 func (f *File) chooseSheet(w workbook) (string, error) {
 	all := w.GetSheetList()
 	if len(all) > sheetsMax {
@@ -119,7 +124,9 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 	return tables[0], nil
 }
 
-// each visits the rows of a sheet until visit returns false. Cells that are numbers get typedMark.
+// each calls visit with the rows of a sheet until visit returns false. Cells that are numbers get
+// the prefix typedMark, and formulas without a stored result are empty. It returns what the scan of
+// the sheet has found, such as the types of the cells.
 func (w workbook) each(
 	sheet string, visit func(line int, cells []string) (bool, error),
 ) (*sheetCells, error) {
@@ -182,6 +189,8 @@ func cellText(cell string, numeric bool) string {
 	}
 	rounded := roundedText(x)
 	round, _ := strconv.ParseFloat(rounded, 64)
+	// From 1e15 on, a float64 may not hold every digit, so the digits are taken from the stored
+	// text.
 	if math.Abs(x) >= 1e15 && !strings.EqualFold(cell, strconv.FormatFloat(round, 'E', 16, 64)) {
 		if exact, ok := new(big.Rat).SetString(cell); ok {
 			places, _ := exact.FloatPrec()

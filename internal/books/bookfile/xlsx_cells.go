@@ -50,7 +50,7 @@ type shown struct {
 const adviceMisread = "; if release 0.3.0 imported the file, first reverse what it posted for " +
 	"such rows"
 
-// cellCheck walks over the lines of a sheet.
+// cellCheck is the state of checkCells, which walks down the lines of a sheet.
 type cellCheck struct {
 	*File
 	waiting []merge           // the merges that begin further down, sorted by their first line
@@ -58,8 +58,9 @@ type cellCheck struct {
 	used    []int             // the columns to check
 }
 
-// checkCells refuses the cells that the table uses and that do not hold what a spreadsheet shows in
-// their place. They would be read as empty, or as another value.
+// checkCells refuses a workbook if a cell that the table uses does not store what a spreadsheet
+// shows in its place. Examples are a merged cell, a formula without a stored result and an error
+// such as #N/A. Such a cell would be read as empty, or as another value.
 func (f *File) checkCells() error {
 	if !f.workbook {
 		return nil
@@ -95,7 +96,7 @@ func (f *File) mayBeDirection(i int) bool {
 }
 
 // checkBlank checks the lines from lo up to but not including hi, which have no values and so are
-// not in the spool. index is the spool's next row.
+// not in the spool. They may still have formulas without results. index is the spool's next row.
 func (c *cellCheck) checkBlank(lo, hi, index int) error {
 	if c.header != nil && index < c.first {
 		return nil
@@ -108,6 +109,8 @@ func (c *cellCheck) checkBlank(lo, hi, index int) error {
 	return nil
 }
 
+// checkLine checks a row of the spool according to its kind. Titles above the header and skipped
+// rows need no check.
 func (c *cellCheck) checkLine(r *row, kind rowKind) error {
 	c.enterMerges(r)
 	switch {
@@ -151,7 +154,8 @@ func (c *cellCheck) covers(r *row, column int) *shown {
 }
 
 // checkHeader refuses a header cell whose formula has no stored result, because the unknown name
-// could be the name of the fee column.
+// could belong to a column that matters, such as the fee. Names do not matter if --columns lists
+// the columns in order.
 func (c *cellCheck) checkHeader(r *row) error {
 	for i := range columnsMax {
 		if c.cells.uncomputed.has(r.line, i) && !c.options.positional() {
@@ -161,6 +165,7 @@ func (c *cellCheck) checkHeader(r *row) error {
 	return nil
 }
 
+// checkData checks the used cells of a row that is posted.
 func (c *cellCheck) checkData(r *row) error {
 	for _, i := range c.used {
 		of, name := c.columns[i].role, func() string { return cellName(r.line, i) }
@@ -168,8 +173,9 @@ func (c *cellCheck) checkData(r *row) error {
 		case s != nil && !c.readsAsShown(r, i, s):
 			return c.fault(r, i, "cell %s is merged into %s: unmerge the cells, and give each its "+
 				"own value"+adviceMisread, name(), cellName(int(s.top), int(s.left)))
+		// An unknown balance is tolerated, because a balance only checks the rows. But with a fee
+		// column it also decides whether the amounts include the fee.
 		case c.cells.uncomputed.has(r.line, i) && (of != roleBalance || c.has(roleFee)):
-			// A balance only checks the rows, unless it decides whether amounts include the fee.
 			return c.refuseUncomputed(r, i)
 		case c.cells.failed.has(r.line, i) && !c.describes(i):
 			return c.fault(r, i, "cell %s holds an error, not a value", name())
@@ -188,7 +194,9 @@ func (f *File) mayLackDigits(r *row, column int) bool {
 	const fewDigits = 10 // with at most 10 significant digits, five more zeros are hardly chance
 	significant := len(strings.Trim(strings.Replace(r.text(column), ".", "", 1), "-0"))
 	switch of := f.columns[column].role; {
-	case isMoney(of): // an export writes a round amount as a number
+	// A large amount that only ends in zeros is accepted, because an export writes a round amount
+	// as a number.
+	case isMoney(of):
 		return strings.HasPrefix(r.raw(column), typedMark) && significant > shownDigits
 	case !isLongNumber(r.raw(column)), of == roleDate, of == roleEntry:
 		return false // the ledger keeps neither the time of a date nor the number of an entry
@@ -212,11 +220,16 @@ func isMoney(of role) bool { return of >= roleAmount && of <= roleBalance }
 func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 	of, cell, left := c.columns[i].role, r.raw(i), int(s.left)
 	switch {
-	case cell == s.value: // an amount that is shown once must not count twice
+	// The hidden cell repeats the value that is shown. That is harmless, unless the value is
+	// unknown, or is an amount, which would count twice.
+	case cell == s.value:
 		return !c.cells.uncomputed.has(int(s.top), left) && (!isMoney(of) || isBlank(cell))
+	// The hidden cell has a value that nobody sees.
 	case cell != "":
 		return false
-	case int(s.top) == r.line: // the texts of a row are joined
+	// The cell is empty, and is merged with one on its left. Between text columns that loses
+	// nothing, because the texts of a row are joined.
+	case int(s.top) == r.line:
 		return of >= rolePayee && c.columns[left].role >= rolePayee
 	// The cell is empty, and the merge begins in an earlier row. Only a journal takes values from
 	// an earlier row. The shape is still unset if the survey failed.
@@ -230,14 +243,15 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 	return of == roleDate || of >= roleType && of <= roleCode || of >= rolePayee
 }
 
-// checkOther checks a row that is not posted, which it might be if its formulas had results. It
-// refuses the row if a value is unknown and the row could be data: it has, or may have, both an
-// amount and another used cell.
+// checkOther checks a row that is not posted, but might be if its formulas had results. It refuses
+// the row if a value is unknown and the row could be data: it has, or may have, both an amount and
+// another used cell.
 func (c *cellCheck) checkOther(r *row) error {
 	date := c.at[roleDate]
 	unknown, money, other := noColumn, false, false
 	for _, i := range c.used {
 		of := c.columns[i].role
+		// An error such as #N/A counts as an unknown value only if the row's date is an error too.
 		lacks := c.cells.uncomputed.has(r.line, i) ||
 			c.cells.failed.has(r.line, i) && c.cells.failed.has(r.line, date)
 		if lacks && of != roleBalance && unknown == noColumn {

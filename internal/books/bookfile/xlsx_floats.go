@@ -11,8 +11,8 @@ import (
 // A spreadsheet computes in binary floating point, and a difference inherits the error of its
 // operands: 1000.10 - 1000 is 0.100000000000023 even in 15 digits.
 
-// guardDigits sets the tolerance: a number within a thousandth of a minor unit of an amount is
-// taken for that amount.
+// guardDigits sets the tolerance: a number within about a thousandth of a minor unit of an amount
+// is taken for that amount.
 const guardDigits = 3
 
 // nearestAmount rounds digits, an unsigned decimal, to the given places if it is within the
@@ -22,6 +22,7 @@ func nearestAmount(digits string, places int) string {
 	if len(fraction) <= places+guardDigits {
 		return digits
 	}
+	// The number is that near if the digits after the last place begin with 000 or 999.
 	guard := fraction[places : places+guardDigits]
 	exact, ok := new(big.Rat).SetString(digits)
 	if !ok || strings.Trim(guard, "0") != "" && strings.Trim(guard, "9") != "" {
@@ -41,7 +42,8 @@ func (f *File) lexAmount(cell string) (numberText, bool) {
 
 // findPlaces sets f.places, the decimal places to which a workbook's numbers may be rounded. It
 // takes the places of the file's finest currency, because a total or a posting need not name its
-// own. So rounding changes no valid amount.
+// own. So rounding changes no valid amount. f.places stays nil, and nothing is rounded, if the
+// places of some currency are not known.
 func (f *File) findPlaces() error {
 	f.places = nil
 	if !f.workbook {
@@ -59,7 +61,8 @@ func (f *File) findPlaces() error {
 	}
 	finest := -1
 	for unit := range units {
-		// A copy resolves the unit, because only a posted row may claim --currency for its symbol.
+		// resolveUnit is called on a copy of f, because it may record that a symbol stands for
+		// --currency, and only a posted row should decide that.
 		code := new(*f).resolveUnit(unit).code
 		if code == "" {
 			continue

@@ -19,12 +19,14 @@ type cellParts struct {
 	sheets map[string]*zip.File // by name of the sheet
 	small  uint64               // bytes of the parts that are parsed whole
 	total  uint64               // the unpacked bytes of all needed parts
-	// stale says that the workbook asks to be recalculated when it is opened.
+	// stale says that the workbook asks to be recalculated when it is opened, so the stored results
+	// of its formulas may be placeholders.
 	stale bool
 }
 
-// copyCellParts checks a workbook against the limits and writes a copy with only the parts that
-// hold cells, because excelize loads every part that it finds: pictures, styles, pivot caches.
+// copyCellParts checks a workbook against the limits, and writes to the file target a copy with
+// only the parts that hold cells. The copy is needed because excelize loads every part that it
+// finds: pictures, styles, pivot caches.
 func copyCellParts(data *io.SectionReader, target string) (_ *cellParts, err error) {
 	if data.Size() > workbookBytesMax {
 		return nil, fmt.Errorf("a workbook has at most %d MiB", workbookBytesMax>>20)
@@ -65,7 +67,8 @@ func partName(part *zip.File) string {
 	return strings.ToLower(strings.ReplaceAll(part.Name, `\`, "/"))
 }
 
-// find follows the workbook's relationships to its sheets.
+// find fills in p.needed and p.sheets. The part workbook.xml lists the sheets by id, and the
+// workbook's relationships map each id to a part.
 func (p *cellParts) find() error {
 	const shared = "xl/sharedstrings.xml"
 	if p.all["xl/workbook.xml"] == nil {
@@ -86,6 +89,7 @@ func (p *cellParts) find() error {
 			Target string `xml:"Target,attr"`
 		} `xml:"Relationship"`
 	}
+	// Of these parts, only the shared strings, the table of all texts in cells, are streamed.
 	err := errors.Join(p.need("[content_types].xml", false), p.need("_rels/.rels", false),
 		p.need(shared, true), p.parse("xl/workbook.xml", &book),
 		p.parse("xl/_rels/workbook.xml.rels", &links))
@@ -110,6 +114,7 @@ func (p *cellParts) find() error {
 			continue
 		}
 		p.sheets[sheet.Name] = p.all[name]
+		// excelize streams only the sheets that have the usual name.
 		if err := p.need(name, strings.HasPrefix(name, "xl/worksheets/sheet")); err != nil {
 			return err
 		}
@@ -146,6 +151,7 @@ func (p *cellParts) need(name string, streamed bool) error {
 	return nil
 }
 
+// parse decodes the XML of a part that must exist, and adds the part to the copy.
 func (p *cellParts) parse(name string, into any) error {
 	if p.all[name] == nil {
 		return damaged(fmt.Errorf("part %q is missing", name))

@@ -19,9 +19,10 @@ func (s *columnSet) has(i int) bool { return i < columnsMax && s[i/64]>>(i%64)&1
 
 func (s *columnSet) add(i int) { s[i/64] |= 1 << (i % 64) }
 
-// partScan walks over the tags of a worksheet or of the shared strings. It does what the row
-// iterator of excelize does not: it bounds what one row or string can take of memory, notices a
-// part that is cut off, and reports the types of the cells, their formulas and the merged ranges.
+// partScan walks over the XML tags of a worksheet, or of the shared strings, which are the
+// workbook's table of texts. It does what the row iterator of excelize does not: it bounds the
+// memory that one row or string can take, notices a part that is cut off, and reports the types of
+// the cells, their formulas and the merged ranges.
 type partScan struct {
 	item     string // the element that repeats: row or si
 	items    int
@@ -42,7 +43,8 @@ type partScan struct {
 	computedText columnSet       // columns where a formula gives another type, such as text
 }
 
-// scanPart checks a part and returns what it has found.
+// scanPart checks a part and returns what it has found. item is the element that repeats, "row" in
+// a worksheet and "si" in the shared strings, and itemBytesMax bounds the size of one.
 func scanPart(
 	part *zip.File, item string, itemBytesMax int, dateStyles map[string]bool,
 ) (*partScan, error) {
@@ -90,6 +92,7 @@ func (s *partScan) tag(piece []byte) error {
 	if at := bytes.IndexAny(name, " \t\r\n/"); at >= 0 {
 		name = name[:at]
 	}
+	// Drop the prefix of a namespace, as in x:row.
 	name = name[bytes.IndexByte(name, ':')+1:]
 	if tag[0] == '/' {
 		s.depth--
@@ -102,11 +105,14 @@ func (s *partScan) tag(piece []byte) error {
 		}
 	}
 	switch {
+	// Merged ranges are listed after the cells, and nothing else there matters.
 	case s.finished && string(name) == "mergeCell":
 		return s.merge(tag)
 	case s.finished:
 	case string(name) == s.item:
 		return s.beginItem(tag)
+	// The remaining cases are about the cells of a worksheet. The attribute r is a cell's name,
+	// such as B7, t is its type and s its style.
 	case s.item != "row":
 	case string(name) == "c":
 		s.column++
@@ -148,8 +154,9 @@ func (s *partScan) formula(tag []byte) error {
 	return nil
 }
 
-// result notes the value of a cell that a formula fills. Programs that compute nothing write none,
-// or an empty one; only a text can really be empty.
+// result notes the value of a cell that a formula fills. Programs that do not evaluate formulas
+// write no value, or an empty one. So an empty value counts as a result only if its type is "str",
+// a formula's text.
 func (s *partScan) result(element string, text []byte) {
 	empty := element == "v" && len(text) == 0
 	if !s.inTable() || !s.cells.uncomputed.has(s.line, s.column-1) || empty && s.kind != "str" {
@@ -167,6 +174,7 @@ func (s *partScan) result(element string, text []byte) {
 	}
 }
 
+// inTable reports whether the current cell is within the columns that a table can have.
 func (s *partScan) inTable() bool { return s.line >= 1 && s.column >= 1 && s.column <= columnsMax }
 
 // distrustPlaceholders marks the formulas of a column as uncomputed if all their results are zero
@@ -196,6 +204,8 @@ func (s *partScan) merge(tag []byte) error {
 	return nil
 }
 
+// beginItem starts a row or a shared string. A row without the attribute r follows the previous
+// one.
 func (s *partScan) beginItem(tag []byte) error {
 	s.items++
 	s.size, s.column, s.values = 0, 0, 0
@@ -216,6 +226,8 @@ func (s *partScan) beginItem(tag []byte) error {
 	return nil
 }
 
+// value records that the current cell has a value, and its type: "n" or none for a number, "b" for
+// a boolean and "e" for an error.
 func (s *partScan) value() error {
 	if s.line < 1 || s.column < 1 {
 		return damaged(errors.New("a value is in no cell"))

@@ -16,7 +16,8 @@ const (
 	Paired = "paired"
 	// Complete is the sum of the exchanges that have both sides in one entry.
 	Complete = "complete"
-	// Capital is another equity account that seems to balance exchanges.
+	// Capital is an equity account that seems to balance exchanges, but whose name does not say so
+	// (IsName). It therefore counts as capital, and not as part of the result.
 	Capital = "capital"
 )
 
@@ -41,7 +42,7 @@ const (
 	furtherWarning = "%s has %d further open sides or capital accounts"
 )
 
-// Summary makes the warnings of one period from its rows.
+// Summary makes the warnings of one period from its rows. Last is the period's last day.
 type Summary struct {
 	Last     journal.Date
 	Currency string // the reporting currency
@@ -53,8 +54,10 @@ type Summary struct {
 	further int
 	// paired is the sum of the gains of the paired rows, and total the sum over all rows.
 	paired, total juno.Amount
-	// hasGain says that a paired row has a gain. hasPair says that a paired row has none, which is
-	// true of the earlier side of a real pair, but not of an entry that only writes off one side.
+	// hasGain says that some paired row has a gain or a loss. hasPair says that some paired row has
+	// neither. That distinguishes two cases: a real pair has its gain in the row of its later side
+	// and none in the earlier one, whereas a write-off, which moves a remainder to income or
+	// expenses, has only a row with a gain.
 	hasGain, hasPair bool
 }
 

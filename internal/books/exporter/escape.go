@@ -9,9 +9,10 @@ import (
 )
 
 // escape writes as %XX each byte of the characters that hledger or Ledger would take for syntax, or
-// drop. These are the characters in anywhere, the characters in first if they begin s, control
-// characters, invalid UTF-8, and spaces other than a single blank between words. A % is escaped
-// only before two hexadecimal digits, so "5% off" stays.
+// drop. The argument anywhere lists characters to escape wherever they occur, and first lists
+// characters to escape only at the start of s. It also escapes control characters, invalid UTF-8,
+// and spaces other than a single blank between words. A % is escaped only before two hexadecimal
+// digits, so "5% off" stays.
 func escape(s, anywhere, first string) string {
 	var b strings.Builder
 	for i := 0; i < len(s); {
@@ -39,12 +40,15 @@ func escape(s, anywhere, first string) string {
 
 func isHex(c byte) bool { return strings.IndexByte("0123456789abcdefABCDEF", c) >= 0 }
 
-// escapeAccount keeps the colons of a name, unless one of its segments is empty.
+// escapeAccount escapes the name of an account. It keeps the colons, unless one of the segments
+// between them is empty.
 func escapeAccount(name string) string {
 	anywhere := ";"
 	if slices.Contains(strings.Split(name, ":"), "") {
 		anywhere = ";:"
 	}
+	// At the start of a posting, these characters mark a virtual or deferred posting, a status or a
+	// comment.
 	text := escape(name, anywhere, "([<*!#")
 	// Ledger reads these words at the start of a posting as directives.
 	if word, _, _ := strings.Cut(text, " "); word == "assert" || word == "check" || word == "expr" {
@@ -53,6 +57,8 @@ func escapeAccount(name string) string {
 	return text
 }
 
+// escapeMemo escapes the text after a transaction's date. A semicolon begins a comment, and at the
+// start a parenthesis begins a code, and * or ! is a status.
 func escapeMemo(memo string) string { return escape(memo, ";", "(*!") }
 
 // escapeValue escapes the value of a tag, which a comma ends. A bracket can begin a date.

@@ -34,7 +34,9 @@ func writeAccount(w io.Writer, name, kind string) error {
 	return err
 }
 
-// writeTransaction writes an entry in the syntax that hledger and Ledger share.
+// writeTransaction writes an entry in the syntax that hledger and Ledger share. scales has the
+// decimal places to which the amounts of each currency are padded. The rest of a long memo goes
+// into tags named memo.
 func writeTransaction(w io.Writer, e *entry, scales map[string]int) error {
 	var b strings.Builder
 	tag := func(key, value string) {
@@ -89,8 +91,9 @@ func cutMemo(memo string) (line, rest string) {
 	return memo[:end], memo[end:]
 }
 
-// decimals returns the amounts of postings as decimals. One that has no such form is rounded, and
-// the error is carried to the next one in its currency, so that the entry still balances.
+// decimals returns the amounts of postings as decimals. A fraction that has no such form is
+// rounded, and the error is carried to the next fraction in its currency, so that the entry still
+// balances.
 func decimals(postings []posting, scales map[string]int) []string {
 	texts := make([]string, len(postings))
 	carried, last := map[string]*big.Rat{}, map[string]int{}

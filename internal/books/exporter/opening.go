@@ -16,7 +16,8 @@ import (
 const (
 	balancesQuery = `SELECT name, currency, balance FROM accounts WHERE currency IS NOT NULL
 	ORDER BY name, currency`
-	// laterQuery returns the postings from a day on. It filters by account, because an account
+	// laterQuery returns the postings from a day on. It reads them through account_statement, for
+	// each account with a turnover in that time. It filters by account, because an account
 	// statement also has the postings of subaccounts.
 	laterQuery = `SELECT s.date, s.account, s.currency, s.debit, s.credit
 	FROM (SELECT DISTINCT account FROM trial_balance_for(?1, '9999-12-31')
@@ -32,8 +33,9 @@ type holding struct{ account, currency string }
 type opening struct {
 	ledger Ledger
 	at     juno.Index // the last missing entry
-	// later has the postings that are dated after the day of that entry, by date, and ahead their
-	// sums.
+	// An entry can be dated after the day on which it was recorded, and its amounts do not belong
+	// into the opening balances. later has, by date, the postings of the missing entries that are
+	// dated after the day of entry at. ahead has their sums.
 	later map[string][]posting
 	ahead map[holding]juno.Amount
 }

@@ -24,7 +24,8 @@ const (
 	timeFormat = "yyyy-mm-dd hh:mm:ss.000"
 )
 
-// workbook writes rows to as many sheets as they need.
+// workbook writes rows to as many sheets as they need. name is the name of the first sheet, and
+// styles has the id of the style for each number format.
 type workbook struct {
 	file    *excelize.File
 	name    string
@@ -123,6 +124,7 @@ func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
 		if x, err := strconv.ParseFloat(text, 64); err == nil && len(digits) <= exactDigits {
 			format := "0"
 			if _, fraction, ok := strings.Cut(text, "."); ok {
+				// A spreadsheet's format has at most 30 decimal places.
 				format = "0." + strings.Repeat("0", min(len(fraction), 30))
 			}
 			return b.styled(x, format)
@@ -132,7 +134,8 @@ func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
 			return b.styled(t, timeFormat)
 		}
 	case c.Name == "date":
-		// Spreadsheets have no earlier days, and count a 29 February 1900.
+		// An earlier date stays text. Spreadsheets have no days before 1900, and wrongly count a 29
+		// February 1900.
 		if t, err := time.Parse(time.DateOnly, text); err == nil && text >= "1900-03-01" {
 			return b.styled(t, dateFormat)
 		}
@@ -155,6 +158,7 @@ func controlPicture(r rune) rune {
 	return r
 }
 
+// styled returns a cell with a number format, and creates the style at its first use.
 func (b *workbook) styled(value any, format string) (_ any, err error) {
 	style, ok := b.styles[format]
 	if !ok {

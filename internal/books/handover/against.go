@@ -20,6 +20,7 @@ type Queried interface {
 // compare runs the query of a verified receipt on the other ledger (Checks.Against), at the same
 // index, and requires the same rows. Rows that tie in the query's order may come in any order.
 func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error {
+	// A ledger that knows its last entry, such as an export, may end before the package's position.
 	if other, ok := b.against.(interface{ Head() juno.Head }); ok && other.Head().Index < r.At {
 		return fmt.Errorf("%w whether its entry %d continues the ledger to compare with, which "+
 			"ends with entry %d; compare it with a newer copy", known.ErrUndecided, r.At,

@@ -24,7 +24,7 @@ type books struct {
 	currencies map[string]*total
 }
 
-// total is the control totals of one currency.
+// total has the control totals of one currency, which are a row of control_totals.csv.
 type total struct {
 	// entries and lines count the journal's entries and postings. lastEntry is the number of the
 	// last entry that was counted.
@@ -32,6 +32,7 @@ type total struct {
 	opening, journal, closing turnover
 }
 
+// turnover sums the debits and the credits separately, both as positive amounts.
 type turnover struct{ debits, credits juno.Amount }
 
 func (t *turnover) add(net juno.Amount) (err error) {
@@ -60,7 +61,7 @@ func (b *books) add(of balance, net juno.Amount) (err error) {
 	sum := b.running[of]
 	if sum == nil {
 		sum = new(juno.Amount)
-		// The copies keep no receipt in memory.
+		// The strings are copied, so that the key does not keep a whole receipt in memory.
 		b.running[balance{strings.Clone(of.account), strings.Clone(of.currency)}] = sum
 	}
 	*sum, err = sum.Add(net)

@@ -45,8 +45,8 @@ func (p Period) args() []juno.Arg {
 	return []juno.Arg{textArg("from", p.From.String()), textArg("to", p.To.String())}
 }
 
-// Progress is called before each page with the name of its file. For a file that is read from the
-// log, done and total count log entries. Otherwise total is 0.
+// Progress is called before each page of a file, with the file's name. For a file that is read from
+// the log, done and total count log entries. Otherwise total is 0.
 type Progress func(file string, done, total int)
 
 // folder supplies a builder with receipts, and takes its files. One implementation writes a
@@ -158,7 +158,8 @@ func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ er
 	return rows, next, nil
 }
 
-// each calls use for every row of a statement, once and in order.
+// each calls use for every row of a statement, once and in order. file names the CSV file for
+// Progress, and args are the statement's arguments apart from the bounds of a page.
 func (b *builder) each(
 	file string, s statement, use func(row []juno.Value) error, args ...juno.Arg,
 ) error {
@@ -210,8 +211,9 @@ func (b *builder) pageOf(
 
 func textArg(name, text string) juno.Arg { return juno.Named(name, juno.TextValue(text)) }
 
-// position reads the first receipts, which fix the package's position and the end of its period.
-// The nodes compute when the period ends, so that a verifier needs no time zone data.
+// position reads the first two receipts. The first fixes the package's position, and gives the last
+// closed day. The second gives the instant at which the period ends; the nodes compute it, so that
+// a verifier needs no time zone data.
 func (b *builder) position() error {
 	r := &b.report
 	rows, _, err := b.page(&question{statement: closedStatement})
@@ -246,6 +248,7 @@ func (b *builder) table(f *file, fill func(*table) error) error {
 	return cmp.Or(err, w.Close())
 }
 
+// copyRows makes a CSV file of the rows of a statement, as they are.
 func (b *builder) copyRows(f *file, s statement, args ...juno.Arg) error {
 	return b.table(f, func(t *table) error {
 		return b.each(f.name, s, func(row []juno.Value) error { return t.add(row...) }, args...)
@@ -265,7 +268,7 @@ func (b *builder) accounts() error {
 	})
 }
 
-// signers writes signers.csv, and notes which signers are operators.
+// signers writes signers.csv, and notes which signers are operators, for amendments.classify.
 func (b *builder) signers() error {
 	return b.table(&signersFile, func(t *table) error {
 		return b.each(signersFile.name, signersStatement, func(row []juno.Value) error {
@@ -324,7 +327,8 @@ func (b *builder) journal() error {
 	})
 }
 
-// journalLines numbers the rows of journalStatement.
+// journalLines turns the rows of journalStatement into the lines of journal.csv (all) and
+// late_entries.csv (late). It numbers them, and posts them to the books.
 type journalLines struct {
 	*builder
 	all, late *table
@@ -361,6 +365,7 @@ func (j *journalLines) add(row []juno.Value) error {
 	return j.late.add(line...)
 }
 
+// totals checks that the books balance, and writes control_totals.csv.
 func (b *builder) totals() error {
 	rows, err := b.books.totals()
 	if err != nil {

@@ -29,7 +29,8 @@ var hashStatement = statement{
 
 var errChain = errors.New("the package does not continue the earlier one")
 
-// checkAfter proves that the history has the position of the earlier package.
+// checkAfter proves that the history has the position of the earlier package, and that the ledger
+// holds every entry after it.
 func (b *builder) checkAfter() error {
 	r := &b.report
 	switch after := r.After.Index; {
@@ -62,9 +63,10 @@ func (p Period) checkFollows(earlier Period) error {
 		errChain, earlier.To, p.From)
 }
 
-// checkContinues checks that a verified package continues an earlier one: it is of the same ledger
-// or of its recovery, its period and its position follow on, and its opening balances are the
-// earlier closing balances plus the backdated entries.
+// checkContinues checks that a verified package continues an earlier one. It must be of the same
+// ledger, or of a ledger that was recovered from that one and so continues its history. Its period
+// and its position must follow on, and its opening balances must be the earlier closing balances
+// plus the backdated entries.
 func (r *Report) checkContinues(earlier *Report) error {
 	ledger := earlier.Proof.Cluster
 	recovered := slices.ContainsFunc(r.Proof.Recoveries,
@@ -102,10 +104,11 @@ type Chain []*Report
 
 // Checks say what a verification requires beyond the receipts.
 type Checks struct {
-	// Pinned is the ledger of the last package, or zero for any. The others may be of a ledger that
-	// it has recovered.
+	// Pinned is the ID of the ledger that the last package must be of, or zero for any. The earlier
+	// packages may be of a ledger from which that one was recovered.
 	Pinned juno.ClusterID
-	// Against, if not nil, must give the rows of every receipt.
+	// Against, if not nil, is another copy of the ledger, which must give the rows of every
+	// receipt.
 	Against  Queried
 	Progress Progress
 }
@@ -161,8 +164,9 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 	return chain, ctx.Err()
 }
 
-// Known checks a known position against the chain. It is proven if it is the position of one of the
-// packages, or of the package that the first one continues.
+// Known checks that the chain's history includes a position that the user has from another source.
+// That is proven if it is the position of one of the packages, or of the package that the first one
+// continues.
 func (c Chain) Known(at juno.Pos) error {
 	return known.Evidence{HashAt: c.hashAt, Lack: func(index juno.Index) string {
 		return fmt.Sprintf("it was read at entry %d; verify it --against a ledger's directory, or "+

@@ -10,8 +10,9 @@ import (
 	"juno"
 )
 
-// A period's result can change after its package was written, and then the income statements of a
-// chain no longer add up. These warnings are in no file, so they are no part of the format.
+// A period's result can change after its package was written, for example by a backdated entry, and
+// then the income statements of a chain no longer add up. This file finds such changes and warns of
+// them. The warnings are in no file of a package, so they are no part of the format.
 
 // ChangedResult says, for example, that the net income of a quarter was 6000 EUR and is now 700.
 type ChangedResult struct {
@@ -46,7 +47,8 @@ func describeDays(from, to string) string {
 	return from + " to " + to
 }
 
-// reported is a period, with the log entry at which its figures were read.
+// reported is a period whose result was reported earlier, with the log entry at which that result
+// was read.
 type reported struct {
 	from, to string // as in ChangedResult
 	at       juno.Index
@@ -95,8 +97,10 @@ func (p reported) changes(was, now income, converted bool) (all []ChangedResult,
 	return all, nil
 }
 
-// review looks for what has changed since packages were written. If it cannot find something out,
-// that is a warning too, and fails no package.
+// review compares the results that packages reported with today's. It gets today's results from a
+// ledger (changes_ledger.go), or else from the backdated entries of the later packages
+// (changes_backdated.go). If it cannot find something out, that is a warning too, and fails no
+// package.
 type review struct {
 	chain  Chain
 	ledger asker      // nil if there are only the packages
@@ -111,6 +115,8 @@ func (c Chain) reviewVerified(ctx context.Context, against Queried) {
 		v.ledger = askRows(ctx, against)
 		v.laterEntries(last, first.From.String())
 	}
+	// The earlier days were last reported by the package that the first one continues, or else by
+	// the first one's opening balances.
 	v.period(first, first.daysBefore(cmp.Or(first.After.Index, first.Proof.Head.Index)))
 	for _, r := range c {
 		v.period(r, r.ownPeriod())
@@ -121,6 +127,7 @@ func (c Chain) reviewVerified(ctx context.Context, against Queried) {
 // package is read at an earlier entry than the newest, it also gets the changes that it leaves out.
 func (r *Report) reviewWritten(ctx context.Context, ledger Ledger, o *Options) {
 	v := review{chain: Chain{r}, ledger: askReceipts(ctx, ledger)}
+	// Without --at, the new package's position is the newest entry, and so stands for today.
 	if o.At == 0 {
 		v.at = r.Proof.Head.Index
 	}
@@ -135,7 +142,7 @@ func (r *Report) reviewWritten(ctx context.Context, ledger Ledger, o *Options) {
 	}
 }
 
-// period adds the changes of a period to a report.
+// period adds to r the changes of the result of p since it was reported.
 func (v *review) period(r *Report, p reported) {
 	// A period that was read at the very entry of today's figures cannot have changed.
 	if p.at == v.at {
@@ -154,7 +161,9 @@ func (v *review) period(r *Report, p reported) {
 	}
 	changes, err := v.fromLedger(p, "")
 	if err != nil {
-		changes, _ = v.chain.fromBackdated(p) // the ledger's error says that there may be more
+		// Report what the packages show. The warning about the ledger's error says that there may
+		// be more.
+		changes, _ = v.chain.fromBackdated(p)
 	}
 	note("net income", changes, err)
 	if err == nil && p.by != nil && p.by.Currency != "" {
@@ -163,6 +172,7 @@ func (v *review) period(r *Report, p reported) {
 	}
 }
 
+// alertf adds a warning that is printed, but is in no file of the package.
 func (r *Report) alertf(format string, args ...any) {
 	r.alerts = append(r.alerts, fmt.Sprintf(format, args...))
 }

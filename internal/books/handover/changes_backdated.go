@@ -28,17 +28,24 @@ const wholeCommand = -1
 
 func placeOf(row []juno.Value) entryPlace { return entryPlace{row[0].Integer, row[1].Integer} }
 
-// amendments is what a package says about the results of earlier periods.
+// amendments is what a package says about the results of earlier periods. The builder collects it
+// while it reads the files.
 type amendments struct {
-	closing map[entryPlace]bool // its closing entries, and their commands
+	// closing has the places of the package's closing entries. For each it also has the place
+	// wholeCommand of its command, so that the reversal of a whole group is found.
+	closing map[entryPlace]bool
 
 	// The following fields are needed only for a package that continues another.
 	kinds     map[string]string // the kinds of the income, expense and equity accounts
 	operators map[string]bool
 	backdated []backdatedEntry // in the order of the log
-	retagged  [][2]string      // the first and last closed day of each changed closing tag
+	// retagged has an element for each restatement that changed the tag closing of an entry before
+	// the period: the first and the last closed day that it concerns.
+	retagged [][2]string
 }
 
+// backdatedEntry is an entry of backdated_entries.csv. reverses is the entry that it reverses, or
+// zero.
 type backdatedEntry struct {
 	at, reverses       entryPlace
 	date, actor        string
@@ -89,7 +96,8 @@ func (a *amendments) entry(row []juno.Value) *backdatedEntry {
 	return &a.backdated[i]
 }
 
-// noteLink takes a row of linksStatement.
+// noteLink takes a row of linksStatement, and records which entry a backdated entry reverses. The
+// columns 2 and 3 have that entry's log index and its place, which is NULL for a whole group.
 func (a *amendments) noteLink(row []juno.Value) {
 	e := a.entry(row)
 	if e == nil || row[2].Kind == juno.Null {
@@ -101,7 +109,8 @@ func (a *amendments) noteLink(row []juno.Value) {
 	}
 }
 
-// fromBackdated returns the changes of a period that the later packages show.
+// fromBackdated returns the changes of a period that the later packages show. It fails with
+// errClosingChanged if it cannot tell which entries count as closing entries.
 func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	last := c[len(c)-1]
 	// Nothing is known unless some package of the chain continues from the period's position or a
@@ -115,6 +124,8 @@ func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	sofar.kinds, sofar.operators = last.amends.kinds, last.amends.operators
 	was, now, err := p.ownIncome(sofar.kinds)
 	for _, r := range c {
+		// later says that the backdated entries of r were recorded after p was read. The entries of
+		// other packages are classified too, to complete sofar.
 		later := r.After.Index >= p.at
 		overlaps := func(days [2]string) bool { return days[0] <= p.to && p.from <= days[1] }
 		if later && slices.ContainsFunc(r.amends.retagged, overlaps) {
@@ -137,8 +148,9 @@ func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	return p.changes(was, now, false)
 }
 
-// ownIncome returns the net income in the period's package, and the net income of the same postings
-// under the given kinds of accounts. was is nil if there is no income statement.
+// ownIncome returns the net income in the period's package (was), and the net income of the same
+// postings under the given kinds of accounts (now), since a kind may have changed. If no package
+// has an income statement of the period, was is nil and now is empty.
 func (p reported) ownIncome(kinds map[string]string) (was, now income, err error) {
 	if p.by == nil || p.by.Version == 1 {
 		return nil, income{}, nil
@@ -157,9 +169,12 @@ func (p reported) ownIncome(kinds map[string]string) (was, now income, err error
 }
 
 // classify reports whether an entry is a closing entry, and records it if so. sure is false if the
-// answer depends on something that packages do not show: who changed a tag on a closed day, whether
-// a client has authority over an account that it only credits, which part of a group's reversal is
-// closing, or the closing entries before the first package.
+// answer depends on something that packages do not show:
+//
+//   - who changed the tag of an entry on a closed day;
+//   - whether a client has authority over a result account that it only credits;
+//   - which part of the reversal of a group is closing;
+//   - the closing entries before the first package.
 func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing, sure bool) {
 	closing = e.closing || a.closing[e.reverses]
 	if closing {
@@ -192,6 +207,7 @@ func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing,
 	return false, !equity
 }
 
+// postTo adds to sum the entry's postings to result accounts.
 func (e *backdatedEntry) postTo(sum income, kinds map[string]string) (err error) {
 	for _, p := range e.postings {
 		if of := p.of.Value(); isResult(kinds[of.account]) {

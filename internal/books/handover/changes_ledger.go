@@ -11,9 +11,10 @@ import (
 	"juno/internal/query"
 )
 
-// These statements have a name and a number in each row. incomeText gives the net income of each
-// currency. laterText counts the entries after :position that reverse an entry of the period from a
-// later day, and the ones that are dated up to :to.
+// These queries have a name and a number in each row. incomeText gives the net income of each
+// currency; its %s is for the reporting currency. laterText gives two counts of the entries that
+// were recorded after :position. "reversals" are dated after the period and reverse an entry of the
+// period, and "backdated" are dated up to :to. :held is the first entry that the ledger has.
 const (
 	incomeText = "SELECT currency, total FROM income_statement(:from, :to%s) " +
 		"WHERE section = 'net income'"
@@ -28,6 +29,7 @@ const (
 // asker calls use for each row of a query.
 type asker func(q juno.Query, use func(row []juno.Value)) error
 
+// askRows returns an asker for a ledger that gives plain rows.
 func askRows(ctx context.Context, ledger Queried) asker {
 	return func(q juno.Query, use func([]juno.Value)) error {
 		q.Whole = true
@@ -43,6 +45,8 @@ func askRows(ctx context.Context, ledger Queried) asker {
 	}
 }
 
+// askReceipts returns an asker for a ledger that gives only receipts. They are not verified,
+// because the results are only used for warnings.
 func askReceipts(ctx context.Context, ledger Ledger) asker {
 	return func(q juno.Query, use func([]juno.Value)) error {
 		r, err := ledger.QueryReceipt(ctx, q)
@@ -70,8 +74,8 @@ func (ask asker) numbers(q juno.Query) (map[string]juno.Amount, error) {
 	return all, cmp.Or(err, malformed)
 }
 
-// fromLedger compares the ledger's income statements of a period, then and now. They are in each
-// currency, or in a reporting one.
+// fromLedger compares two income statements of a period: as of the entry at which the period was
+// reported, and today's. They are converted to currency, unless that is empty.
 func (v *review) fromLedger(p reported, currency string) ([]ChangedResult, error) {
 	q := juno.Query{
 		Text: fmt.Sprintf(incomeText, ""), At: p.at,
@@ -93,8 +97,10 @@ func (v *review) fromLedger(p reported, currency string) ([]ChangedResult, error
 	return p.changes(was, now, currency != "")
 }
 
-// laterEntries warns of the backdated entries and reversals that the packages from a day on would
-// list if the last one were read today. Such entries need not change the packages' results.
+// laterEntries warns of entries that were recorded after the position of the last package, and that
+// the packages would list if they were written today: entries dated up to the end of its period,
+// and later reversals. from is the first day that the packages cover. Such entries need not change
+// the packages' results.
 func (v *review) laterEntries(last *Report, from string) {
 	at, to := last.Proof.Head.Index, last.To.String()
 	n, err := v.ledger.numbers(juno.Query{Text: laterText, Args: []juno.Arg{

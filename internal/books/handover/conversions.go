@@ -8,6 +8,8 @@ import (
 	"juno/internal/books/conversion"
 )
 
+// conversionsStatement gives the exchanges of currencies in the period. Its key is the date, which
+// is empty in a row that is a sum.
 var conversionsStatement = statement{
 	text: "SELECT coalesce(CAST(date AS TEXT), '') AS day, status, exchange, account, side, " +
 		"posted, currency, value, gain FROM conversions(:from, :to, :currency) " +
@@ -15,7 +17,9 @@ var conversionsStatement = statement{
 	columns: 9,
 }
 
-// conversions lists the exchanges of the converted statements, and warns as these reports do.
+// conversions writes conversions.csv, which lists the exchanges behind the converted statements,
+// and adds the same warnings as the ledger's reports do (package conversion). args are the period
+// and the reporting currency.
 func (b *builder) conversions(args []juno.Arg) error {
 	r, name := &b.report, conversionsFile.name
 	s := conversion.Summary{Last: r.To, Currency: r.Currency, Source: name}

@@ -11,8 +11,9 @@ import (
 	"juno"
 )
 
-// Version 2 adds the facts that an auditor needs beside the journal. Most entries have no row in
-// these statements, so they add little to a package.
+// This file writes the details that version 2 of the format adds beside the journal, such as tags,
+// reversals and pending entries. details_files.go describes their columns. Most entries have no row
+// in these files, so they add little to a package.
 
 const (
 	inPage   = "log_index >= :first AND log_index < :end"
@@ -22,12 +23,15 @@ const (
 )
 
 var (
-	// recordedStatement gives the last entry from :held on that was recorded by the end of a day.
+	// recordedStatement gives the last entry that was recorded by the end of a day, or 0. :held is
+	// the first entry that the ledger has.
 	recordedStatement = statement{
 		text: "SELECT coalesce((SELECT log_index FROM log WHERE log_index >= :held AND " +
 			"committed_at <= end_of_day(:day) ORDER BY log_index DESC LIMIT 1), 0) LIMIT :rows",
 		columns: 1,
 	}
+	// tagsStatement gives an entry's tags now, and its tags when it was posted. The latter are NULL
+	// if they are the same.
 	tagsStatement = statement{
 		text: "SELECT log_index, entry, tags, " +
 			"nullif(coalesce(original_tags, '{}'), tags) AS posted FROM journal WHERE " + inPage +
@@ -35,6 +39,8 @@ var (
 			"ORDER BY log_index, entry LIMIT :rows",
 		columns: 4, ofLog: true,
 	}
+	// linksStatement gives the entries that reverse another entry, capture a pending one, or were
+	// forced.
 	linksStatement = statement{
 		text: "SELECT log_index, entry, reverses, reverses_entry, reverses_actor, " +
 			"reverses_reference, captures_actor, captures_reference, forced FROM journal WHERE " +
@@ -105,7 +111,9 @@ func (b *builder) value(s statement, args ...juno.Arg) (juno.Value, error) {
 	return rows[0][0], nil
 }
 
-// locate sets b.recorded and b.backdated.
+// locate finds two ranges of the log: b.recorded, which was recorded during the period, and
+// b.backdated, in which backdated entries are looked for. In a chain, the latter is everything
+// since the earlier package.
 func (b *builder) locate() error {
 	r := &b.report
 	// after has the first log entry after the day before the period, and after its last day.
@@ -125,7 +133,8 @@ func (b *builder) locate() error {
 	return nil
 }
 
-// eachBackdated is each for the entries of backdated_entries.csv.
+// eachBackdated is like each, but reads only the backdated entries. The statement must have the
+// parameters :from and :to.
 func (b *builder) eachBackdated(file string, s statement, use func([]juno.Value) error) error {
 	if b.backdated.from >= b.backdated.to {
 		return nil
@@ -134,7 +143,8 @@ func (b *builder) eachBackdated(file string, s statement, use func([]juno.Value)
 		textArg("to", b.report.dayBefore().String()))
 }
 
-// eachListed is each for the entries of backdated_entries.csv, and then of journal.csv.
+// eachListed is like each, but reads first the backdated entries, and then the entries of the
+// period.
 func (b *builder) eachListed(file string, s statement, use func([]juno.Value) error) error {
 	if err := b.eachBackdated(file, s, use); err != nil {
 		return err
@@ -143,7 +153,8 @@ func (b *builder) eachListed(file string, s statement, use func([]juno.Value) er
 }
 
 // postingCells returns the cells of postingColumns for a row of journalStatement, and then the
-// row's further cells.
+// row's further cells. It splits the side and the amount into debit and credit, and moves the log
+// index and the place from the front to after committed_at.
 func postingCells(row []juno.Value) []juno.Value {
 	debit, credit := sides(row[5].Text == "D", row[6])
 	return slices.Concat(row[2:5], []juno.Value{debit, credit}, row[7:11], row[:2], row[11:])
@@ -155,7 +166,7 @@ type entryCount struct {
 	last entryPlace
 }
 
-// add reports whether a row begins another entry.
+// add counts a row's entry if it differs from the previous row's, and reports whether it does.
 func (c *entryCount) add(row []juno.Value) bool {
 	entry := placeOf(row)
 	if entry == c.last {
@@ -176,7 +187,8 @@ func (b *builder) backdatedEntries() error {
 	})
 }
 
-// noteBackdated takes a row of journalStatement.
+// noteBackdated takes a row of journalStatement that is a backdated posting. It adds the amount to
+// the account's figure and, in a chain, records the posting in r.amends.
 func (r *Report) noteBackdated(row []juno.Value) error {
 	net, err := juno.ParseAmount(row[6].Plain())
 	if err != nil {
@@ -214,7 +226,7 @@ func (b *builder) links() error {
 	})
 }
 
-// tags makes a row of each key that an entry has, or was posted with.
+// tags writes entry_tags.csv, with a row for each key that an entry has, or was posted with.
 func (b *builder) tags() error {
 	return b.table(&tagsFile, func(t *table) error {
 		return b.eachListed(tagsFile.name, tagsStatement, func(row []juno.Value) error {
@@ -274,6 +286,7 @@ func (b *builder) pending() error {
 func (b *builder) prices() error {
 	return b.table(&pricesFile, func(t *table) error {
 		return b.each(pricesFile.name, pricesStatement,
+			// The first column is only the key by which the pages are read.
 			func(row []juno.Value) error { return t.add(row[1:]...) }, b.report.args()...)
 	})
 }

@@ -132,7 +132,8 @@ var (
 	}
 )
 
-// manifest tells the verifier which queries to derive. It is compared like every other file.
+// manifest is the contents of juno-audit.json. It has the choices from which the verifier derives
+// the queries. It is compared like every other file.
 type manifest struct {
 	Format   string `json:"format"`
 	Ledger   string `json:"ledger"`
@@ -141,7 +142,7 @@ type manifest struct {
 	Zone     string `json:"timezone"`
 	Position string `json:"position"`
 	Time     string `json:"time"`
-	// Skipped is the number of entries before the first that is read.
+	// Skipped is the number of early entries that the ledger lacked, which is Report.First-1.
 	Skipped juno.Index `json:"skipped_entries,omitempty"`
 	// After is the position of the package that this one continues.
 	After    string `json:"after,omitempty"`
@@ -171,7 +172,7 @@ ledger's hash with a source that you trust, and run
 Work on copies: a file that was saved again or added fails that check.
 `
 
-// describe makes the files that say what the others are.
+// describe makes the files that say what the others are: columns.csv, the manifest and README.txt.
 func (b *builder) describe() error {
 	r := &b.report
 	m := manifest{

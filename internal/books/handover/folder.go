@@ -39,7 +39,8 @@ func openPackages(name string) (all []*checker, release func(), _ error) {
 
 func newChecker(name string) *checker { return &checker{path: name, unread: map[string]opener{}} }
 
-// list notes the files of a folder.
+// list records the files of a folder within the package. It descends only into the expected
+// folders; add refuses any other.
 func (c *checker) list(folder string) error {
 	all, err := os.ReadDir(filepath.Join(c.path, folder))
 	for i := 0; i < len(all) && err == nil; i++ {

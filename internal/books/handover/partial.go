@@ -77,6 +77,8 @@ func (b *builder) checkBegin() error {
 		statement: beginStatement, args: []juno.Arg{textArg("day", r.dayBefore().String())},
 		at: r.Proof.Head.Index, zone: r.Zone,
 	})
+	// If the ledger cannot even find the entry at which the period began, that entry is among the
+	// missing ones.
 	if e, ok := errors.AsType[*juno.QueryError](err); ok &&
 		query.IsMissing(e, query.MissingStateAtIndex, query.MissingStateAtTime) {
 		return fmt.Errorf("%w: %s", errPartial, e.Message)

@@ -21,8 +21,9 @@ const (
 	pageEntries = 500_000
 )
 
-// statement is a query whose rows are read in pages. The rows are sorted by their first column,
-// which is called the key. A page begins at the key :first and has at most :rows rows.
+// statement is a query whose rows are read in pages of at most :rows rows. The rows are sorted by
+// their first column, which is called the key, and a page begins at the key :first. A statement
+// with at most one row has no key.
 type statement struct {
 	text    string
 	columns int  // the number of columns of the result
@@ -30,6 +31,8 @@ type statement struct {
 }
 
 var (
+	// closedStatement gives the last day of the closed books, or no row. endStatement gives the
+	// instant at which a day ends.
 	closedStatement = statement{
 		text:    "SELECT name, value FROM settings WHERE name = 'closed_through' LIMIT :rows",
 		columns: 2,
@@ -76,7 +79,7 @@ type question struct {
 }
 
 // settings returns exactly the settings that the receipt must have. In particular, a receipt must
-// have no scope, which would hide accounts.
+// have no scope, which limits a reader to some accounts.
 func (q *question) settings() map[string]string {
 	return map[string]string{"timezone": cmp.Or(q.zone, "UTC")}
 }

@@ -26,8 +26,8 @@ type Report struct {
 	Version  int      // of the package's format
 	After    juno.Pos // the position of the package that this one continues; zero for none
 	Currency string   // the reporting currency, or ""
-	// Restatements counts the entries' changes to this package's figures after their close, and to
-	// the figures of the earlier packages of its chain.
+	// Restatements counts the changes that were made to this package's figures after their days
+	// were closed, or to the figures of the earlier packages of its chain after they were written.
 	Restatements int
 	Warnings     []string // the warnings in README.txt
 	// Changed lists the results of earlier periods that differ from what their packages reported.
@@ -127,6 +127,7 @@ func (r *Report) limits() []string {
 	return all
 }
 
+// neverCovered names what no package proves.
 const neverCovered = "refused commands, balance assertions, imports and the data of contracts"
 
 // ignoredNamed is the most ignored files that the text names. There can be many, as macOS can add
@@ -157,6 +158,8 @@ func (r *Report) uncovered() []string {
 	return all
 }
 
+// describeCoverage calls line for what this package covers and what was not checked. It leaves out
+// neverCovered, which limits states once for a whole chain.
 func (r *Report) describeCoverage(line func(string, ...any)) {
 	if r.Version > 1 {
 		line("covers: later reversals: %d, backdated entries: %d", r.reversals.n, r.backdated.n)

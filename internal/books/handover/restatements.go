@@ -23,6 +23,8 @@ const (
 		"%d; the income statement leaves them out, see closing_postings.csv"
 )
 
+// restatementsStatement gives the restatements that were made while the books were closed through
+// :since or a later day.
 var restatementsStatement = statement{
 	text: "SELECT log_index, change, subject, old_value, new_value, first_day, last_day, actor, " +
 		"committed_at, closed_through, closed_index, subject_index FROM restatements WHERE " +
@@ -33,7 +35,9 @@ var restatementsStatement = statement{
 // restatements writes restatements.csv.
 func (b *builder) restatements() error {
 	r, since := &b.report, firstDay
-	if r.First > 1 { // an earlier close may be among the skipped entries
+	// If the ledger lacks its early entries, read only the restatements from after a day of the
+	// period was closed. An earlier close may be among the missing entries.
+	if r.First > 1 {
 		since = r.From.String()
 	}
 	return b.table(&restatementsFile, func(t *table) error {

@@ -10,8 +10,9 @@ import (
 	"juno"
 )
 
-// The financial statements are computed here, as sums over the package's other files. So they need
-// not fit the memory of a query, as the results of the SQL functions must. A test compares the two.
+// The financial statements in the accounts' own currencies are computed here, as sums over the
+// package's other files. So they need not fit the memory of a query, as the results of the SQL
+// functions must. A test compares the two. The converted statements come from the SQL functions.
 
 var (
 	closingPostingsStatement = statement{
@@ -25,7 +26,8 @@ var (
 )
 
 // convertedStatement returns the query of a financial statement in the reporting currency. function
-// is the call of the SQL function that computes it.
+// is the call of the SQL function that computes it. The query keeps the amounts of the accounts and
+// the totals of the sections (depth 0), and leaves out the subtotals.
 func convertedStatement(function string) statement {
 	return statement{
 		text: "SELECT coalesce(account, '') AS name, section, currency, " +
@@ -76,7 +78,8 @@ func (all figures) of(account, currency string) *figure {
 	return f
 }
 
-// moved returns the figures whose turnover is not zero. Later packages can amend only these.
+// moved returns the figures whose turnover is not zero. Only these contribute to the period's
+// result, which is all that is needed once the next package has been checked against this one.
 func (all figures) moved() figures {
 	kept := figures{}
 	for of, f := range all {
@@ -90,6 +93,8 @@ func (all figures) moved() figures {
 // closingPostings writes closing_postings.csv, adds its amounts to the figures, and warns of
 // closing entries that post to income or expenses but to no equity account.
 func (b *builder) closingPostings() error {
+	// kinds says, for the closing entry at a log index, whether it posts to a result account and to
+	// an equity account.
 	type kinds struct {
 		index          int64
 		result, equity bool
@@ -211,6 +216,7 @@ func (b *builder) converted() error {
 	return b.conversions(args)
 }
 
+// writeStatement writes the lines of s, ordered by section, account and currency.
 func (b *builder) writeStatement(f *file, s *financialStatement) error {
 	if s.err != nil {
 		return b.folder.wrong(fmt.Errorf("%s: %w", f.name, s.err))
@@ -224,6 +230,8 @@ func (b *builder) writeStatement(f *file, s *financialStatement) error {
 	})
 	return b.table(f, func(t *table) (err error) {
 		for _, l := range lines {
+			// The figure of an account goes into the column amount, and the figure of a section
+			// into the column total.
 			amount, total := sides(l.account != "", juno.AmountValue(s.lines[l]))
 			err = cmp.Or(err, t.add(juno.TextValue(l.section), optional(l.account),
 				juno.TextValue(l.currency), amount, total))

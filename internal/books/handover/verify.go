@@ -169,6 +169,7 @@ func (c *comparison) Write(want []byte) (int, error) {
 	if c.lines += bytes.Count(want[:same], []byte("\n")); same == len(want) {
 		return same, nil
 	}
+	// Quote the line that differs, from at most 100 bytes before the difference.
 	start := max(bytes.LastIndexByte(want[:same], '\n')+1, same-100)
 	line := func(b []byte) []byte {
 		b, _, _ = bytes.Cut(b[start:], []byte("\n"))

@@ -42,6 +42,7 @@ type Options struct {
 // Write makes a package at path, a folder that must be empty or not exist. The package appears
 // there complete or not at all.
 func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
+	// claim has the writer's choices, which the manifest records.
 	claim := Report{Period: o.Period, Version: o.Version, Currency: o.Currency}
 	needsNewest := o.After != nil || o.Currency != "" || o.Version > 1
 	if needsNewest && o.Version == 1 {
@@ -55,6 +56,8 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	}
 	claim.First = firstHeld(ctx, ledger)
 	report, err := write(ctx, ledger, path, claim, &o)
+	// The queries of the newest version may use a table that the nodes do not have, or need entries
+	// that the ledger lacks.
 	if query.IsUndefined(err) {
 		claim.Reduced = "the nodes run an earlier release"
 		err = fmt.Errorf("--after, --currency and packages of version %d need upgraded nodes: %w",
@@ -171,6 +174,7 @@ func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.Que
 		if rows *= 2; tooMany > 0 {
 			rows = (tooFew + tooMany) / 2
 		}
+		// No limit is left between one that is too low and one that is too high.
 		if rows == tooFew {
 			return nil, errors.Join(fmt.Errorf("the rows of one log entry or name do not fit a "+
 				"receipt (%s)", describeArgs(q.args)), err)

@@ -59,6 +59,8 @@ func (f *File) Select(name string) (*Account, error) {
 			return nil, s.locate(err)
 		}
 	}
+	// The dates and amounts of a Loose file are not parsed yet, so its rows can be neither sorted
+	// nor compared.
 	if f.Loose {
 		for _, s := range chosen {
 			a.Rows = append(a.Rows, s.rows...)
@@ -84,9 +86,8 @@ func (f *File) Select(name string) (*Account, error) {
 	return a, nil
 }
 
-// isProven reports whether every statement has an opening and a closing balance. Interim reports
-// after the last statement need none, if their rows are in the currency of the first opening
-// balance.
+// isProven reports whether every statement has an opening and a closing balance. Interim reports at
+// the end need none, if their rows are in the currency of the first opening balance.
 func isProven(all []*statement) bool {
 	n := len(all)
 	for n > 1 && all[n-1].interim && all[n-1].closing == nil && all[0].opening != nil &&
@@ -117,6 +118,7 @@ func (f *File) choose(name string) (chosen []*statement, err error) {
 		}
 	}
 	list := fmt.Sprintf("%.60q", names[:min(len(names), unreadMax)])
+	// Drop the brackets that %q puts around a list.
 	list = list[1 : len(list)-1]
 	readable := func(s *statement) bool { return s.refusal == nil }
 	switch {
@@ -137,7 +139,8 @@ func (f *File) choose(name string) (chosen []*statement, err error) {
 	return chosen, nil
 }
 
-// end returns the last day of a statement.
+// end returns the last day of a statement: the date of its closing balance, or else the later of
+// the dates of its first and last row.
 func (s *statement) end() string {
 	if s.closing != nil {
 		return s.closing.Date

@@ -37,7 +37,8 @@ func readCamt(f *File, text string) error {
 	})
 }
 
-// isStatement reports a statement (camt.053), a report (camt.052) or a notification (camt.054).
+// isStatement reports whether e is a statement (camt.053), a report (camt.052) or a notification
+// (camt.054).
 func (e *element) isStatement() bool {
 	return e.name == "Stmt" || e.name == "Rpt" || e.name == "Ntfctn"
 }
@@ -79,6 +80,8 @@ func (c *camtReader) endStatement(e *element) error {
 // codes are OPBD (opening), PRCD (previous closing), CLBD (closing) and ITBD (interim). A page of a
 // statement, and a report during the day, have interim balances in place of the others.
 func (s *statement) readBalances(e *element) error {
+	// booked lists the closing and interim balances in the order of the file, and closed is the
+	// closing balance, if there is one.
 	var booked []*Balance
 	var closed *Balance
 	for _, bal := range e.all("Bal") {
@@ -119,8 +122,9 @@ func (s *statement) readBalances(e *element) error {
 	return nil
 }
 
-// signed reads the element amount and its currency. The sign comes from the CdtDbtInd of owner, or
-// else from inherited. For a reversal, that is already the direction in which the money moves back.
+// signed reads the element amount and its currency. The sign comes from the indicator of credit or
+// debit (CdtDbtInd) of owner, or else from inherited. For a reversal, the indicator is already the
+// direction in which the money moves back.
 func signed(owner, amount *element, inherited string) (juno.Amount, string, error) {
 	a, ok := decimal(strings.TrimPrefix(amount.text(), "+"), ".")
 	if !ok {
@@ -140,6 +144,7 @@ func signed(owner, amount *element, inherited string) (juno.Amount, string, erro
 
 // readEntry adds the rows of the entry e (Ntry) to the statement, whose element is parent.
 func (c *camtReader) readEntry(e, parent *element) (err error) {
+	// AcctSvcrRef is the bank's id of the entry.
 	r := Row{Line: e.line, ID: identifier(e.get("AcctSvcrRef"))}
 	if len(e.all("Amt")) > 1 {
 		return fault(e.line, "<Ntry> has <Amt> twice")
@@ -147,6 +152,7 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 	if r.Amount, r.Currency, err = signed(e, e.first("Amt"), ""); err != nil {
 		return err
 	}
+	// An entry is booked, pending (PDNG), only for information (INFO) or due in the future (FUTR).
 	switch status := e.get("Sts/Cd", "Sts/Prtry", "Sts"); status {
 	case "BOOK":
 		c.booked++
@@ -185,6 +191,7 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 // rowsOf returns the rows for the entry e, whose total is whole: one for each payment of a batch if
 // the payments add up to the total, and otherwise a single row.
 func (c *camtReader) rowsOf(e *element, whole Row) []Row {
+	// Each element TxDtls has the details of one payment.
 	details := e.all("NtryDtls/TxDtls")
 	if len(details) == 1 {
 		whole.ID = cmp.Or(whole.ID, identifier(details[0].get("Refs/AcctSvcrRef")))

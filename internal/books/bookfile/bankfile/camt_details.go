@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// describe gives a row the texts of its entry and of some of the entry's payments.
+// describe gives a row the texts and tags of its entry (Ntry) and of details, which are the
+// elements (TxDtls) of the payments that the row stands for.
 func describe(r *Row, entry *element, details []*element) {
 	reversal := slices.Contains([]string{"true", "1"}, entry.get("RvslInd"))
 	if reversal {
@@ -21,6 +22,10 @@ func describe(r *Row, entry *element, details []*element) {
 	if (r.Amount.Sign() > 0) != reversal {
 		party = "Dbtr"
 	}
+	// Each payment gives the names of the other party and of the ultimate party behind it, the
+	// remittance information (RmtInf) and the reason for a return (RtrInf) as the memo, the payer's
+	// end-to-end id as the reference, the other party's account as a note, and the id of a direct
+	// debit's mandate (MndtId).
 	var names, texts, references, notes, mandates, originals []string
 	for _, d := range details {
 		parties := d.first("RltdPties")
@@ -37,6 +42,7 @@ func describe(r *Row, entry *element, details []*element) {
 	}
 	r.Payee, r.Memo = join(", ", names...), join(" ", texts...)
 	r.Reference, r.Type = join(" ", references...), cmp.Or(transactionCode(entry), r.Type)
+	// The entry's own text is the memo if the payments have none, and otherwise a note.
 	if info := squeeze(entry.get("AddtlNtryInf")); r.Memo == "" {
 		r.Memo = info
 	} else if info != r.Memo {

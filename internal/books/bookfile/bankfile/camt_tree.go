@@ -18,7 +18,7 @@ type element struct {
 }
 
 // eachElement calls done with each element at its end tag, and with its parent. If done returns
-// true the element is dropped, so that only one entry at a time takes memory.
+// true, the element is dropped, so that only one entry at a time takes memory.
 func eachElement(text string, done func(e, parent *element) (bool, error)) error {
 	in := xml.NewDecoder(strings.NewReader(strings.TrimLeft(text, " \t")))
 	// The text is decoded already, whatever encoding it declares.
@@ -135,8 +135,8 @@ func (e *element) texts(paths ...string) (values []string) {
 	return values
 }
 
-// unread returns the names of the outermost elements in e that have a value of which nothing was
-// read. It also reports whether anything in e was read.
+// unread returns the names of the outermost elements in e that contain some value, but of which
+// nothing was read. It also reports whether anything in e was read.
 func (e *element) unread() (names []string, read bool) {
 	read = e.read
 	for _, child := range e.children {

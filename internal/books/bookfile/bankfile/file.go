@@ -4,11 +4,16 @@
 //
 // [Detect] finds the format, and [Format.Read] parses a decoded text into statements with rows. A
 // reader opens no file and resolves no XML entity, and it names the fields that it does not keep.
-// [File.Select] then joins the statements of one account, and checks them against their balances.
+// [File.Select] then joins the statements of one account, and checks them against their balances. A
+// fault is an error in the file, and a note is a warning for the user.
 //
 // A final statement covers whole days. An interim one (a report or a notification) is sent earlier,
-// and lists payments that the final statement lists again. A batch is several payments that the
-// bank booked as one total. A row is booked, or else pending.
+// and lists payments that the final statement lists again. A report can come in several messages,
+// its pages, which have numbers such as "5/1" and "5/2". One statement continues another if it
+// opens with the balance with which the other closes.
+//
+// A batch is several payments that the bank booked as one total. A row is booked, or else pending.
+// Its date is the booking date; the value date, from which the amount earns interest, may differ.
 package bankfile
 
 import (
@@ -63,7 +68,8 @@ type File struct {
 	// Loose says that the format (QIF) does not fix the form of dates and amounts. The rows then
 	// have them as written, and the caller decides how to read them.
 	Loose bool
-	// Batches says that one id can stand for a batch's total, or for its first payment.
+	// Batches says that the format has batches. One id can then stand for a batch's total in one
+	// download, and for its first payment in another.
 	Batches bool
 	// Itemized holds the date and the amount of each total that Select has replaced by the single
 	// payments from an interim report.
@@ -77,7 +83,8 @@ type File struct {
 	held       int      // the rows, parts and statements so far, for rowsMax
 }
 
-// statement is the rows of one account in one period.
+// statement is the rows of one account in one period. number is the bank's number for it, and card
+// says that the account is a credit card or a credit line.
 type statement struct {
 	file             string // the name of its file, if there are several
 	card             bool
@@ -240,6 +247,7 @@ func (f *File) count(line int) error {
 	return nil
 }
 
+// add numbers a row and appends it to s.
 func (f *File) add(s *statement, r Row) error {
 	f.number++
 	r.Number = f.number
@@ -247,6 +255,7 @@ func (f *File) add(s *statement, r Row) error {
 	return f.count(r.Line)
 }
 
+// begin adds an empty statement that starts on a line.
 func (f *File) begin(line int) (*statement, error) {
 	s := &statement{line: line}
 	f.statements = append(f.statements, s)
@@ -291,8 +300,8 @@ func squeeze(text string) string { return strings.Join(strings.Fields(text), " "
 
 func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 
-// day returns the date with which a text begins. A time and its zone do not change it: the day is
-// the one that the bank wrote.
+// day returns, as YYYY-MM-DD, the date with which a text begins. A time and its zone do not change
+// it: the day is the one that the bank wrote.
 func day(layout, text string) (string, bool) {
 	t, err := time.Parse(layout, text[:min(len(text), len(layout))])
 	return t.Format(time.DateOnly), err == nil

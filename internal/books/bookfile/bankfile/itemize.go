@@ -23,6 +23,7 @@ func (f *File) itemize(all []*statement) {
 		if s.interim {
 			continue
 		}
+		// equal counts the statement's rows for each day and amount.
 		equal := map[payment]int{}
 		for i := range s.rows {
 			equal[paymentOf(&s.rows[i]).unnamed()]++
@@ -56,7 +57,7 @@ func (p payment) unnamed() payment {
 }
 
 // reportedBatches returns the payments of each batch in the interim statements. Each batch is
-// listed under two keys, with and without its name.
+// listed under two keys: the key of its total (paymentOf), and the same key without the id.
 func reportedBatches(all []*statement) map[payment][]Row {
 	batches := map[payment][]Row{}
 	for _, s := range all {
@@ -84,8 +85,9 @@ func hasFeeOf(parts []Row, total *Row) bool {
 }
 
 // asPartsOf returns copies of parts with the ids that the final statement would give them, so that
-// they are recognized if that statement is imported alone. They keep the total's text as a note,
-// for the rules that match it.
+// they are recognized if that statement is imported alone. For a total with the id X, these are X,
+// X/2, X/3 and so on. The copies keep the total's text as a note, for the user's rules that match
+// it.
 func asPartsOf(parts []Row, total *Row) []Row {
 	parts = slices.Clone(parts)
 	for i := range parts {

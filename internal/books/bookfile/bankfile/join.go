@@ -23,7 +23,7 @@ func (f *File) Join(name string, other *File) error {
 	for _, field := range other.unread {
 		f.ignore(field)
 	}
-	// count adds the last 1, and checks the limit.
+	// Add the other file's count. Its last unit goes through count, which checks the limit.
 	f.held += other.held - 1
 	return f.count(1)
 }
@@ -85,8 +85,9 @@ func (c *coverage) add(s *statement) {
 	}
 }
 
-// covers reports whether the final statements account for r, a row of an interim report. Each row
-// in valued accounts for only one.
+// covers reports whether the final statements account for r, a row of an interim report. They do if
+// r is dated within their days, or if one of their rows has r's amount and has r's date as its
+// value date. Such a row is then used up, so that it accounts for only one.
 func (c *coverage) covers(r *Row) bool {
 	if (r.Date > c.opened || r.Date >= c.firstRow) && r.Date <= c.last {
 		return true
@@ -127,6 +128,7 @@ func (f *File) dropSuperseded(all []*statement) []*statement {
 		if c := final[s.currency()]; s.interim && c != nil {
 			dropped += s.drop(c.covers)
 		}
+		// Once there is a final statement, an interim one without rows adds nothing.
 		return s.interim && len(s.rows) == 0 && len(final) > 0
 	})
 	if dropped > 0 {
@@ -150,8 +152,9 @@ func paymentOf(r *Row) payment {
 	return payment{r.Date, amount.String(), r.Currency, name, r.Pending}
 }
 
-// dropRepeats removes the rows that an earlier file or report has too. But if a statement continues
-// the one before it, its rows are further payments, even if they are equal to earlier ones.
+// dropRepeats removes the rows that an earlier file or report has too, and the statements that lose
+// all their rows. But if a statement continues the one before it, its rows are further payments,
+// even if they are equal to earlier ones.
 func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	if f.joined {
 		orderWithinDays(all)
@@ -166,7 +169,9 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		report int // the first line of the interim report
 	}
 	// kept counts the rows that are kept for each payment, and listed counts the rows of each
-	// listing so far. A row is a repetition while its listing has no more rows than were kept.
+	// listing so far. A row is a repetition while its listing has no more rows than were kept. For
+	// example, if one file has a payment twice and the next has it three times, only the third is
+	// new. last has the latest kept statement of each currency.
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
 	total, pages := 0, new(reportPages)
 	// again has the lines of equal rows that are kept because they are on a later page of a report.
@@ -175,7 +180,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		currency, repeated := s.currency(), false
 		before := last[currency]
 		// further says that the balances show the rows to be new. A statement whose rows add up to
-		// zero also continues a copy of itself, which the equal number reveals.
+		// zero also continues a copy of itself, so two statements that continue each other must
+		// have different numbers.
 		further := s.continues(before) && (s.number != before.number || !before.continues(s))
 		isNextPage := pages.add(s)
 		dropped := s.drop(func(r *Row) bool {
@@ -189,6 +195,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 			}
 			listed[l]++
 			equal := !further && listed[l] <= kept[l.payment]
+			// On a later page of a report, only an id shows that a row is repeated; see
+			// IsCumulative.
 			repeated = equal && (!isNextPage || r.ID != "")
 			if equal && !repeated {
 				again = append(again, s.lineOf(r))
@@ -215,6 +223,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 // orderWithinDays sorts the statements that end on one day so that each continues the one before
 // it. The names of their files say nothing about that.
 func orderWithinDays(all []*statement) {
+	// Start from the order of the statements' numbers. Comparing their lengths first puts 9 before
+	// 10.
 	slices.SortStableFunc(all, func(s, t *statement) int {
 		return cmp.Or(cmp.Compare(s.end(), t.end()), cmp.Compare(len(s.number), len(t.number)),
 			cmp.Compare(s.number, t.number))
@@ -234,6 +244,7 @@ func orderWithinDays(all []*statement) {
 				return !slices.ContainsFunc(sameDay, s.continues)
 			}))
 		}
+		// Move the chosen statement to position i, and keep the order of the others.
 		before = sameDay[next]
 		copy(sameDay[1:], sameDay[:next])
 		sameDay[0] = before

@@ -38,6 +38,7 @@ var (
 		`(?:([A-Z][A-Z0-9 ]{0,3})(.*)|(//.*)?)$`)
 )
 
+// swiftDate is the layout of a date, and lineWidth the number of characters in a full line.
 const (
 	swiftDate = "060102"
 	lineWidth = 65
@@ -51,6 +52,7 @@ func readMT940(f *File, text string) error {
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
+		// Drop the control characters that frame a message (SOH, ETX) or end a DOS file.
 		line = strings.Trim(line, "\n\x01\x03\x1a")
 		// A message may be in a SWIFT envelope, {1:...}{2:...}{4: fields -}. Skip the header up to
 		// "{4:". If nothing follows on that line, treat it as the end of the previous message.
@@ -115,6 +117,8 @@ func (m *mt940Reader) read(f field) (err error) {
 		m.describeLast()
 		m.currency, m.report = "", report{announced: map[bool]juno.Amount{}}
 		m.statement, err = m.begin(f.line)
+	// A description before the first row, or after the closing balance or the totals, is about the
+	// whole statement.
 	case tag == "86" && (s == nil || len(s.rows) == 0 || m.report.totalled):
 		m.note("the statement says on line %d %.400q", f.line, unwrap(f.lines))
 	case tag == "NS" && (s == nil || len(s.rows) == 0):
@@ -144,6 +148,7 @@ func (m *mt940Reader) read(f field) (err error) {
 	case tag == "61":
 		m.describeLast()
 		return m.readLine(f)
+	// The remaining tag is 62, the closing balance, which ends the statement.
 	default:
 		m.describeLast()
 		s.closing, err = readBalance(f, s.opening.Currency)
@@ -205,6 +210,7 @@ func (m *mt940Reader) readLine(f field) error {
 		r.tag(ValueDateTag, value)
 	}
 	m.noteAnnounced(&r, value)
+	// The account owner's reference comes first, and the bank's follows "//".
 	own, banks, _ := strings.Cut(parts[6]+parts[7], "//")
 	// The date is part of the id, because the bank's reference has only 16 characters, and many
 	// banks start it again each day.
@@ -231,6 +237,7 @@ func bookingDay(value, booked string) (string, bool) {
 	}
 	for _, years := range [...]int{0, 1, -1} {
 		t, err := time.Parse("20060102", month.AddDate(years, 0, 0).Format("2006")+booked)
+		// A date is nearest if it is within half a year of the middle of that month.
 		if err == nil && t.Sub(month.AddDate(0, 0, 14)).Abs() <= 183*24*time.Hour {
 			return t.Format(time.DateOnly), true
 		}

@@ -50,7 +50,7 @@ func (m *mt940Reader) noteAnnounced(r *Row, valueDate string) {
 }
 
 // readTotal compares the total of the debits (:90D:) or credits (:90C:) with the rows. Banks differ
-// in whether the total includes expected rows, and rows of earlier reports, so each of these is
+// in whether the total includes pending rows, and rows of earlier reports, so each of these is
 // accepted.
 func (m *mt940Reader) readTotal(f field) error {
 	m.report.totalled = true

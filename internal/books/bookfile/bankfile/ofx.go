@@ -15,7 +15,8 @@ type ofxReader struct {
 	open      bool // the element OFX is open
 	statement *statement
 	currency  string
-	// listEnd is when the list of transactions ends, and balanceAt the time of the balance.
+	// listEnd is the time at which the list of transactions ends (DTEND), and balanceAt is the time
+	// of the balance (DTASOF).
 	listEnd, balanceAt string
 	// record is the open element, one of ofxRecords, whose values are being collected in values.
 	// group is the open element of ofxGroups inside it, which prefixes their names.
@@ -24,8 +25,9 @@ type ofxReader struct {
 	values map[string]string
 }
 
-// ofxStatements are the elements that hold a statement. For a kind that is not read, the value
-// describes it.
+// ofxStatements are the elements that hold a statement: of a bank account, a credit card, an
+// investment account and a loan. The value is empty for the kinds that are read, and otherwise
+// describes the kind for the error.
 var ofxStatements = map[string]string{
 	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "", "LOANSTMTRS": "a loan",
 }
@@ -84,6 +86,7 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 			o.refuseSecurities(o.statement.line)
 		}
 		o.endStatement()
+	// These elements are trades of securities.
 	case o.statement != nil && slices.Contains([]string{"INVTRAN", "INVBUY", "INVSELL"}, t.name):
 		o.refuseSecurities(t.line)
 	case isStatement:
@@ -95,6 +98,8 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 		o.statement.card = t.name == "CCSTMTRS"
 	case t.name == "OFX":
 		o.open = !t.end
+	// The remaining cases are values outside of a record: the currency, the end of the list, and a
+	// misplaced amount.
 	case t.end:
 	case t.name == "CURDEF":
 		o.currency = t.text
@@ -157,6 +162,7 @@ func (o *ofxReader) endRecord() error {
 	case strings.HasPrefix(name, "STMTTRN"):
 		return o.endTransaction()
 	case s == nil:
+	// LEDGERBAL is the booked balance, with its amount (BALAMT) and its time (DTASOF).
 	case name == "LEDGERBAL":
 		date, dated := day(ofxDate, o.values["DTASOF"])
 		if !dated || o.values["BALAMT"] == "" || o.options.IgnoreBalances {
@@ -180,7 +186,9 @@ func (o *ofxReader) endRecord() error {
 
 var balanceName = regexp.MustCompile(`(?i)\b(?:saldo|balance|solde)\b`)
 
+// endTransaction adds the row for a record STMTTRN, or STMTTRNP, which is a pending transaction.
 func (o *ofxReader) endTransaction() (err error) {
+	// Some banks list a balance as a transaction without an amount.
 	if strings.Trim(o.values["TRNAMT"], " .,") == "" &&
 		balanceName.MatchString(o.values["NAME"]+" "+o.values["MEMO"]) {
 		o.note("line %d is not posted: it is a balance without an amount", o.record.line)
@@ -204,7 +212,8 @@ func (o *ofxReader) endTransaction() (err error) {
 		return fault(r.Line, "<CORRECTFITID> replaces or deletes the transaction %.60q: reverse "+
 			"that entry, and remove the correction from the file", id)
 	}
-	// ORIGCURRENCY says that the amount was converted, and CURRENCY that it was not.
+	// The group ORIGCURRENCY says that the amount was converted to the account's currency, and
+	// CURRENCY that it was not.
 	own, rate := o.take("CURRENCY.CURSYM"), o.take("CURRENCY.CURRATE")
 	if r.Currency = cmp.Or(r.Currency, own); own != "" && own != r.Currency {
 		if !o.options.IgnoreCurrency {
@@ -217,6 +226,7 @@ func (o *ofxReader) endTransaction() (err error) {
 		r.tag("original",
 			join(" at ", o.take("ORIGCURRENCY.CURSYM"), o.take("ORIGCURRENCY.CURRATE")))
 	}
+	// FITID is the bank's id of the transaction.
 	r.ID, r.Code = identifier(o.take("FITID")), identifier(o.take("CHECKNUM"))
 	r.Payee = join(" ", o.take("NAME"), o.take("PAYEE"), o.take("EXTDNAME"))
 	r.Memo = squeeze(o.take("MEMO"))
@@ -268,9 +278,9 @@ func (o *ofxReader) amount(name string) (juno.Amount, error) {
 	return a, nil
 }
 
-// endStatement ends the current statement and decides the signs of its rows. Normally the written
-// signs count, and not the types. But some banks write no minus at all: such a statement is refused
-// unless the option Unmarked says how to read it.
+// endStatement ends the current statement, notes whether its balance is late, and decides the signs
+// of its rows. Normally the written signs count, and not the types. But some banks write no minus
+// at all: such a statement is refused unless the option Unmarked says how to read it.
 func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
@@ -281,7 +291,9 @@ func (o *ofxReader) endStatement() {
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	// first is the first debit without a minus. Without one, the signs are right.
 	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })
-	if o.options.Unmarked == "out" { // the user expects debits, whichever types they have
+	// The user expects debits without a minus, so any type counts that is neither a credit nor
+	// interest (INT), which can go either way.
+	if o.options.Unmarked == "out" {
 		first = slices.IndexFunc(s.rows, func(r Row) bool {
 			kind := strings.ToUpper(r.Type)
 			return r.Amount.Sign() > 0 && kind != "INT" && !slices.Contains(ofxCredits, kind)
@@ -299,6 +311,8 @@ func (o *ofxReader) endStatement() {
 			"reversed, or --unmarked in if the signs are right", s.rows[first].Type)
 		return
 	}
+	// Unmarked is "out", so each row gets its sign from its type. The option Outgoing overrides the
+	// usual meaning of a type.
 	for i, r := range s.rows {
 		switch out, given := o.options.Outgoing[strings.ToLower(r.Type)]; {
 		case out, !given && isDebit(r):

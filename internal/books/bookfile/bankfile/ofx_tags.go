@@ -62,16 +62,20 @@ func eachOFXTag(text string, visit func(ofxTag) error) error {
 
 const causeDoctype = "the file declares a document type or an entity, which no statement needs"
 
-// cutOFXTag returns the name and the size of the tag with which a text begins, if it does.
+// cutOFXTag returns the name and the size of the tag with which a text begins. The name is empty if
+// the text does not begin with a tag.
 func cutOFXTag(text string) (name string, size int) {
 	end := strings.IndexByte(text, '>')
 	if text[0] != '<' || end < 0 {
 		return "", 0
 	}
 	name = strings.TrimSpace(strings.Trim(text[1:end], "/"))
+	// The root element may have attributes, such as a namespace.
 	if strings.HasPrefix(name, "OFX ") {
 		name = "OFX"
 	}
+	// other reports whether r cannot be part of a name. r|' ' turns an ASCII capital into lower
+	// case.
 	other := func(r rune) bool {
 		return r != '.' && r != '_' && (r < '0' || r > '9') && (r|' ' < 'a' || r|' ' > 'z')
 	}

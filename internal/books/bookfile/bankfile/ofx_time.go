@@ -30,7 +30,7 @@ func (o *ofxReader) isBalanceLate(s *statement) bool {
 	end, endHasTime := ofxInstant(o.listEnd)
 	at, balanceHasTime := ofxInstant(o.balanceAt)
 	// Many banks write a fixed time for a whole day. So if the last day has a row and the balance
-	// is of that day, the times are ignored.
+	// is of that day, only the dates are compared, as they are if a time is missing.
 	coversDay := slices.ContainsFunc(s.rows, func(r Row) bool { return r.Date == lastDay })
 	if !endHasTime || !balanceHasTime || coversDay && s.closing.Date == lastDay {
 		return s.closing.Date > lastDay

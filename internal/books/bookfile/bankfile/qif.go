@@ -8,14 +8,16 @@ import (
 	"strings"
 )
 
-// qifReader reads a QIF file, one record at a time. A list is the transactions below one !Type
-// header, and becomes a statement.
+// qifReader reads a QIF file, one record at a time. A header is a line that begins with "!". A
+// record is a series of lines that ends with "^", and the first character of each line names its
+// field. A list is the transactions below one !Type header, and becomes a statement.
 type qifReader struct {
 	*File
 	section string // the current header, such as "bank", in lower case
 	account string // the account that an !Account record names for the next list
 	kind    string // the !Type of that account's last list
-	// implied holds a name for each list that no !Account record names.
+	// implied holds a name for each list that no !Account record names. It is the list's type, such
+	// as "Bank", unless an opening balance names the account.
 	implied   map[*statement]string
 	statement *statement // nil in a list that has no transactions
 }
@@ -66,8 +68,8 @@ func readQIF(f *File, text string) error {
 	return nil
 }
 
-// nameList gives the current list its account. A list of another kind than the one before belongs
-// to another account.
+// nameList gives the current list, whose !Type is kind, its account. A list of another kind than
+// the one before belongs to another account, and a list of the same kind to the same account.
 func (q *qifReader) nameList(kind string) {
 	s, same := q.statement, strings.EqualFold(kind, q.kind)
 	if !same && q.kind != "" {
@@ -83,6 +85,8 @@ func (q *qifReader) nameList(kind string) {
 	}
 }
 
+// readHeader reads a line that begins with "!". A header !Type with transactions begins a
+// statement.
 func (q *qifReader) readHeader(line int, text string) (err error) {
 	lower := strings.ToLower(text)
 	if strings.HasPrefix(lower, "!option:") || strings.HasPrefix(lower, "!clear:") {
@@ -205,8 +209,8 @@ func (r *Row) setPart(tag, value string) {
 // the years from 2000.
 var quickenDate = regexp.MustCompile(`^(\d\d?) *([/.-]) *(\d\d?) *([/.'-]) *(\d{1,4})$`)
 
-// qifDate normalizes a date in Quicken's form. It leaves the order of day and month for the caller
-// to decide.
+// qifDate normalizes a date in Quicken's form: "3/ 4' 6" becomes "3/4/2006". It leaves the order of
+// day and month for the caller to decide.
 func qifDate(text string) string {
 	m := quickenDate.FindStringSubmatch(text)
 	if m == nil {
@@ -216,6 +220,7 @@ func qifDate(text string) string {
 	if m[4] == "'" && len(year) == 1 {
 		year = "0" + year
 	}
+	// As in package time, the two-digit years before 69 are in this century.
 	if m[4] == "'" && len(year) == 2 && year < "69" {
 		year = "20" + year
 	}

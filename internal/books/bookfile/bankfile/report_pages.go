@@ -33,11 +33,13 @@ func FollowsPage(number, earlier string) bool {
 }
 
 // IsCumulative reports whether a page of a report lists the rows of the earlier pages again. If it
-// does not, its rows are further payments, as the standard says. The arguments count the rows of
-// the page, the rows of the earlier pages, and the rows that are on both.
+// does not, its rows are further payments, as the standard says. rows counts the rows of the page,
+// earlier the rows of the earlier pages, and repeated the rows that are on both. A page with a
+// single row is never taken for cumulative.
 func IsCumulative(rows, earlier, repeated int) bool { return repeated == earlier && rows > 1 }
 
-// reportPages counts the payments of a report's pages so far.
+// reportPages counts the booked payments on the pages so far of the current interim report. rows
+// has the count of each payment, and total their sum.
 type reportPages struct {
 	number string // of the last page
 	rows   map[payment]int
@@ -63,6 +65,7 @@ func (p *reportPages) add(s *statement) bool {
 			}
 		}
 	}
+	// A cumulative page replaces the earlier ones.
 	if IsCumulative(rows, p.total, repeated) {
 		*p = reportPages{s.number, own, rows}
 		return false

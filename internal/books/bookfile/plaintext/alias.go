@@ -34,7 +34,8 @@ func (p *parser) readAlias(at Place, text string) (alias, error) {
 		}
 		return a, nil
 	}
-	// hledger uses POSIX patterns, in which \d and \< mean something else than in Go.
+	// hledger uses POSIX patterns, in which \d and \< mean something else than in Go. So a pattern
+	// must be valid in both syntaxes, apart from \b, which both programs know.
 	_, err := regexp.CompilePOSIX(strings.ReplaceAll(m[1], `\b`, ""))
 	pattern, other := regexp.Compile("(?i)" + m[1])
 	if err != nil || other != nil || strings.Contains(m[1], `\<`) || strings.Contains(m[1], `\>`) {

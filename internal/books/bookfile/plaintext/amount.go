@@ -32,6 +32,8 @@ func lexAmount(at Place, text string) (written, error) {
 	if len(text) <= 200 {
 		m = amountText.FindStringSubmatch(text)
 	}
+	// The groups 1 and 3 are the two places of the sign, and 2 and 6 the two places of the
+	// commodity.
 	if m == nil || m[1] != "" && m[3] != "" || m[2] != "" && m[6] != "" {
 		return written{}, at.fault("%.60q is no amount such as -12.50 EUR", text)
 	}
@@ -50,6 +52,8 @@ func (w written) ownMark() (mark string, ambiguous bool) {
 	if strings.Count(w.digits, mark) > 1 {
 		return otherMark(mark), false
 	}
+	// The mark is ambiguous if it is the only one, three digits follow it, and it follows a whole
+	// part that does not begin with zero.
 	return mark, len(w.digits)-at == 4 && at > 0 && w.digits[0] != '0' &&
 		!strings.ContainsAny(w.digits[:at], "., ")
 }
@@ -108,7 +112,8 @@ func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 func (p *parser) declare(at Place, text string) (string, error) {
 	w, err := lexAmount(at, text)
 	mark, ambiguous := w.ownMark()
-	// Ledger reads "1,000 JPY" as a format with thousands, and hledger as one with three places.
+	// Ledger reads "1,000 JPY" as a format with thousands, and hledger as one with three places, so
+	// such a comma declares nothing.
 	if mark != "" && (!ambiguous || mark == ".") {
 		p.marks[w.commodity] = mark
 	}

@@ -49,9 +49,10 @@ func (s sums) list() (all []Amount) {
 
 func isAssignment(p Posting) bool { return p.elided && p.assertion != nil }
 
-// settle computes the amounts that are left out, and checks that transactions balance and
-// assertions hold. hledger processes transactions by date, and Ledger in the order of the file.
-// Assertions may hold in either order. Assignments need a single order, and get hledger's.
+// settle computes the elided amounts, and checks that transactions balance and assertions hold.
+// hledger processes transactions by date, and Ledger in the order of the file. The assertions are
+// accepted if all hold in one of these orders. A journal with assignments is processed only by
+// date, because the order decides their amounts.
 func (p *parser) settle() error {
 	var order []*Transaction
 	asserted, assigned := false, false
@@ -68,6 +69,8 @@ func (p *parser) settle() error {
 				})
 			}
 		}
+		// A transaction with an assignment can be balanced only once the earlier balances are
+		// known, which is in follow.
 		if slices.ContainsFunc(t.Postings, isAssignment) {
 			assigned = true
 		} else if err := p.balance(t); err != nil {
@@ -96,6 +99,8 @@ type holder struct {
 	inclusive bool
 }
 
+// post adds a posting to the balance of its account, and to the inclusive balances of that account
+// and of each account above it.
 func (b books) post(p *Posting) {
 	add := func(h holder) {
 		if b[h] == nil {
@@ -109,6 +114,7 @@ func (b books) post(p *Posting) {
 	}
 }
 
+// of returns the balance that the assertion of p is about.
 func (b books) of(p *Posting) sums { return b[holder{p.Account, p.assertion.inclusive}] }
 
 // follow posts the transactions in the given order to empty books, computing assignments and
@@ -187,6 +193,8 @@ func (p *parser) assign(t *Transaction, b books) error {
 			return at.fault("the assignment is ambiguous, as the account holds %.200s: write the "+
 				"amount", describe(held))
 		}
+		// The posting's amount is the assigned balance less the current one. With == it also clears
+		// the other commodities.
 		change.add(a.Commodity, a.Quantity)
 		for commodity, quantity := range held {
 			if a.total || commodity == a.Commodity {
@@ -204,6 +212,8 @@ func (p *parser) assign(t *Transaction, b books) error {
 		all = append(all, parts...)
 	}
 	t.Postings = all
+	// The assignments now have amounts, so the posting that is still elided, if any, can be
+	// computed and posted.
 	err := p.balance(t)
 	for i := range t.Postings {
 		if t.Postings[i].elided {
@@ -213,8 +223,8 @@ func (p *parser) assign(t *Transaction, b books) error {
 	return err
 }
 
-// fill returns a copy of posting for each amount in s. If s is empty, it returns one posting of
-// zero in the given commodity.
+// fill returns a copy of posting for each amount in s, because an elided amount can be in several
+// commodities. If s is empty, it returns one posting of zero in the given commodity.
 func (p *parser) fill(at Place, posting Posting, s sums, commodity string) ([]Posting, error) {
 	amounts := s.list()
 	if len(amounts) == 0 {
@@ -244,6 +254,7 @@ func (p *parser) balance(t *Transaction) error {
 		total.add(posting.Commodity, posting.Quantity)
 		commodity = cmp.Or(commodity, posting.Commodity)
 	}
+	// A bare 0 takes the first commodity of its transaction.
 	for i := range t.Postings {
 		if posting := &t.Postings[i]; posting.Commodity == "" && posting.Quantity.Sign() == 0 {
 			posting.Commodity = commodity
@@ -256,6 +267,10 @@ func (p *parser) balance(t *Transaction) error {
 // balanceGroup balances the real or the virtual postings of t at their costs. It gives the missing
 // amount to the one posting without an amount, if there is one.
 func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
+	// missing is the amount that would balance the group, with each posting counted at its cost.
+	// plain is the sum of the amounts without regard to costs. places has the most decimal places
+	// that a posting without a cost writes for each commodity. elided is the index of the posting
+	// without an amount, or -1.
 	missing, plain, places, elided, costs := sums{}, sums{}, map[string]int{}, -1, false
 	for i, posting := range t.Postings {
 		if posting.virtual == virtual {
@@ -295,14 +310,15 @@ func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 	// Without costs, two commodities with opposite signs balance at the rate that they imply.
 	exchange := len(open) == 2 && open[0].Quantity.Sign() != open[1].Quantity.Sign()
 	// Postings to a conversion account can repeat what a cost says. The amounts then add up to zero
-	// without their costs, which is plain.
+	// without their costs, so plain is empty.
 	if len(open) == 0 || len(plain) == 0 || exchange && !costs {
 		return nil
 	}
 	return t.fault("the transaction does not balance: %.200s is missing", describe(missing))
 }
 
-// roundCosts rounds the amounts that pay the costs of a transaction, half away from zero.
+// roundCosts rounds each of amounts that is in the commodity of a cost of t, half away from zero,
+// to the places that Options.Places gives.
 func (p *parser) roundCosts(t *Transaction, amounts sums) {
 	for commodity, exact := range amounts {
 		if p.options.Places == nil || !hasCostIn(t, commodity) {

@@ -33,14 +33,19 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 		return p.readAccount(b, rest, s)
 	case word == "commodity":
 		return p.readCommodity(b, rest)
+	// Declarations of payees and tags change no transaction.
 	case word == "payee" || word == "tag":
 		return nil
+	// A periodic transaction is only a forecast or a budget. An automated one (=) adds postings to
+	// other transactions, so it cannot be skipped.
 	case b.head[0] == '~':
 		p.skipped[skippedPeriodic]++
 		return nil
 	case b.head[0] == '=':
 		return b.unsupported("an automated transaction", "--auto ")
 	}
+	// The remaining directives have no subdirectives. An indented line below one is probably a
+	// posting of a transaction whose date is mistyped.
 	if i := slices.IndexFunc(b.lines, func(line string) bool { return line[0] != ';' }); i >= 0 {
 		return b.at(i).fault("%.60q is indented, and follows no transaction: %.40q is no date",
 			b.lines[i], word)
@@ -55,6 +60,7 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 		p.addPrice(b.Place, value, s)
 	// N only tells Ledger to ignore a commodity's prices.
 	case word == "N":
+	// D sets the commodity of the amounts that have none.
 	case word == "D":
 		s.commodity, err = p.declare(b.Place, value)
 	case word == "decimal-mark" && (value == "." || value == ","):
@@ -125,6 +131,7 @@ func (p *parser) readAccount(b *block, text string, s *scope) error {
 	if err != nil {
 		return err
 	}
+	// The loop begins with the comment on the head, so line i is b.lines[i-1].
 	for i, line := range append([]string{comment}, b.lines...) {
 		if m := typeTag.FindStringSubmatch(line); m != nil {
 			p.Types[name] = m[1]
@@ -181,6 +188,7 @@ func (p *parser) include(at Place, pattern string, s *scope) error {
 	names := []string{full}
 	if strings.ContainsAny(pattern, "*?[") {
 		names, _ = fs.Glob(p.options.Folder, full)
+		// A pattern matches neither the file that has it nor a hidden file.
 		names = slices.DeleteFunc(names, func(name string) bool {
 			return name == s.path[len(s.path)-1] || path.Base(name)[0] == '.'
 		})

@@ -1,10 +1,15 @@
 // Package plaintext reads the journals of Ledger and hledger into transactions whose amounts are
-// all known. docs/IMPORT.md lists the syntax. Read journal.go first, and then parser.go. The terms
-// are the ones that those programs use: a commodity is a currency or another unit, and a cost is
-// the price after @.
+// all known. docs/IMPORT.md lists the syntax. Read journal.go first, and then parser.go.
 //
-// It reads what both programs agree on, and otherwise follows hledger. Syntax that would post
-// other money in one of them, or that it does not know, is refused by name.
+// It reads what both programs agree on, and otherwise follows hledger. Syntax that would post other
+// money in one of them, or that it does not know, is refused by name.
+//
+// The terms are the ones that those programs use. A commodity is a currency or another unit, and a
+// cost is the price after @. A posting's amount is elided if the journal leaves it out, so that it
+// must be computed. A balance assertion, such as "= 100 EUR" after an amount, states the account's
+// balance after the posting. Without an amount it is a balance assignment, from which the amount is
+// computed. A virtual posting has its account in brackets or parentheses. A directive is an
+// instruction such as "account" or "include", and the indented lines below it are subdirectives.
 package plaintext
 
 import (
@@ -32,8 +37,8 @@ type Options struct {
 	Decimal string
 	// SkipVirtual leaves out the postings in parentheses, which need not balance.
 	SkipVirtual bool
-	// Places, unless it is nil, gives the decimal places to which an amount is rounded if it is
-	// left out and computed from a cost.
+	// Places, unless it is nil, gives the decimal places of a commodity. An elided amount that is
+	// computed from a cost is rounded to them.
 	Places func(commodity string) (places int, ok bool)
 	// Folder holds the files that the journal can include, and Name is the journal's own name in
 	// Folder. Folder is nil for a stream.
@@ -47,7 +52,7 @@ type Options struct {
 type Journal struct {
 	Transactions []Transaction
 	Prices       []Price
-	// ComputesCosts says that an amount which is left out follows from a cost.
+	// ComputesCosts says that some elided amount was computed from a cost.
 	ComputesCosts bool
 	// Types maps each declared account to the value of its tag "type". Scales maps each declared
 	// commodity to the value of its tag "scale".
@@ -85,13 +90,15 @@ type Transaction struct {
 	Assignments []Assignment
 }
 
-// Assignment records the balance from which a balance assignment computed its posting. That is the
-// account's balance before the transaction, provided that the journal is complete.
+// Assignment records the balance from which a balance assignment computed its posting, so that the
+// caller can compare it with the ledger. That is the account's balance before the transaction,
+// provided that the journal is complete.
 type Assignment struct {
 	Account   string
 	Inclusive bool // with the accounts below it
 	Before    Amount
-	// Asserted says that the balance is only asserted. Before then has just its commodity.
+	// Asserted says that the posting has a balance assertion, and not an assignment. Before then
+	// has just its commodity.
 	Asserted bool
 }
 
@@ -188,6 +195,7 @@ func Detect(head string) bool {
 			dated = false
 		case directiveLine.MatchString(line):
 			dated, declared, tabular = false, true, tabular || tableRow.MatchString(line)
+		// With a tab in place of the blank, the line may be a directive or a row of a table.
 		case directiveLine.MatchString(strings.ReplaceAll(line, "\t", " ")):
 			dated, tabular = false, true
 		default:
@@ -222,6 +230,7 @@ func Read(text string, options Options) (*Journal, error) {
 	return p.Journal, nil
 }
 
+// These describe what is not imported. They are the keys of parser.skipped.
 const (
 	skippedPrices   = "unreadable prices"
 	skippedVirtual  = "virtual postings in parentheses"

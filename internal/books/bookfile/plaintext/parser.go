@@ -54,6 +54,8 @@ func (p *parser) readFile(text string, s scope) error {
 	if len(s.path) > 1 {
 		b.File = s.path[len(s.path)-1]
 	}
+	// inherited counts the aliases that come from the including file. commented says that the line
+	// is within a block from "comment" or "test" to its "end".
 	inherited, n, commented := len(s.aliases), 0, false
 	for line := range strings.Lines(text + "\n\n") {
 		n++
@@ -68,6 +70,8 @@ func (p *parser) readFile(text string, s scope) error {
 				return b.fault("a transaction has at most %d lines", linesMax)
 			case b.head != "":
 				b.lines = append(b.lines, line)
+			// Outside a block, only a comment may be indented. An indented * is taken for the
+			// status of a posting.
 			case !isComment(line) || line[0] == '*':
 				return Place{b.File, n}.fault("%.60q is indented, and follows no transaction", line)
 			}
@@ -98,6 +102,7 @@ func (p *parser) readBlock(b *block, s *scope) error {
 	case b.head[0] >= '0' && b.head[0] <= '9':
 		return p.readTransaction(b, s)
 	}
+	// A directive may change how accounts are renamed, so the cache is dropped.
 	s.names = nil
 	return p.readDirective(b, s)
 }
@@ -150,6 +155,7 @@ var postingDate = regexp.MustCompile(`(?:^|[\s,])date:|\[\d+[-/.]\d[-/.\d]*[]=]`
 // above it, or to the transaction if there is none.
 func (p *parser) readPostings(t *Transaction, b *block, s *scope) error {
 	var comments []string // of the last posting
+	// finish gives the comments so far to the last posting, or to the transaction.
 	finish := func() error {
 		if len(t.Postings) == 0 {
 			t.Comments, comments = append(t.Comments, comments...), nil
@@ -180,7 +186,7 @@ func (p *parser) readPostings(t *Transaction, b *block, s *scope) error {
 	return finish()
 }
 
-// cutName splits a line where an account's name ends.
+// cutName splits a line where an account's name ends, which is at two blanks or a tab.
 func cutName(line string) (name, rest string) {
 	end := len(line)
 	for _, separator := range [...]string{"  ", "\t"} {

@@ -40,6 +40,7 @@ func (p *parser) readPrice(at Place, text string, s *scope) (Price, bool) {
 		return Price{}, false
 	}
 	written := dateMarks.Replace(m[1])
+	// A date without a year is in the year of the directive Y.
 	if strings.Count(written, "-") == 1 {
 		written = s.year + "-" + written
 	}
