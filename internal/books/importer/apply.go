@@ -12,8 +12,8 @@ import (
 	"juno/internal/command/outcome"
 )
 
-// idleRoundsMax is how often commands are submitted again without one of them getting through. A
-// round lasts as long as the client waits for a quorum.
+// idleRoundsMax is how often commands are submitted without one of them getting through, before the
+// import gives up. A round lasts as long as the client waits for a quorum.
 const idleRoundsMax = 3
 
 // Result counts what an import did, also if it ended early.
@@ -76,7 +76,8 @@ func (p *Plan) Apply(ctx context.Context, progress juno.Progress) (r Result, err
 			progress(r.Added+r.Replayed, p.Entries-p.Known)
 		}
 	}
-	report() // the next report may be the last
+	// Report the total at once, because a single atomic batch reports nothing until it has ended.
+	report()
 	err = p.applyInTurn(ctx, &r, report)
 	return r, err
 }
@@ -174,6 +175,8 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 	for i := range places {
 		places[i] = i
 	}
+	// places has the indexes in the chunk of the commands that are still to be sent, and texts has
+	// those commands.
 	texts, unknown := c.texts, map[int]bool{}
 	for idle, anyUnknown := 0, false; len(texts) > 0; {
 		outcomes, err := p.ledger.Submit(ctx, texts, juno.Batch, nil)
@@ -204,9 +207,11 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 }
 
 // mayPass reports whether submitting again may get past a failure. idle is the number of rounds
-// without progress. Commands that a client sends twice can change their order, so that one is
-// refused for lack of money which the next one brings. Such a refusal is worth another round as
-// long as other commands get through.
+// without progress.
+//
+// A refusal by the ledger is normally final. But commands that a client sends twice can change
+// their order, so that one is refused for lack of money which the next one brings. So a refusal is
+// worth another round as long as other commands get through.
 func mayPass(err error, idle int) bool {
 	if _, refused := errors.AsType[*refusedError](err); refused {
 		return idle == 0

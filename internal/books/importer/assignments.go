@@ -23,7 +23,8 @@ type assignedBalance struct {
 	inclusive         bool
 }
 
-// assignedChange is what an entry of the file does to such a balance.
+// assignedChange is what an entry of the file does to such a balance. known says that the ledger
+// has the entry, and asserts that the entry is missing and asserts the balance.
 type assignedChange struct {
 	date    bookfile.Date
 	cell    bookfile.Cell
@@ -104,6 +105,7 @@ func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, err
 // checkAssigned refuses a missing entry's assignment if the balance from which the file computed
 // its amount differs from the balance that the books will have before that entry.
 func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) error {
+	// added is the sum of the missing entries so far, which the import will add to the books.
 	var added juno.Amount
 	for i, change := range changes {
 		if change.known {
@@ -177,8 +179,9 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 	return nil
 }
 
-// noteUncompared notes that a balance could not be compared. That happens in a ledger that begins
-// at a snapshot, and lacks the balances of earlier days.
+// noteUncompared notes that a balance could not be compared, as happens in a ledger that begins at
+// a snapshot and lacks the balances of earlier days. It returns an error only if the context has
+// ended.
 func (c *checker) noteUncompared(b assignedBalance, what string, cause error) error {
 	c.Notes = append(c.Notes, fmt.Sprintf("the balance %s of %s are not compared with the books: "+
 		"%v", what, b.account, cause))

@@ -39,6 +39,7 @@ func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 	all := &chunk{}
 	err := p.readChunks(ctx, func(c *chunk) error {
 		all.join(c)
+		// The batch will have one more command, the import's record.
 		if submit.CheckAtomic(1+p.commands(), headBytesMax+all.size) != nil {
 			return errTooLarge
 		}
@@ -47,8 +48,8 @@ func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 	return all, err
 }
 
-// submitAtomic sends a chunk as an atomic batch, headed by the import's record if the import has an
-// id. It splits a batch that the ledger refuses as too expensive.
+// submitAtomic sends a chunk as an atomic batch, headed by the import's record if the plan has an
+// id. The plan of an undo has none. It splits a batch that the ledger refuses as too expensive.
 func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
 	sent := c
 	if p.id != "" {
@@ -63,6 +64,7 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	if err != nil {
 		return err
 	}
+	// The culprit is the command for which the ledger has refused the batch, or -1.
 	culprit := submit.Culprit(outcomes)
 	if culprit < 0 {
 		for i := range outcomes {

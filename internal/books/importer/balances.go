@@ -12,8 +12,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The bank's balance should equal the cleared balance of the books. The book balance is the cleared
-// balance plus the open items.
+// This file compares the balances of a statement with the books. The bank's balance should equal
+// the cleared balance, and the difference is called the excess. settleOpening compares the opening
+// balance, settle computes the excess on the last day, and compare describes the result.
 
 // Comparison says whether the books, once the import is applied, agree with a balance of the file.
 type Comparison struct {
@@ -40,8 +41,9 @@ func (c *checker) settleEarlier(g *register) {
 	g.book.Settle(before)
 }
 
-// explain calls imports.Book.Explain. A late balance may include rows that a later file will bring,
-// so it clears no open item.
+// explain calls imports.Book.Explain, which looks for items whose status accounts for an excess,
+// and returns zero if it finds them. It may clear the open items up to each of the days in through.
+// A late balance may include rows that a later file will bring, so it clears no open item.
 func (g *register) explain(excess juno.Amount, through ...journal.Date) juno.Amount {
 	if g.balance.Late {
 		through = nil
@@ -58,6 +60,9 @@ func (c *checker) settleOpening(g *register) {
 	// excess will be the amount by which the cleared balance before the first row exceeds the
 	// opening balance.
 	excess := g.book.ClearedOn(before)
+	// A download can begin within a day, so the first day needs care. sameDay has the rows of that
+	// day that only other downloads have. A row of a preceding statement is certainly before the
+	// file, and so is part of its opening balance.
 	var sameDay []*item // a download can begin within a day
 	for _, it := range g.items {
 		it.apart = it.stated() && c.chained[it.By] != 0
@@ -71,9 +76,10 @@ func (c *checker) settleOpening(g *register) {
 	}
 	if g.balance != nil {
 		excess = minus(excess, g.balance.Amount)
-		// If the opening balance agrees only with the first day's rows of other downloads included,
-		// the file begins after those rows. If it also needs the entries that the file's first rows
-		// have claimed, those rows are further payments that look the same.
+		// The file's opening balance may include some rows of its first day. rest is the excess if
+		// it includes sameDay. If rest is zero, the file begins after those rows. If rest becomes
+		// zero only with the entries that the file's first rows have claimed, the file begins after
+		// these too, so its first rows are further payments that look the same (g.repeats).
 		rest := plus(excess, sumOf(sameDay))
 		g.repeats = g.knownFirst.Sign() != 0 && plus(rest, g.knownFirst).Sign() == 0
 		if excess.Sign() != 0 && rest.Sign() == 0 {
@@ -96,9 +102,10 @@ func (c *checker) settleOpening(g *register) {
 	}
 }
 
-// lacksStatement reports whether a statement is missing between the last day of one and the first
-// day of the next. Release 0.5.0 linked rows across the quiet weeks of consecutive months, so under
-// its rules version the gap must hold a whole calendar month.
+// lacksStatement reports whether a statement is missing between the last day of one (through) and
+// the first day of the next (from). That needs a gap of more than transferDays. Release 0.5.0
+// linked rows across longer gaps within consecutive months, so under its rules version the gap must
+// also hold a whole calendar month.
 func (c *checker) lacksStatement(through, from journal.Date) bool {
 	month := func(day journal.Date) int { return 12*day.Time().Year() + int(day.Time().Month()) }
 	skipsMonth := month(from)-month(through) > 1
@@ -145,7 +152,9 @@ func (c *checker) settle(g *register, matches []*evidence) {
 			excess = minus(excess, it.Amount)
 		}
 	}
-	// A download can end within a day, whose other rows a later one has brought.
+	// A download can end within a day, whose other rows a later download has brought. They explain
+	// the excess if nothing is left to post and the file does not claim to cover the whole day, or
+	// if they were imported together with the file.
 	if posted == 0 && excess.Equal(sameDay) &&
 		(g.balance.Through == 0 || c.lastStatement().Interim) || g.isContinuedBy(excess) {
 		excess = zero
@@ -153,8 +162,9 @@ func (c *checker) settle(g *register, matches []*evidence) {
 	g.excess = g.explain(excess, addDays(g.from, -1), g.through)
 }
 
-// isContinuedBy reports whether the file was imported together with later statements, whose rows on
-// its last day add up to an amount.
+// isContinuedBy reports whether the file was imported before, together with later statements whose
+// rows on the file's last day add up to amount. The file must have no missing row, and that import
+// must have recorded a balance and may have had several statements.
 func (g *register) isContinuedBy(amount juno.Amount) bool {
 	if g.missing > 0 || !slices.ContainsFunc(g.book.Statements, func(s imports.Statement) bool {
 		mayBeSeveral := s.FirstNumber == "" || s.FirstNumber != s.LastNumber
@@ -173,6 +183,9 @@ func (g *register) isContinuedBy(amount juno.Amount) bool {
 // clearedOn returns the cleared balance at the end of a day of the statement, after the import. On
 // the last day all rows of the file count, because a row's date can be later than that day.
 func (g *register) clearedOn(day journal.Date) juno.Amount {
+	// The book's figure leaves out the items that the file's rows account for only if they are
+	// Matched, so the file's own effect is added below: its known rows that clear later, its new
+	// rows, and its links.
 	sum, rowsThrough := g.book.ClearedOn(day), day
 	if day == g.through {
 		sum, rowsThrough = plus(sum, g.early), lastDate
@@ -194,6 +207,8 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 		for _, it := range e.entries {
 			if it.stated() {
 				sum = minus(sum, it.ClearedOn(day))
+				// An uncorrected reversed entry no longer has the row's money once its reversal is
+				// booked.
 			}
 			if it.isUncorrected() && !it.Reversal.Matched && it.Reversal.Date <= day {
 				sum = minus(sum, it.Amount)
@@ -203,8 +218,9 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 	return sum
 }
 
-// needsLink reports whether a row is known by an equal entry that no import has posted or linked,
-// and that the books have on the statement's last day, if only as its correction.
+// needsLink reports whether an item accounts for a known row, although no import has posted or
+// linked it. It must still count on the statement's last day: it is open, has a correction, or is
+// reversed only later.
 func (g *register) needsLink(it *item) bool {
 	return it.claimed && (it.Status == imports.Open || it.correction != nil ||
 		it.Reversal != nil && it.Reversal.Date > g.through)
@@ -232,6 +248,7 @@ func (g *register) postedThrough(day journal.Date) (sum juno.Amount) {
 func (g *register) openItems() (all []*item) {
 	openOn := g.book.OpenOn(g.through)
 	for _, it := range g.items {
+		// Skip the later entries, and the entries that a row of this import clears.
 		if it.Date > g.through || it.Matched && (!it.isVoid() || it.Reversal != nil) &&
 			it.ClearedOn(g.through).Sign() == 0 {
 			continue
@@ -308,7 +325,8 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 }
 
 // firstDoubled returns the evidence of the first row that is posted although it may be, or
-// certainly is, in the books already.
+// certainly is, in the books already. The row is posted either for lack of a decision, or because
+// the user has overruled strong evidence.
 func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
@@ -320,8 +338,8 @@ func (c *checker) firstDoubled(g *register) *evidence {
 	return nil
 }
 
-// likelyCause explains why the cleared balance differs from the bank's, and returns the date since
-// when it does.
+// likelyCause explains why the cleared balance differs from the bank's, and returns the date from
+// which it does.
 func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	if g.repeats {
 		return g.first, "the first rows equal entries that the file's balance includes already, " +
@@ -338,6 +356,8 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 				"may be booked twice"
 		}
 	}
+	// The remaining causes are about the opening balance. books is the opening balance that the
+	// books imply.
 	books := plus(g.balance.Amount, g.excess)
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
 		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))

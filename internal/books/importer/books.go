@@ -41,7 +41,8 @@ type books struct {
 	at      juno.Index
 	queries *nearby.Prefetcher[juno.Rows]
 	first   map[string]int64 // see firstIn
-	// dropped is the last entry that the nodes of a cluster lack; see findDropped.
+	// dropped is the last entry that the nodes of a cluster have dropped from their logs, or 0; see
+	// findDropped.
 	dropped juno.Index
 
 	limit      scope.Scope    // the client's scope; only trials can tell about accounts outside it
@@ -51,8 +52,9 @@ type books struct {
 	standIn    string         // an unused account name that the client may open in trials
 	references bool           // the ledger has references
 	derived    bool           // some references may be derived from content
-	// complete says that the client can read every payment, and unpaid says that there is no
-	// payment.
+	// complete says that the client can read every payment: it has no scope, and the log is whole.
+	// unpaid says that there is no payment. surveyPayments sets both, only for a file with payment
+	// ids.
 	complete, unpaid bool
 	lost             lostDays
 	reversals        *imports.Reversals // loaded when first needed
@@ -68,7 +70,7 @@ func (b *books) query(text string, args []string) juno.Query {
 	return juno.Query{Text: b.retained(text), Args: juno.Args(values...), At: b.at}
 }
 
-// each calls visit with every row of a query.
+// each calls visit with every row of a query. The first query fixes b.at, unless that is set.
 func (b *books) each(query string, visit func([]juno.Value) error, args ...string) error {
 	rows, err := b.prefetcher().Get(b.query(query, args))
 	if err != nil {
@@ -90,8 +92,8 @@ func (b *books) each(query string, visit func([]juno.Value) error, args ...strin
 // inList is the condition on a column that eachIn gives its values.
 const inList = " IN (SELECT value FROM json_each(?))"
 
-// eachIn runs a query that ends in inList for all values, a part at a time. before are the
-// arguments that precede the list.
+// eachIn runs a query that ends in inList for all values, in as many parts as the size of a request
+// needs. before are the arguments that precede the list.
 func eachIn[T any](
 	b *books, query string, values []T, visit func([]juno.Value) error, before ...string,
 ) error {
@@ -174,7 +176,9 @@ func (b *books) load() error {
 	})
 }
 
-// nameStandIn chooses the name of the counter account for trials, within the scope of the client.
+// nameStandIn sets b.standIn, the name of an account that exists only in trials, as their counter
+// account. For a client with a scope it tries the prefixes of the scope, until the client may open
+// an account below one.
 func (b *books) nameStandIn() error {
 	name := "import-" + rand.Text()
 	b.standIn = name

@@ -17,7 +17,7 @@ type use struct {
 	digest   string
 	reversed bool
 	undone   bool // its import was undone
-	// cancelled says that it was reversed by hand, and can still account for its row.
+	// cancelled says that the entry was reversed by hand, and can still account for its row.
 	cancelled bool
 }
 
@@ -26,10 +26,13 @@ type candidate struct {
 	use
 	reference string
 
-	// The following fields are empty for an entry before the ledger's snapshot.
+	// The following fields are empty for an entry before the ledger's snapshot. held is the entry
+	// as the log has it. tags are its tags with an id, a row number or a reference column
+	// (isIdentifying). key and id are the key and the value of the tag that has its id or row
+	// number.
 	held    entry
-	tags    []journal.Tag // the tags that identify it
-	key, id string        // the key and the value of the tag with its id
+	tags    []journal.Tag
+	key, id string
 }
 
 // readable reports whether the log still has the entry, so that k.held is set.
@@ -79,10 +82,11 @@ func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, e
 	return c.candidatesIn(series)
 }
 
-// candidatesIn returns the entries that the ledger has in some series, with the standing ones
-// first. A series has no known end. So it is read beyond the number of the file's rows in it, and
+// candidatesIn returns the entries that the ledger has in some series, with the cancelled ones
+// last. A series has no known end. So it is read beyond the number of the file's rows in it, and
 // the range is doubled until its second half is empty.
 func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]*candidate, error) {
+	// A span is the numbers of a series' references that the next query asks for.
 	type span struct{ from, to int }
 	spans := map[bookfile.Series]span{}
 	for _, s := range series {
@@ -164,7 +168,8 @@ func (b *books) describe(all []*candidate) error {
 	return err
 }
 
-// countChanged counts the rows that differ from the entries which were found to account for them.
+// countChanged adds to c.Changed the rows that differ from the entries which account for them. The
+// key of rows is that entry.
 func (c *checker) countChanged(rows map[usedAt]*row) error {
 	var references []string
 	for at := range rows {
@@ -195,11 +200,13 @@ func (c *checker) countChanged(rows map[usedAt]*row) error {
 const usesWhere = "SELECT reference, actor, log_index, digest, reversed_by FROM entry_references " +
 	"WHERE "
 
-// useOf reads a row of that query.
+// useOf reads a row of a query that begins with usesWhere. It also records a reversed entry with
+// addReversed.
 func (c *checker) useOf(row []juno.Value) use {
 	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
 	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
-	// A payment that a row has refunded is still a row of the file, and nobody has cancelled it.
+	// A refund from an import reverses its payment too. But that payment is still a row of the
+	// file, and nobody has cancelled it, so it does not count as reversed.
 	u.reversed = u.reversed && (u.undone || !c.books.isImportedRefund(row[4].Integer))
 	if u.reversed {
 		u.cancelled = c.addReversed(usedAt{u.index, row[0].Text}, u.undone)

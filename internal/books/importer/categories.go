@@ -13,7 +13,8 @@ type Category struct {
 	Rows int
 }
 
-// categories counts the missing rows of a statement by the rule that chose their other side.
+// categories counts the missing rows of a statement by the rule that chose their other side. The
+// keys are values of bookfile.Entry.Category, which numbers the rules from 1.
 type categories struct {
 	rows   map[int]int
 	inside map[int]string // a note for each rule that matched inside a word
@@ -30,9 +31,11 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 	}
 }
 
-// idleRulesMax is the most rules for which the report also lists the rules that matched no row.
+// idleRulesMax is the largest number of rules for which the report also lists the rules that
+// matched no row.
 const idleRulesMax = 20
 
+// reportCategories fills Plan.Categories, and adds the notes about moves and rules.
 func (c *checker) reportCategories() {
 	c.noteTally(c.corrected, "is not moved, since an entry that was posted by hand has taken its "+
 		"amount from its account", "; --match none moves such rows all the same")
@@ -51,7 +54,8 @@ func (c *checker) reportCategories() {
 	}
 }
 
-// keepClasses lets the rows of a QIF file go to the existing accounts that are named with a class.
+// keepClasses handles a QIF category with a class, such as Food/Holiday. Its rows normally go to
+// Food, but they go to the account with the whole name if the ledger has one.
 func (c *checker) keepClasses() error {
 	const query = "SELECT name FROM accounts WHERE name" + inList
 	return eachIn(c.books, query, c.file.ClassedAccounts(), func(row []juno.Value) error {

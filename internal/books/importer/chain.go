@@ -22,8 +22,10 @@ const (
 	follows
 )
 
-// findReturns sets register.returns and register.reaches. They show whether rows at the start or
-// the end of the file add up to zero, and so could be shared with a statement whose balance fits.
+// findReturns sets register.returns and register.reaches. Rows at the start of the file add up to
+// zero if the running balance returns to the opening balance. Rows at its end add up to zero if the
+// running balance reaches the closing balance before them. Only such rows could be shared with a
+// statement whose balance fits.
 func (c *checker) findReturns() {
 	moved := map[*register]juno.Amount{}
 	for _, r := range c.amounts {
@@ -42,7 +44,7 @@ func (c *checker) findReturns() {
 	}
 }
 
-// statementOf returns what the file says about a register.
+// statementOf returns what the file says about a register, in the form in which a record stores it.
 func (c *checker) statementOf(g *register) journal.BankStatement {
 	short := func(text string) string {
 		return strings.ToValidUTF8(text[:min(len(text), journal.BankTextBytesMax)], "")
@@ -51,7 +53,9 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 		Account: g.account, Currency: g.currency, BankAccount: short(c.file.BankAccount),
 		From: g.from, Through: g.through, Assumed: g.assumed, UnmarkedOut: c.file.UnmarkedOut,
 	}
-	// Reports are numbered apart from statements, and may repeat each other's rows.
+	// Only final statements record their numbers as they are, because reports are numbered
+	// separately and may repeat each other's rows. A report without a balance records its number
+	// after reportMark, for findEarlierPages.
 	if all := c.file.Statements; len(all) > 0 && !all[0].Interim && !c.lastStatement().Interim {
 		s.FirstNumber, s.LastNumber = short(all[0].Number), short(c.lastStatement().Number)
 	} else if len(all) > 0 && g.balance == nil {
@@ -64,8 +68,8 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 }
 
 // findChain finds the imports of the statements that lead up to the file, and of the statements
-// that continue it. All entries of such an import are excluded from matching, so both the import
-// and the file must have only one balance.
+// that continue it, and marks them in c.chained. All entries of such an import are excluded from
+// matching, so both the import and the file must have only one account and currency.
 func (c *checker) findChain(g *register) {
 	own := c.statementOf(g)
 	var others []imports.Statement
@@ -83,6 +87,7 @@ func (c *checker) findChain(g *register) {
 			others = append(others, imports.Statement{BankStatement: s, Index: r.index})
 		}
 	}
+	// An opening balance that was only computed from the closing one is no evidence of a chain.
 	if len(c.registerList) > 1 || g.balance != nil && g.balance.Derived {
 		return
 	}
@@ -105,8 +110,11 @@ func (c *checker) findChain(g *register) {
 	// file or opens with another balance.
 	slices.Reverse(others)
 	c.walkChain(&own, others, precedes, func(last, s *journal.BankStatement) bool {
+		// ends says that s ends before last begins, or on that day. A CSV file may repeat any part
+		// of an earlier download's last day, so the file itself needs more: it states an opening
+		// balance that s does not pass, it has days after s, or it has a statement's number.
 		ends := s.Through <= last.From
-		if last == &own { // a table may be any part of an earlier download's last day
+		if last == &own {
 			ends = s.Through <= opensOn || ends && (s.Through < g.last || own.FirstNumber != "")
 		}
 		distinct := g.returns > s.Through && (s.Through < g.first || !s.Opening.Equal(own.Opening))
@@ -118,8 +126,8 @@ func (c *checker) findChain(g *register) {
 	})
 }
 
-// walkChain follows the chain of statements from last in one direction, and marks each in c.chained
-// with side.
+// walkChain follows the chain of statements from last in one direction, as long as isNext accepts
+// one of others as the next. It marks each in c.chained with side, which is precedes or follows.
 func (c *checker) walkChain(
 	last *journal.BankStatement, others []imports.Statement, side int,
 	isNext func(last, s *journal.BankStatement) bool,
@@ -134,9 +142,10 @@ func (c *checker) walkChain(
 	}
 }
 
-// continues reports whether later is the statement right after earlier. distinct says that the
-// balances rule out an overlap with the file. Otherwise the statements' numbers must be
-// consecutive.
+// continues reports whether later is the statement right after earlier. If both have balances,
+// later must open with the closing balance of earlier. Their numbers must also be consecutive,
+// unless distinct says that the balances rule out an overlap with the file. Without balances, only
+// the numbers decide.
 func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	p, q := parseNumber(earlier.LastNumber), parseNumber(later.FirstNumber)
 	numbered := p[0] > 0 && q[0] > 0
@@ -152,7 +161,8 @@ func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	return earlier.Closing.Equal(later.Opening) && (distinct || isNext)
 }
 
-// parseNumber returns the number of a statement and the number of its page. A missing number is 0.
+// parseNumber returns the number of a statement and the number of its page, from a text such as
+// "5/2". A missing number is 0.
 func parseNumber(text string) (n [2]int) {
 	number, page, _ := strings.Cut(text, "/")
 	n[0], _ = strconv.Atoi(number)
@@ -160,7 +170,8 @@ func parseNumber(text string) (n [2]int) {
 	return n
 }
 
-// checkBankAccount reports a statement whose account number none of the earlier ones had.
+// checkBankAccount warns if the file is of another bank account than the earlier statements of its
+// ledger account. With --strict it refuses the file.
 func (c *checker) checkBankAccount() error {
 	number, other := c.file.BankAccount, ""
 	if number == "" || c.options.namesBankAccount {
@@ -207,7 +218,7 @@ func sameBankAccount(a, b string) bool {
 		short, long = long, short
 	}
 	const ibanDigitsMin, checkDigits = 16, 2
-	// The name of an account in QIF is no number, and says nothing.
+	// A name without digits, as QIF has, gives an empty number, and so agrees with every other.
 	return strings.HasSuffix(long, short) ||
 		len(long) >= ibanDigitsMin && strings.HasSuffix(long[:len(long)-checkDigits], short)
 }

@@ -16,8 +16,9 @@ import (
 	payments "juno/internal/command/payment"
 )
 
-// chunkEntries is how many entries have their references looked up, or are submitted, together. The
-// ledger idles between two chunks, while the first batch of the next is signed and synced.
+// chunkEntries is how many entries have their references looked up, or are submitted, together. It
+// is large because the ledger idles between two chunks, while the first batch of the next is signed
+// and synced.
 const chunkEntries = 8192
 
 // chunkBytes bounds a chunk of large entries.
@@ -36,7 +37,9 @@ type checker struct {
 	currencies []string // the currencies that the plan creates
 
 	// touched has the flow of each posting of the entry that follow is adding.
-	touched       []*flow
+	touched []*flow
+	// otherReadings (elsewhere.go) and joinable (joined.go) collect rows that an earlier import may
+	// have posted in another form.
 	otherReadings []otherReading
 	joinable      joinable
 	categories    categories
@@ -47,13 +50,16 @@ type checker struct {
 
 	registers    map[flowKey]*register
 	registerList []*register
-	amounts      []rowAmount // a statement's rows, until the known ones are found
-	otherAccount string      // a warning that the bank's account number has changed
-	unruled      tally       // the known rows that lose their category
-	corrected    tally       // the known rows that a person seems to have moved
-	corrections  corrections
-	movedRows    []*entry
-	suspended    map[string]suspended // by account
+	// amounts has the amounts of a statement's rows, and after countMissing only the missing ones.
+	amounts      []rowAmount
+	otherAccount string // a warning that the bank's account number has changed
+	unruled      tally  // the known rows that lose their category
+	corrected    tally  // the known rows that a person seems to have moved
+	// corrections caches the postings that people have made by hand, and movedRows has the entries
+	// that this import moves.
+	corrections corrections
+	movedRows   []*entry
+	suspended   map[string]suspended // by account
 
 	met         tally // the rows that meet the other side of their transfer in suspense
 	movedAcross tally // the rows that are moved to an account whose statement disagrees
@@ -63,10 +69,13 @@ type checker struct {
 	unsearched bool              // a bounded search has stopped early
 	unopened   string            // why --post-opening had no effect
 	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
-	reviews   bool
+	reviews bool
+	// doubled has the known rows that may be booked twice (doubled.go).
 	doubled   []doubled
 	doubledAt map[usedAt]*evidence // by the entry of a row
-	stateKeys []string             // by row
+	// stateKeys has, by row, a hash of its evidence, by which a decision shows what it was made
+	// for.
+	stateKeys []string
 }
 
 // account is an account that a missing entry uses.
@@ -127,12 +136,15 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	return inTurn(c.refuseJoined, c.refuseLoneMoves, c.noteWithdrawn)
 }
 
-// mayKnow reports whether the ledger can have an entry of the file under one of its identities.
+// mayKnow reports whether the ledger may have an entry of the file: by its reference, by its
+// position if the file is an export, or by its payment id. If not, the search for known rows is
+// skipped.
 func (c *checker) mayKnow() bool {
 	return c.books.references || c.file.Exported || c.hasPaymentIDs() && !c.books.unpaid
 }
 
-// findKnown fills c.known, unless the ledger can have no entry of the file.
+// findKnown fills c.known, unless the ledger can have no entry of the file. It first looks for
+// entries that are identical to their rows, and then for looser matches; see known.go.
 func (c *checker) findKnown(progress juno.Progress) error {
 	if !c.mayKnow() {
 		return nil
@@ -230,6 +242,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		c.Known++
 		return nil
 	}
+	// The ledger refuses an entry on a closed day, so the user must book it on another.
 	if journal.Date(e.Date) <= c.books.closed {
 		decision := verdictSkip
 		if c.file.Shape == bookfile.Statement {
@@ -270,6 +283,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	c.keepCommand(st, c.Entries-1)
 	if isOrdinary(&st.Entry) {
 		return nil
+		// A large entry may exceed a limit, so its command is printed and parsed as it will be sent.
 	}
 	text := st.String()
 	if !c.atomic {
@@ -325,7 +339,8 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 	return nil
 }
 
-// planCurrency plans the creation of a posting's currency, and returns its scale.
+// planCurrency plans the creation of a posting's currency, and returns its scale, the number of
+// decimal places. The scale comes from the file, or else from ISO 4217.
 func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
 	code := strings.Clone(p.Currency)
 	if !c.options.Create {
@@ -379,7 +394,8 @@ func (c *checker) planAccounts() error {
 	skeletons := map[string]string{}
 	for _, name := range c.names {
 		a := c.accounts[name]
-		// Treat names that no import can open as existing, and leave them to the trials.
+		// A name outside the client's scope, or a reserved one, cannot be opened. Treat it as
+		// existing, so that the trials report the ledger's own refusal, if there is one.
 		a.exists = a.exists || !c.books.limit.Covers(name) || payments.IsReserved(name)
 		if a.exists {
 			continue

@@ -9,17 +9,20 @@ import (
 // cheque from being matched with another payment of the same amount.
 func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.Has) }
 
-// isCheque reports whether the memo of an entry calls it a cheque, or its reference does and no
-// other account's statement has posted it.
+// isCheque reports whether an item is a cheque by its memo or by its reference. The reference does
+// not count if another account's statement has posted the item, because it then has the name of
+// that account.
 func (it *item) isCheque() bool {
 	return it.wording().isCheque() ||
 		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
 }
 
-// isWrittenCheque reports whether an entry is a cheque that goes out. The bank pays each by itself.
+// isWrittenCheque reports whether an item is a cheque that goes out. The bank pays each such cheque
+// by itself, so it is not a part of a sum.
 func (it *item) isWrittenCheque() bool { return it.Amount.Sign() < 0 && it.isCheque() }
 
-// lacksCheque reports whether an entry is a cheque, and a row is neither a cheque nor a deposit.
+// lacksCheque reports whether the item is a cheque, while the row is neither a cheque nor a
+// deposit.
 func (l *line) lacksCheque(it *item) bool {
 	return it.isCheque() && l.check == "" && !l.wording().isCheque() && !l.isDeposit()
 }
@@ -36,6 +39,8 @@ func checkNumber(text string) string {
 
 // checkNumberIn returns the number in a result of wordsOf such as "cheque no 1042 ", or "".
 func checkNumberIn(words string) string {
+	// follows says that the words so far end in a word for a cheque, and perhaps a filler such as
+	// "no".
 	follows := false
 	for word := range strings.FieldsSeq(words) {
 		if follows && isNumber(word) {
@@ -55,7 +60,8 @@ func (l *line) hasOtherNumber(it *item) bool {
 		!it.wording().Has(l.check)
 }
 
-// contradicts reports whether an entry is a cheque, and a row a charge or another cheque.
+// contradicts reports whether the item is a cheque and the row evidently is not that cheque: it has
+// another number, or it is a bank's charge.
 func contradicts(l *line, it *item) bool {
 	if l.hasOtherNumber(it) && newWording(wordsOf(it.Reference)).isCheque() {
 		return true

@@ -11,14 +11,16 @@ import (
 	"juno/internal/command/journal"
 )
 
-// spoolBlockBytes is how many bytes of commands a commandSpool keeps in memory.
+// spoolBlockBytes is the size at which a commandSpool writes its block to the file. It bounds the
+// commands in memory.
 const spoolBlockBytes = 1 << 20
 
 // commandSpool keeps the commands that the check has built for the missing entries, so that Apply
 // need not build them again. It stores them in blocks. Each command in a block is preceded by the
 // number of its entry and by its length, in four bytes each.
 //
-// Full blocks go to a temporary file. They are compressed, because TMPDIR is often in memory.
+// Full blocks go to a temporary file. They are compressed, because TMPDIR is often in memory. A
+// plan has no spool in a dry run.
 type commandSpool struct {
 	block   []byte   // the last block
 	file    *os.File // nil until a block is full

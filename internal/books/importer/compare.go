@@ -12,7 +12,8 @@ import (
 
 // identical reports whether a candidate has the content of a row, assuming that the candidate has
 // the given identifying tags in place of the row's own. It compares digests, so it builds the row's
-// command in each form in which the entry may have been posted.
+// command in each form in which the entry may have been posted: by this release, by release 0.3.0,
+// or by an SQL INSERT.
 func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 	if r.released != nil && r.released.identical(k, tags...) {
 		return true
@@ -50,7 +51,8 @@ func isIdentifying(t journal.Tag) bool {
 }
 
 // isTagged reports whether a candidate is identical to a row and has id in the tag key, or has no
-// id if key is empty. It needs only the digest, so it also works for an entry before a snapshot.
+// id if key is empty. For an entry before a snapshot it has only the digest, so it tries the row
+// with and without the tag of its reference column.
 func (r *row) isTagged(k *candidate, key, id string) bool {
 	var tags []journal.Tag
 	if key != "" {
@@ -74,7 +76,8 @@ func (r *row) labels() []journal.Tag {
 	return r.st.Entry.Tags[at : at+1]
 }
 
-// hasID reports whether a candidate is identical to a row, and keeps an id in a tag.
+// hasID reports whether a candidate is identical to a row, and keeps the given id in a tag, as an
+// id or as a row number.
 func (r *row) hasID(k *candidate, id string) bool {
 	return r.isTagged(k, bookfile.IDTag, id) || r.isTagged(k, bookfile.RowTag, id)
 }

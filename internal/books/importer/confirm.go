@@ -12,7 +12,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file confirms pairs of a row and an entry that only their amounts and dates suggest.
+// This file looks for further evidence about the pairs of a row and an entry that only their
+// amounts and dates suggest. It confirms a pair by giving it a more certain reason, so that it
+// becomes a link. The evidence is a transfer's accounts, the overlap of two downloads, or the
+// balances.
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
 // row's rule names that account or the row has no rule. For an entry without a record of its
@@ -21,13 +24,14 @@ func (c *checker) confirmTransfers(lines []*line) error {
 	var unrecorded []*item
 	for _, l := range lines {
 		switch it := l.item; {
+		// Skip a line without an item, a pair that is certain already, and another download's row.
 		case it == nil || l.certain || it.stated():
 		case it.Source != "" && l.other == "":
 			l.prove(it, byBareTransfer)
 		case imports.Covers(it.Source, l.other):
 			l.prove(it, byTransfer)
-		// The cases below are for imports under rules that kept no record. They need a row with a
-		// rule.
+		// The cases below are for entries that were imported under rules that kept no record, so
+		// that Source is empty. They need a row with a rule.
 		case l.other == "" || c.books.runAt(it.Index, it.actor) != nil:
 		case strings.HasPrefix(it.Reference, l.other+"/"):
 			l.prove(it, byTransfer)
@@ -45,12 +49,13 @@ func (c *checker) confirmTransfers(lines []*line) error {
 	return err
 }
 
-// isStray reports whether another statement has the item, and no row of the file accounts for it.
+// isStray reports whether another download has the item, no row of the file accounts for it, and
+// nothing shows that it belongs before or after the file.
 func (it *item) isStray() bool { return it.stated() && !it.Matched && !it.apart }
 
-// confirmOverlap confirms the pairs with the entries of other statements, if these are the same
-// days in another format: the pairs have several days and amounts, and nothing lies between them
-// that only one side has.
+// confirmOverlap confirms the pairs with the entries of other statements, if the file seems to be
+// the same days in another format. That needs pairs on several days and with several amounts.
+// Within those days, every row must have an entry, and every entry of the other statements a row.
 func (g *register) confirmOverlap() {
 	var pairs []*evidence
 	// from and to are the first and the last day of the pairs, and amounts says that they have
@@ -83,10 +88,10 @@ func (g *register) confirmOverlap() {
 // after an open item. One or two equal amounts may be chance.
 const runPairsMin = 3
 
-// confirmByBalances confirms the pairs of the days on which the books move as the bank does. The
-// cleared balance alone proves only that no row is counted twice: it agrees with the bank whether a
-// row is linked with an open item or posted beside it. whole is the last day on which the book
-// balance agrees too.
+// confirmByBalances confirms the pairs up to the last day on which the book balance agrees with the
+// bank's. That day is whole. The cleared balance cannot confirm a pair with an open item, because
+// it agrees with the bank whether the row is linked with the item or posted beside it. The book
+// balance agrees only if the row is linked.
 func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	// carried is the last day of the earlier statements. An item through that day was left open by
 	// one of them, so it is expected to be missing from the bank's balance.
@@ -96,10 +101,12 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 			carried = max(carried, s.Through)
 		}
 	}
-	// agreed and explained are like whole, but ignore more of the open items. The likelier a pair
-	// is, the more may be ignored: see "Links by balances" in the package comment.
+	// agreed and explained are like whole, but leave some open items out of the book balance.
+	// agreed leaves out the items through carried. The likelier a pair is, the more may be left
+	// out: see "Links by balances" in the package comment.
 	agreed, breaks := g.agreesThrough(func(it *item) bool { return it.Day <= carried })
-	// A mistyped entry has a reason to be open too, and so has a cheque that is not paid in yet.
+	// explained also leaves out the items that have a reason to be open: those in transit, those
+	// that a search has paired, such as a mistyped entry, and cheques.
 	explained, _ := g.agreesThrough(func(it *item) bool {
 		return it.Day <= carried || c.isInTransit(g, it) || it.line != nil || it.isCheque()
 	})
@@ -109,10 +116,13 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 		switch day := max(l.date, it.Day); {
 		// Balances confirm only pairs that are likely.
 		case e.reason.certainty != likely:
+		// The item is another download's row. Posting it again would show in the cleared balance.
 		case it.stated():
 			if g.excess.Sign() == 0 || day <= whole {
 				e.reason = byBankBalance
 			}
+		// If the user has set --match-days, balances confirm no pair beyond it, in this case or the
+		// next.
 		case e.reason == lateTransfer && imports.Covers(it.Source, l.other):
 			if day <= max(whole, explained) && c.options.matchDays == nil &&
 				distance(l, it) <= transferDaysMax {
@@ -143,7 +153,8 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 }
 
 // disputeBalances downgrades the pairs that only balances confirm, if something else speaks against
-// them. Balances also agree if a new payment happens to have the amount of an open item.
+// them. Balances also agree if a new payment happens to have the amount of an open item. whole is
+// as in confirmByBalances.
 func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date) error {
 	var ruled []*item
 	hasRule := func(l *line) bool { return l.other != "" }
@@ -156,9 +167,11 @@ func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date
 	usual := sync.OnceValue(func() map[amountKey]*line { return usualRows(lines) })
 	for _, e := range g.matches {
 		l, it := e.rows[0], e.entries[0]
+		// isPairByHand says that one row is paired with one entry that is no transfer.
 		isPairByHand := len(e.rows)+len(e.entries) == 2 && it.Source == ""
 		dispute := func(why reason) {
-			// Earlier releases link such a pair only if the book balance agrees as it is.
+			// A disputed pair is still linked. But if the balances agree only without some open
+			// items, it is weakened to likely, and so posted, as earlier releases did.
 			if max(l.date, e.entries[len(e.entries)-1].Day) > whole {
 				why.certainty = likely
 			}
@@ -177,6 +190,7 @@ func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date
 			return hasRule(l) && !slices.ContainsFunc(e.entries, l.fitsAccounts)
 		}):
 			dispute(*againstRule)
+		// The texts have nothing in common, and another party pays the same amount.
 		case isPairByHand && distance(l, it) <= c.options.days() && l.isUnrelatedTo(it):
 			other := usual()[keyOf(l.amount)]
 			if other != nil && other.wording().Differ(l.wording().Words, false) {
@@ -193,8 +207,9 @@ func (l *line) isUnrelatedTo(it *item) bool {
 	return row.says() && memo.says() && !row.agrees(memo) && l.sharedNames(it) == nil
 }
 
-// usualRows returns for each amount a row that is new, or whose entry names its party. It shows
-// that a payment of that amount is not usually booked under an unrelated text.
+// usualRows returns, for each amount, a row that is new or whose entry names the row's party. Such
+// a row suggests that the amount is a common one, such as dues, so that an entry with an unrelated
+// text probably belongs to another party.
 func usualRows(lines []*line) map[amountKey]*line {
 	usual := map[amountKey]*line{}
 	for _, l := range lines {
@@ -206,7 +221,8 @@ func usualRows(lines []*line) map[amountKey]*line {
 	return usual
 }
 
-// fitsAccounts reports whether an entry posts to the account of a row's rule, or below it.
+// fitsAccounts reports whether an item fits the account of a row's rule: it is a transfer from that
+// account, or it posts to that account or below it.
 func (l *line) fitsAccounts(it *item) bool {
 	return imports.Covers(it.Source, l.other) ||
 		slices.ContainsFunc(it.accounts, func(a string) bool { return imports.Covers(l.other, a) })

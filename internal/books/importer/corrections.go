@@ -13,10 +13,12 @@ import (
 // links that entry to the row, so moving the row again would count it twice.
 
 // corrections has the postings that no import has made, by account and then by amount and currency.
+// They may have moved a row. They are not the corrections of reversed entries (item.correction).
 type corrections map[string]queues[string]
 
-// takeCorrection returns an entry, posted by hand on the day of s or later, that has already made
-// the posting p of a move. s is the row's entry. Each such entry is returned only once.
+// takeCorrection returns an entry that was posted by hand and has already made the posting p of a
+// planned move, or nil. s is the row's entry, and must have a posting to the account of p. The
+// entry by hand must be dated on the day of s or later, and is returned only once.
 func (c *checker) takeCorrection(s *entry, p *bookfile.Posting) (*item, error) {
 	has := func(q journal.Posting) bool { return q.Account == p.Account }
 	if c.options.Match == matchNone || !slices.ContainsFunc(s.postings, has) {
@@ -60,6 +62,8 @@ func (b *books) loadCorrections(account string) (queues[string], error) {
 // in it. One such entry may have moved several rows, or parts of one. Entries that takeCorrection
 // has returned are accounted for, and cause no note.
 func correctionWarnings(suspense queues[string], entries []*entry) []string {
+	// since is the log index of the first of the entries that posts to suspense, and first is the
+	// index of the first entry by hand after it.
 	var since, first int64
 	for _, s := range entries {
 		if s.hasSuspense() {

@@ -7,6 +7,7 @@ import (
 	"juno/internal/books/bookfile"
 )
 
+// planAgain ends the errors about a plan file that is out of date.
 const planAgain = "write a new plan with --plan"
 
 // decided is a missing row with the user's verdict.
@@ -16,9 +17,9 @@ type decided struct {
 	of  *register
 }
 
-// applyDecisions replaces the table's verdicts by the user's. If some decisions ask to post the
-// rows of reversed entries again, it returns those entries early, because that changes which rows
-// are known.
+// applyDecisions replaces the verdicts from the table (verdict.go) by the user's. If some decisions
+// ask to post the rows of reversed entries again, it only returns those entries, because that
+// changes which rows are known, and the check must start over.
 func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 	d, seen, n := c.options.Decisions, map[*decision]bool{}, -1
 	reposts = map[usedAt]bool{}
@@ -61,7 +62,9 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 // again.
 func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) error {
 	switch at := c.entryOf[n]; {
+	// A row that is known already needs no skipping.
 	case row.state != c.stateKeys[n], row.verdict == verdictSkip:
+	// The verdict known confirms that a row which seemed to be booked twice is right.
 	case row.verdict == verdictKnown:
 		if found := c.doubledAt[at]; found != nil {
 			found.verdict = verdictKnown
@@ -75,8 +78,8 @@ func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) err
 	return nil
 }
 
-// checkDecision refuses a decision about a missing row that was made without its present evidence.
-// A link names its entries, which are checked instead.
+// checkDecision refuses a decision about a missing row if the row's evidence has changed since the
+// plan was written, or if the verdict cannot apply to the row.
 func (c *checker) checkDecision(row *decision, n int) error {
 	d, changed := c.options.Decisions, row.state != c.stateKeys[n]
 	switch {
@@ -95,9 +98,10 @@ func (c *checker) checkDecision(row *decision, n int) error {
 	return nil
 }
 
-// withoutUnedited drops the decisions that merely repeat the table's verdict, if that verdict has a
-// note. The plan was written with them, so they do not show that the user has looked at their rows,
-// and the note must stay.
+// withoutUnedited drops the decisions that merely repeat the table's verdict, if that verdict comes
+// with a note. The plan was written with these verdicts, so they do not show that the user has
+// looked at their rows, and the note must stay. Evidence about several rows keeps its note only if
+// none of them was edited.
 func (c *checker) withoutUnedited(rows []decided) []decided {
 	unedited := map[*evidence]int{}
 	for _, r := range rows {
@@ -137,6 +141,8 @@ func (c *checker) withdrawEvidence(rows []decided) error {
 			continue
 		}
 		first := decisions[e.rows[i].n]
+		// Posting the row leaves its items open, and noteOverdue reports them. A cheque that only
+		// had the row's amount needs no such note.
 		for _, it := range e.entries {
 			it.overruled = first.verdict == verdictPost && e.reason != otherCheque
 		}
@@ -181,8 +187,10 @@ func (c *checker) addDecided(rows []decided) error {
 	return nil
 }
 
-// linkableItems returns the entries that a decision can name. A cleared one must be the row of
-// another download, which the search has paired.
+// linkableItems returns the items that a decision can link. It leaves out those that a known row,
+// another statement of the chain or another link accounts for, and reversed entries that have had a
+// row. A stated item can be linked only if the search has paired it, as the row of another
+// download.
 func (c *checker) linkableItems() map[labelled]*item {
 	free := map[labelled]*item{}
 	for _, g := range c.registerList {
@@ -207,6 +215,8 @@ func (c *checker) resolveLink(r decided, e *evidence, free map[labelled]*item) e
 	d, sum := c.options.Decisions, zero
 	for _, label := range r.entries {
 		it := free[labelled{r.of, label}]
+		// A reversed entry without a correction can be linked only if the plan was written after
+		// the reversal, which the row's state shows.
 		if it == nil || it.isUncorrected() && r.state != c.stateKeys[r.row.n] {
 			return d.errorf(r.decision, "entry %s is no open item of %s, as it is reversed, is "+
 				"linked with another row, or does not post to the account: name another, or %s",

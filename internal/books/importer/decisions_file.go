@@ -72,6 +72,7 @@ func decisionsText(r io.Reader) (string, error) {
 	case len(data) > decisionsBytesMax:
 		return "", fmt.Errorf("decisions have at most %d MiB: remove the rows whose verdict stays",
 			decisionsBytesMax>>20)
+	// A workbook is a zip archive, and begins with this signature.
 	case len(data) > 4 && string(data[:4]) == "PK\x03\x04":
 		return "", errors.New("it is a workbook: save it as CSV")
 	}
@@ -102,6 +103,7 @@ func findHeader(table *csv.Reader) (columns [3]int, found bool) {
 	return columns, false
 }
 
+// read reads the rows after the header. columns is the result of findHeader.
 func (d *Decisions) read(table *csv.Reader, columns [3]int) error {
 	for {
 		record, err := table.Read()

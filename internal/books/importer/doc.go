@@ -23,45 +23,72 @@
 //
 // # Terms
 //
-// The books are the ledger's journal entries. A row is one entry of the file, identified by its
+// The books are the ledger's journal entries. A file has one of three shapes: a bank statement of
+// one account, a journal, or a payment list. A row is one entry of the file, identified by its
 // number n, counted from 0. It is known if the ledger has it already, and missing otherwise. A
-// known row claims the entry that accounts for it, so that no other row can. A row's reference is
-// given by its id, or else derived from its content. Equal rows get the numbered references of one
-// series (bookfile.Series).
+// known row claims the entry that accounts for it, so that no other row can. Rows are looked up and
+// submitted in chunks. A fault is an error in the file, and a note is a warning for the user.
 //
-// A register holds the items of one account in one currency around the days of a statement. An item
-// is the effect of one entry on that balance; it is open until the bank is known to have it, and
-// then cleared (package imports). A line is a missing row of a statement during matching. Evidence
-// says that some lines may be some items, for a reason with a certainty. The verdict on it is to
-// link the row to the items, post it, skip it or refuse the file. An entry is standing if it is not
-// reversed. A run is an earlier import.
-//
-// A file has one of three shapes: a bank statement of one account, a journal, or a payment list. In
-// a statement, a row's first posting is to the statement's own account, and the user's rules choose
-// the other account, the row's category. A row that no rule fits goes by default to the suspense
-// account, bookfile.DefaultCounterAccount. A move is a later entry that gives a posted row another
-// category. A transfer is a payment between two of the user's accounts, and so is on two
-// statements; item.Source names the other account whose statement has posted it. An interim report
-// (camt.052, camt.054 or MT942) lists payments before the bank's statement does.
-//
-// The book balance is the sum of all items, and the cleared balance is the sum of the cleared ones.
-// A link is the record that a row is an entry which was in the books already. An item is stated if
-// a row of an imported statement accounts for it, and presumed if it counts as cleared although no
-// balance proves that. Its correction is the entry that was booked in its place after a reversal.
-// An ordinal is a date as a number of days since 1970.
+// A row's reference is given by its id, or else derived from its content, in which case it begins
+// with "import:". Equal rows get the numbered references of one series (bookfile.Series). Which
+// reference a row gets depends on the rest of its file, so it has several possible ones, its
+// identities. A reference is unique only for one client. A payment id, from the column payment_id,
+// is unique in the whole ledger.
 //
 // A candidate is an entry of the ledger that has one of the references which a row could have. It
 // is free until a row claims it. Its digest is the ledger's hash of its content, including the
-// reference. A trial runs a command in the ledger without keeping its effects. A flow is the effect
-// of the missing entries on one balance (flows.go). Concurrent imports are serialized by numbered
-// turns (turns.go), or under older rules by a lease (lease.go).
+// reference. An entry is standing if it is not reversed. An imported entry that a person has
+// reversed is cancelled: its row still counts as known (reversed.go).
+//
+// In a statement, a row's first posting is to the statement's own account, and the user's rules
+// choose the other account, the row's category. A row that no rule fits goes by default to the
+// suspense account, bookfile.DefaultCounterAccount. A move is a later entry that gives a posted row
+// another category. A transfer is a payment between two of the user's accounts, and so is on two
+// statements; item.Source names the other account whose statement has posted it. An interim report
+// (camt.052, camt.054 or MT942) lists payments before the bank's statement does. A bank's batch is
+// several payments that it has booked as one total. Consecutive statements form a chain, and share
+// no rows (chain.go). A statement's balance is late if it may include payments after the file's
+// last row.
+//
+// A register holds the items of one account in one currency around the days of a statement, and its
+// book (imports.Book) decides their statuses. An item is the effect of one entry on that balance.
+// It is open until the bank is known to have it, and then cleared. The book balance is the sum of
+// all items, and the cleared balance is the sum of the cleared ones. An item's Date is the date of
+// its entry, and its Day is the day on which the bank has it, or else Date. An ordinal is a date as
+// a number of days since 1970. An item can also be:
+//
+//   - stated: a row of an imported statement accounts for it;
+//   - stray: it is stated, but by another download, and no row of this file accounts for it;
+//   - presumed: it counts as cleared, although no balance proves that;
+//   - void: it is reversed or is a reversal, and no row accounts for it. Its correction is the
+//     entry that was booked in its place after the reversal;
+//   - revoked: it is a row's entry that was reversed by hand and not corrected, or that reversal.
+//
+// A line is a missing row of a statement during matching. A detector is a search that returns
+// evidence, which says that some lines may be some items. Evidence has a reason, and each reason
+// has a certainty. The certainties are, from the strongest to the weakest: imported, certain,
+// inferred, disputed, likely, similar, conflicting, distinct and unrelated. The verdict on evidence
+// is to link the row to the items, post it, skip it or refuse the file. A link is the record that a
+// row is an entry which was in the books already. A plan file lists the verdicts, and the user's
+// edits of it are decisions.
+//
+// A run is an earlier import. Each of its atomic batches begins with a record, which names the file
+// and has the days and balances of its statements. A trial runs a command in the ledger without
+// keeping its effects. A flow is the effect of the missing entries on one balance (flows.go). The
+// ledger stores a balance as credits less debits, while items and the postings of a file count
+// debits as positive. A client's scope limits the accounts that it can see and use. Concurrent
+// imports are serialized by numbered turns (turns.go), or under older rules by a lease (lease.go).
+//
+// A ledger's rules version says which features it has. Atomic batches, records, links and payment
+// ids need version 4, juno.RulesAtomic. Version 5, juno.RulesHold, came with release 0.5.0.
 //
 // The ledger may hold entries that an earlier release has imported, and importing their file again
 // must add nothing. Several searches therefore look for a row as an earlier release would have
 // posted it. The comments call release 0.3.0 by its commit, eb8a9c4.
 //
-// A ledger that was restored from a snapshot lacks the log before it. Of those entries it knows
-// only the ones with a reference, and not their memos.
+// A ledger that was restored from a snapshot lacks the log before it. The entries that its log has
+// are held, and the earlier ones are lost. Its state still stores the lost entries that have a
+// reference, but not their memos.
 //
 // # Links
 //

@@ -9,7 +9,8 @@ import (
 )
 
 // A row that was posted beside its open item leaves the cleared balance right and the books wrong.
-// So the rows that imports have posted are matched with the open items again, as if they were new.
+// To find such duplicates, the rows that imports have posted are matched with the open items again,
+// as if they were new. This is done for plans, decisions and reconciliations.
 
 // doubled is evidence that the entries of some posted rows repeat open items.
 type doubled struct {
@@ -17,7 +18,8 @@ type doubled struct {
 	posted []*item // the entry of each row
 }
 
-// review is the last import that examined a row and left no suspected duplicate.
+// review is an import that has examined a row and left no suspected duplicate: its log index, and
+// the last day of its statement. The zero review means that no import has.
 type review struct {
 	index   int64
 	through journal.Date
@@ -35,7 +37,9 @@ func (g *register) reviewOf(it *item) (last review) {
 	return last
 }
 
-// findDoubled returns the suspected duplicates through the last day of the file.
+// findDoubled returns the posted rows that may repeat an open item, through the last day of the
+// file. It groups the rows by their last review, and searches each group only among the items that
+// its review has not seen.
 func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	var open []*item
 	for _, it := range g.items {
@@ -48,6 +52,8 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	if len(open) == 0 {
 		return nil, nil
 	}
+	// posted has the entries that rows have posted, as far back as a search from the oldest open
+	// item can reach.
 	from := addDays(open[0].Date, -max(namedDaysMax, c.transferDays()))
 	posted := without(g.items, func(it *item) bool {
 		return it.Status != imports.Posted || it.Day < from || it.Day > g.last
@@ -74,6 +80,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 			return it.isVoid() ||
 				r.index != 0 && (it.Index < r.index || it.Date > reach && it.Source == "")
 		})
+		// Reversed entries are searched only for rows that were never reviewed.
 		search := c.pairAll
 		if r.index == 0 {
 			search = c.pairWithReversed
@@ -100,14 +107,19 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 // last review r. row is the entry that the row has posted.
 func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	switch it := e.entries[0]; {
+	// The search itself takes the entry for another payment.
 	case e.reason == otherPayment:
 		return false
 	case e.isCancelled(), slices.ContainsFunc(e.entries, func(it *item) bool { return it.Matched }):
 		return false // reversing an entry is the remedy for a duplicate
 	case it.Index > row.Index && (e.reason == correctedEntry || it.Date > e.register.last):
-		return false // an equal payment may follow that remedy
+		// The entry was booked after the row, as a correction or for a later day. An equal payment
+		// may follow such a remedy.
+		return false
 	case e.reason.name == laterText.name:
-		return c.isOverdue(e.register, it) // until then it is the next payment
+		// Until a later entry with the row's text is overdue, it is probably the next payment.
+		return c.isOverdue(e.register, it)
+	// What remains counts, unless it is a mere resemblance to a reviewed row.
 	case r.index == 0 || e.reason.certainty != similar:
 		return true
 	case it.Source != "":
@@ -124,8 +136,9 @@ func (c *checker) isSuspectTransfer(it *item) bool {
 		func(s journal.BankStatement) bool { return !s.NewReviewed })
 }
 
-// findDoubledTransfers returns, for some open items, an entry that may be the same transfer. The
-// import of the other account has posted one of the two, and has left a suspected duplicate.
+// findDoubledTransfers returns, for some open items, an entry with the same amount that may be the
+// same transfer. One of the two was posted by an import of the other account that left a suspected
+// duplicate (isSuspectTransfer).
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
 	twins := map[imports.Place]*item{}

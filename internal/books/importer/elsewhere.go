@@ -11,11 +11,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// findExported marks an entry of an exported file as known if this ledger has it at the position
-// that the export names. It is the first of this file's searches for rows that the ledger has under
-// none of their own references.
+// findExported finds the known rows of a file that juno export wrote. A row is known if this ledger
+// has an entry with its date, reference and amounts at the position that the export names.
+//
+// Like the other searches in this file, it is for rows that the ledger has under none of their own
+// references.
 func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	var indexes []int64
+	// oldest is the row with the lowest position, for the error if the log lacks that entry.
 	oldest := -1
 	for i := range chunk {
 		if n := chunk[i].Origin.Index; !known[i] && n > 0 && n <= int64(c.books.at) {
@@ -41,7 +44,8 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	return nil
 }
 
-// otherReading is an entry of the ledger that is a row of the file, read in another way.
+// otherReading is an entry of the ledger that seems to be a row of the file, read in another way by
+// an earlier import. Its derived reference is the one that the row would have in that reading.
 type otherReading struct {
 	reference string
 	index     int64
@@ -99,7 +103,8 @@ func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil
 	}
-	// alone has the references of the entries that no row of the file accounts for.
+	// alone has the references of the entries that no row of the file accounts for. An entry with
+	// the opposite sign counts unless a row has exactly its reference.
 	alone := map[string]bool{}
 	for _, o := range c.otherReadings {
 		alone[o.reference] = !c.isClaimed(usedAt{o.index, o.reference}) || o.opposite
@@ -128,7 +133,8 @@ func (c *checker) refuseOtherReadings() error {
 	return err
 }
 
-// noteWithdrawn reports the skipped rows that an earlier import posted.
+// noteWithdrawn reports the rows that the file says not to post, such as cancelled payments,
+// although an earlier import has posted them.
 func (c *checker) noteWithdrawn() error {
 	var references []string
 	lines := map[string]int{}
@@ -144,8 +150,9 @@ func (c *checker) noteWithdrawn() error {
 	})
 }
 
-// findIgnoredAmounts finds the rows that another statement has posted with the amounts of a
-// column that is now ignored. One such row among others may be chance.
+// findIgnoredAmounts finds the rows that another download has posted with the amount of a column
+// that is now ignored, such as a gross amount where this import reads the net one. One such row
+// among others may be chance.
 func (c *checker) findIgnoredAmounts() (all []*evidence, _ error) {
 	type key struct {
 		*register

@@ -13,11 +13,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file reads the ledger's entries. The log has every entry after the ledger's snapshot; those
-// are held. The state has every entry with a reference, but without its memo; those are stored. An
-// entry before the snapshot is lost from the log.
+// This file reads the ledger's entries, from two sources. The log has every entry after the
+// ledger's snapshot; those entries are called held, and the earlier ones lost. The state (the table
+// entry_references) has every entry with a reference, but without its memo; those entries are
+// called stored.
 
-// usedAt is a reference with the index of an entry that used it.
+// usedAt identifies an entry by the log index of its command and by its reference.
 type usedAt struct {
 	index     int64
 	reference string
@@ -35,13 +36,15 @@ type entry struct {
 	date      journal.Date // 0 if the state lacks it
 	memo      string
 	postings  []journal.Posting
-	// leads says that the first of these postings is the first posting of the command.
+	// leads says that postings[0] is the first posting of the whole entry. That need not be so if
+	// the postings were narrowed to one account.
 	leads bool
 	// undated says that it is a reversal whose date is lost, and that has the date of its original
 	// instead.
 	undated bool
-	// reversedBy is set by eachStored. reversed is set by eachEntry, and means the same as in
-	// imports.Item.
+	// reversedBy is the log index of the entry's reversal, or 0; only eachStored sets it. reversed
+	// is set by eachEntry, both for a wholly reversed entry and for its reversals, and is the index
+	// of that entry.
 	reversedBy, reversed int64
 }
 
@@ -52,7 +55,8 @@ func (e *entry) place() imports.Place {
 // position returns the index and the place, such as "17.0".
 func (e *entry) position() string { return fmt.Sprintf("%d.%d", e.index, e.statement) }
 
-// claimKey returns the name under which a row claims the entry. No reference begins with a NUL.
+// claimKey returns the key under which a row claims the entry. An entry without a reference uses
+// its position instead, after a NUL, with which no reference begins.
 func (e *entry) claimKey() usedAt {
 	if e.reference == "" {
 		return usedAt{e.index, "\x00" + e.position()}
@@ -66,7 +70,8 @@ type selection struct {
 	from, to journal.Date
 }
 
-// eachEntry visits entries in log order, those before the snapshot as far as the state has them.
+// eachEntry visits the selected entries, with the postings of the selected account. It first visits
+// the entries before the snapshot, as far as the state has them, and then the others in log order.
 func (b *books) eachEntry(s selection, visit func(*entry)) error {
 	first, err := b.firstHeld()
 	if err == nil {
@@ -98,6 +103,8 @@ func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 	isOther := func(p journal.Posting) bool { return s.account != "" && p.Account != s.account }
 	where := fmt.Sprintf("log_index < %d AND (date >= ? OR reversed_by IS NOT NULL)", first)
 	err := b.eachStored(where, func(e *entry) {
+		// A stored entry that is itself a reversal is skipped below, because lostReversal supplies
+		// it.
 		isReversal[e.reversedBy], e.leads = true, !isOther(e.postings[0])
 		e.postings = slices.DeleteFunc(e.postings, isOther)
 		if len(e.postings) > 0 && s.from <= e.date && e.date <= s.to {
@@ -137,11 +144,14 @@ func (e *entry) lostReversal(stored []*entry) *entry {
 	return r
 }
 
+// placeIn reads a row that begins with log_index, entry and reference.
 func placeIn(row []juno.Value) imports.Place {
 	return imports.Place{Index: row[0].Integer, Entry: row[1].Integer, Reference: row[2].Text}
 }
 
-// loadReversals reads the reversals of the log, which are few, and looks up only their targets.
+// loadReversals sets b.reversals, once. It reads the reversals in the log, which are few, and then
+// looks up the entries that they reverse: in the state by their references if they are before
+// first, where the log begins, and otherwise in the log.
 func (b *books) loadReversals(first int64) error {
 	if b.reversals != nil {
 		return nil
@@ -215,7 +225,8 @@ func (b *books) heldAt(indexes []int64) (map[usedAt]entry, error) {
 	return entries, r.end(b.eachHeld(loggedWhere+"log_index", indexes, r.read))
 }
 
-// statementsAt returns the entries at some indexes by position. It fails if the log lacks one.
+// statementsAt returns the entries at some log indexes, keyed by entry.position. Unlike heldAt, it
+// fails if the log lacks one.
 func (b *books) statementsAt(indexes []int64) (map[string]entry, error) {
 	slices.Sort(indexes)
 	entries := map[string]entry{}

@@ -12,8 +12,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A row without an id cannot tell under which id the ledger may have it. So the entries of its day
-// are read, once for the whole file, and indexed by their date, memo and amounts.
+// A row without an id may be in the ledger under an id from another download, and its reference
+// gives no way to look that entry up. So the entries of its day are read, once for the whole file,
+// and indexed by their date, memo and amounts. The same index finds the entries that have a row
+// under another id (twins.go).
 
 const (
 	// daysApartMax is the largest gap between the days that one query reads.
@@ -25,9 +27,9 @@ const (
 
 // equals is the index of entries that rows without an id may be.
 type equals struct {
-	// days, texts and prefixes describe the missing rows without an id: how many each day has, the
-	// hashes of their dates and memos, and the beginnings of the references that ids would have
-	// given them.
+	// days, texts and prefixes describe the rows that seekEqual has noted. days counts them by
+	// date, texts has the hashes of their dates and memos, and prefixes has the beginnings of the
+	// references that ids would have given them.
 	days     map[bookfile.Date]int
 	texts    map[uint64]bool
 	prefixes map[string]bool
@@ -35,12 +37,12 @@ type equals struct {
 	// byContent has the unclaimed entries of the log that have the date and memo of such a row, by
 	// contentHash.
 	byContent map[uint64][]equal
-	// unread has the unclaimed entries before the snapshot. tooMany is set if they exceed
-	// comparisonsMax.
+	// unread has the unclaimed entries before the snapshot. tooMany is set if comparing each of
+	// them with each row would exceed comparisonsMax.
 	unread  []*candidate
 	tooMany bool
-	// renoted has the rows that equal none of those entries, but might if their notes or ids have
-	// changed.
+	// renoted has the rows that equal none of the entries in unread, but might if their notes or
+	// ids have changed (renoted.go).
 	renoted map[datedMoney]renoted
 }
 
@@ -52,13 +54,15 @@ type equal struct {
 
 func (q *equals) hasAny() bool { return len(q.byContent)+len(q.unread) > 0 || q.tooMany }
 
-// lacksID reports whether nothing but its content identifies an entry of the file.
+// lacksID reports whether nothing but its content identifies an entry of the file. A row number is
+// no id.
 func (c *checker) lacksID(e *bookfile.Entry) bool {
 	return !c.file.Exported && e.Derived && (e.ID == "" || e.Counted) &&
 		(e.PaymentID == "" || e.PaymentID == e.ID)
 }
 
-// seekEqual notes a row that the first pass did not find.
+// seekEqual notes a row that the first pass did not find, so that findEquals reads the entries of
+// its day.
 func (c *checker) seekEqual(r *row) {
 	if !c.books.references || !c.mayHaveEqual(r.Entry) {
 		return
@@ -106,6 +110,7 @@ func (c *checker) findEquals() error {
 	if err == nil {
 		err = c.findUnread(days, first)
 	}
+	// Days that are close together are read by one query.
 	for err == nil && len(days) > 0 {
 		n := 1
 		for n < len(days) && timeOf(days[n]).Sub(timeOf(days[n-1])).Hours() <= 24*daysApartMax {
@@ -132,6 +137,8 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL", idColumn, first)
 	err := c.books.each(query, func(row []juno.Value) error {
 		at, memo, id := usedAt{row[0].Integer, row[1].Text}, row[3].Text, row[4].Text
+		// Skip reversals, entries without an id, which the row's own reference finds, and claimed
+		// entries.
 		isCorrection := row[5].Kind != juno.Null && !c.books.isImportedRefund(at.index)
 		if isCorrection || id == "" && bookfile.IsDerived(at.reference) || c.isClaimed(at) {
 			return nil
@@ -214,6 +221,8 @@ func (c *checker) equalTo(r *row) (*usedAt, error) {
 	switch {
 	case k == nil:
 		return nil, err
+	// The file's ids may be row numbers or real ids. If they are real, the entry with another
+	// number is another payment.
 	case r.Counted && k.numbered:
 		return nil, c.file.Errorf(r.ReferenceCell, undecided, juno.CodeReference, k.index,
 			k.reference, "is equal, and the id "+r.ID+" may be a row number", together)

@@ -6,9 +6,9 @@ import (
 	"juno/internal/books/imports"
 )
 
-// findings collects the evidence of successive searches. A mere resemblance may be chance, so it
-// does not reserve its entries against other rows, and it gives way to better evidence about its
-// own rows.
+// findings collects the evidence of successive searches. Evidence normally reserves its entries, so
+// that later searches do not give them to other rows. A mere resemblance may be chance, so it
+// reserves nothing, and it gives way to better evidence about its own rows.
 type findings struct {
 	// all includes the evidence that has given way since, and byRow has the current evidence of
 	// each row. taken has the entries that are reserved.
@@ -26,8 +26,8 @@ func newFindings(first []*evidence) *findings {
 }
 
 // isResemblance reports whether the evidence is too weak to reserve its entries: its certainty is
-// similar or weaker. Evidence of a correction, of an equal later entry or of a reversal does
-// reserve them.
+// similar or weaker. The exceptions are evidence of a correction, of an equal later entry, and of a
+// reversal, which do reserve them.
 func (e *evidence) isResemblance() bool {
 	return e.reason.certainty >= similar && e.reason != correctedEntry && e.reason != laterText &&
 		e.reason != nextPayment && !slices.ContainsFunc(e.entries, (*item).isReversal)
@@ -61,7 +61,7 @@ func (f *findings) add(e *evidence) {
 	}
 }
 
-// list returns the evidence that stands, in the order of the file.
+// list returns the evidence that has not given way for any of its rows, in the order of the file.
 func (f *findings) list() []*evidence {
 	all := slices.DeleteFunc(f.all, func(e *evidence) bool {
 		return slices.ContainsFunc(e.rows, func(l *line) bool { return f.byRow[l] != e })

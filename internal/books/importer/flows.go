@@ -12,8 +12,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// standInCurrency takes the place, in a trial, of a currency that is not created yet. Every ledger
-// has it, and operators can issue it, as they can issue a currency that CreateCurrency makes.
+// standInCurrency takes the place, in a trial, of a currency that is not created yet. It suits
+// because every ledger has it, and operators can issue it, as they can issue a currency that
+// CreateCurrency makes.
 const standInCurrency = "XXX"
 
 // The directions in which a stored balance moves. A variable named way holds one of them, so
@@ -33,11 +34,15 @@ type flowKey struct{ account, currency string }
 // ledger's own rules of authority, status and limits.
 type flow struct {
 	flowKey
+	// sum is the total change of the stored balance so far, and before is sum without the current
+	// entry.
 	sum, before juno.Amount // after and before the current entry
 	// inEntry says that the current entry has a posting to the balance.
 	inEntry bool
-	moved   [2]bool    // by a whole entry
-	far     [2]extreme // after such a move
+	// moved and far are indexed by way. moved says that some entry, as a whole, has moved the
+	// balance that way. far is the lowest or highest sum after such an entry.
+	moved [2]bool
+	far   [2]extreme
 	// own is the lowest point within a payment from the account to itself, if that is below zero.
 	own extreme
 	// first and firstDebit are the account's cells in its first posting and its first debit, for
@@ -61,9 +66,11 @@ func plus(a, b juno.Amount) juno.Amount {
 	return c
 }
 
-// follow adds an entry to the flows. reached, if not nil, is called for each new extreme.
+// follow adds an entry to the flows. st is the entry's command. reached, if not nil, is called with
+// the flow and the way for each new extreme.
 func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(*flow, int)) {
 	c.touched = c.touched[:0]
+	// repeats says that the entry has several postings to one balance.
 	repeats := false
 	for i := range st.Entry.Postings {
 		p := &st.Entry.Postings[i]
@@ -100,8 +107,9 @@ func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(
 	}
 }
 
-// checkBeyondLimit makes a check that the trials cannot. A balance that is already beyond its limit
-// may move towards the limit, but may not move away again before it is within.
+// checkBeyondLimit makes a check that the trials cannot. A balance that is already below its floor
+// or above its ceiling may move towards that limit, but may not move away again before it is
+// within.
 func (c *checker) checkBeyondLimit(f *flow, balance juno.Amount, floor, ceiling juno.Value) error {
 	for way, cell := range [...]juno.Value{down: floor, up: ceiling} {
 		limit, limited := amountOf(cell)
@@ -123,6 +131,8 @@ type probe struct {
 
 // tryFlows asks the ledger whether it would accept the lowest and the highest point of each flow.
 func (c *checker) tryFlows() error {
+	// For a distant ledger, start all trials at once. A near one does not prefetch, so the commands
+	// would be built in vain.
 	if c.books.prefetcher().Distant.Load() { // otherwise the commands would be built in vain
 		for probes, way := range c.eachProbes {
 			command, _ := c.trialCommand(probes, way)
@@ -168,6 +178,7 @@ func (c *checker) tryProbes(probes []probe, way int) error {
 	if err != nil || whole == "" {
 		return err
 	}
+	// refused runs a trial, and keeps its refusal in whole, for the error.
 	refused := func(probes ...probe) bool {
 		cause, failed := c.trial(probes, way)
 		if err = cmp.Or(err, failed); cause != "" {
@@ -189,6 +200,7 @@ func (c *checker) tryProbes(probes []probe, way int) error {
 			n := sort.Search(len(steps)-1, func(n int) bool {
 				return refused(probe{f, steps[n].sum})
 			})
+			// Try that step once more, so that whole has its message.
 			at, _ = steps[n].cell, refused(probe{f, steps[n].sum})
 		}
 	}
@@ -228,6 +240,8 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 }
 
 // trialCommand returns the command of trial, and the currency that standInCurrency replaces in it.
+// The command opens the stand-in account and the missing accounts, and posts each probe against the
+// stand-in account.
 func (c *checker) trialCommand(probes []probe, way int) (command, standsFor string) {
 	other := journal.Settings{Name: c.books.standIn, FloorZero: true}
 	group := journal.Command{Group: true}

@@ -9,13 +9,14 @@ import (
 	"juno/internal/books/imports"
 )
 
-// checkIgnoredColumn reports a statement whose ignored columns or signs are ambiguous, by an error
-// or a note. Unless the import is strict, an account that already has imported rows gets only
-// notes: earlier releases accepted such files, and a bank's recurring download must not stop at its
-// first row with a fee.
+// checkIgnoredColumn decides what to do about the findings of package bookfile that a statement's
+// amounts may be wrong, because a column is ignored or the signs are in question. One finding can
+// refuse the file, and the others become notes. Unless the import is strict, an account that
+// already has imported rows gets only notes: earlier releases accepted such files, and a bank's
+// recurring download must not stop at its first row with a fee.
 func (c *checker) checkIgnoredColumn() error {
-	// ambiguity is the one that can refuse the file. The signs of a debt's statement are such an
-	// ambiguity only if the ledger has the account as a liability.
+	// ambiguity is the finding that can refuse the file. A finding about the signs of a debt's
+	// statement qualifies only if the ledger has the account as a liability.
 	ambiguity := c.file.Ambiguity
 	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)
 	if ambiguity == nil && ofDebt != nil {
@@ -27,8 +28,7 @@ func (c *checker) checkIgnoredColumn() error {
 			return err
 		}
 	}
-	// If the ambiguity of the signs has not become that one, it gets a note, or an error under
-	// --strict.
+	// A finding about the signs that did not qualify gets a note, or an error under --strict.
 	switch signs := c.file.SignAmbiguity; {
 	case signs == nil || signs == ambiguity:
 	case c.options.Strict:
@@ -36,7 +36,7 @@ func (c *checker) checkIgnoredColumn() error {
 	default:
 		c.Notes = append(c.Notes, signs.Error())
 	}
-	// Amounts without a mark for their direction are ambiguous only if this file or an earlier
+	// Amounts without a mark for their direction are in question only if this file or an earlier
 	// import of the account takes them for money out. They can refuse the file only if most amounts
 	// are unmarked.
 	switch f := c.file; {
@@ -68,8 +68,10 @@ func (b *books) hadUnmarkedOut(account string) bool {
 	return false
 }
 
-// hasRowsOf reports whether a standing entry has the reference of an account's imported row. Below
-// rules version 4 there is no other record of an import.
+// hasRowsOf reports whether a standing entry looks like an imported row of an account's statement:
+// its first posting is to the account, and its reference is derived or begins with the account's
+// name. It goes by the references, because below rules version 4 there is no other record of an
+// import.
 func (b *books) hasRowsOf(account string) (found bool, err error) {
 	read := readStored(func(s *entry) {
 		found = len(s.postings) > 0 && imports.Covers(account, s.postings[0].Account) &&

@@ -44,17 +44,20 @@ type Options struct {
 	// Decisions, if not nil, take the place of the verdicts on their rows.
 	Decisions *Decisions
 
+	// purpose says whether the file is imported, listed in a plan file, or reconciled.
 	purpose  purpose
 	reposted map[usedAt]bool // the reversed entries whose rows a decision posts again
-	// renewed and pages carry the results of an earlier round of the check: see findRenewed and
-	// findEarlierPages.
+	// decideVerdicts may have to start over, and these fields carry what an earlier round has
+	// found. renewed has the reversed entries whose rows are posted again with another account
+	// (renewed.go). pages has the imported pages of the file's interim report (report_pages.go).
 	renewed map[usedAt]bool
 	pages   *earlierPages
 	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
 	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
 
-	// Name is the name of the file, and Place is the words that name the ledger in a command line.
+	// Name is the name of the file. Place is the arguments that name the ledger on a command line,
+	// for the commands that messages suggest.
 	Name, Place string
 }
 
@@ -79,6 +82,7 @@ const (
 	matchDaysMax     = 366
 )
 
+// days returns the value of --match-days.
 func (o *Options) days() int {
 	if o.matchDays == nil {
 		return matchDaysDefault
@@ -140,8 +144,8 @@ type Plan struct {
 	Balances []Comparison
 	// Changed counts the known entries whose memo, tags or other account differ in the ledger.
 	Changed int
-	// Wallets says that a payment list lowers the stored balance of each source, as a transfer
-	// does. Otherwise it credits the source, as a payment from an asset does.
+	// Wallets says that a payment list debits each source, which lowers a customer's wallet.
+	// Otherwise it credits the source, as a payment from an asset does. See chooseDirection.
 	Wallets bool
 	// Currencies and Accounts are the commands that create the missing ones.
 	Currencies, Accounts []string
@@ -176,14 +180,16 @@ type Plan struct {
 	parts       int    // the number of atomic batches applied so far
 	// moves, links and tags are the commands that follow the entries.
 	moves, links, tags []string
-	// statements are recorded with the first batch. restates says that they need a batch even if
-	// nothing else does.
+	// statements describe the days and balances of the file, for the record of the first batch.
+	// restates says that they must be recorded even if the import has no other command.
 	statements []journal.BankStatement
 	restates   bool
-	// guards are the preconditions of the first batch, and turn is the turn that it takes.
+	// guards are the versions of the statement's balances at the check. The first batch is refused
+	// if one has changed. turn is the turn that this batch takes.
 	guards []journal.Expectation
 	turn   int
-	// tookTurn says that the last batch was applied, and was no replay of another process's batch.
+	// tookTurn says that this import's last batch has taken its turn, and was not a replay of a
+	// batch that another process had sent.
 	tookTurn bool
 	lease    int // the next step of the lease; odd while an import holds it
 
@@ -226,7 +232,7 @@ func Check(
 	return c.Plan, err
 }
 
-// inTurn runs steps until one fails.
+// inTurn runs steps in order until one fails. It has nothing to do with the turns of imports.
 func inTurn(steps ...func() error) error {
 	for _, step := range steps {
 		if err := step(); err != nil {
@@ -283,6 +289,8 @@ func decideVerdicts(
 	return c, c.applyVerdicts()
 }
 
+// newChecker reads what every check needs from the ledger, and makes the checks of the file as a
+// whole.
 func newChecker(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 ) (*checker, error) {
@@ -300,6 +308,7 @@ func newChecker(
 	// A plan, decisions and a reconciliation also need verdicts on the known rows.
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
 	if o.pages != nil {
+		// The entries of the earlier pages must not be matched with the file's rows.
 		maps.Copy(c.chained, o.pages.imports)
 		c.Notes = append(c.Notes, bankfile.FurtherPayments(o.pages.equalLines))
 	}

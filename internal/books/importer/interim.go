@@ -11,15 +11,19 @@ import (
 )
 
 // A statement lists every payment of the notifications and interim reports of its days, often with
-// other texts and ids. Between the two, an equal day and amount are therefore one payment.
+// other texts and ids. So a row of the one and a row of the other with the same day and amount are
+// one payment. They are called counterparts.
 
 // isCounterpart reports whether a line is from a statement and an item from an interim report of
-// the same bank account, or the reverse. Of a bank's own formats, only reports lack balances.
+// the same bank account, or the reverse. Among a bank's own formats, a recorded statement without
+// balances is taken for a report.
 func (s *search) isCounterpart(l *line, it *item) bool {
 	if l.statement == nil || !it.stated() || s.c.file.BankAccount == "" {
 		return false
 	}
 	isReport := l.statement.Interim && l.statement.Closing == nil
+	// The line must be from a report without a closing balance, or from a final statement with an
+	// opening balance.
 	if !isReport && (l.statement.Interim || l.statement.Opening == nil) {
 		return false
 	}
@@ -39,11 +43,13 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 	return inStatement && (isReport || isItemized) || inReport && !inStatement && !isReport
 }
 
-// pairValueDates pairs rows with their counterparts where a report has only value dates and a
-// statement has booking days too. The rows may be from either of the two.
+// pairValueDates pairs rows with their counterparts if the two have different dates, because the
+// report has only the value date, from which an amount earns interest, and the statement has the
+// booking date. The file may be either of the two.
 func (s *search) pairValueDates(lines []*line) (err error) {
-	// Keep the rows of a statement that have their own value date, and the rows of a report that
-	// have none. A report that tells value dates from booking days needs no such search.
+	// Keep the rows of a statement that have a value date other than their date, and the rows of a
+	// report that have none. A report that tells value dates from booking dates needs no such
+	// search.
 	lines = slices.DeleteFunc(lines, func(l *line) bool {
 		return l.statement == nil || l.statement.Interim == (l.valueDate != 0)
 	})
@@ -61,6 +67,8 @@ func (s *search) pairValueDates(lines []*line) (err error) {
 			}
 		}
 		for _, l := range b.lines {
+			// A statement's value date is compared with the entry's day, and a report's date with
+			// the entry's value date.
 			q, day := byDay, l.valueDate
 			if l.statement.Interim {
 				q, day = byValueDate, l.date
@@ -91,7 +99,8 @@ func (s *search) loadValueDates() (map[usedAt]journal.Date, error) {
 	}, addDays(s.first, -s.days).String(), addDays(s.last, s.days).String())
 }
 
-// isReported reports whether a line and its partners of the same day are counterparts.
+// isReported reports whether a line and all its items are counterparts on the same day. A sum of
+// scattered parts may be chance, and does not count.
 func (s *search) isReported(l *line) bool {
 	other := func(it *item) bool { return it.Day != l.date || !s.isCounterpart(l, it) }
 	return l.reason != scatteredSum && !other(l.item) && !slices.ContainsFunc(l.items, other)

@@ -6,14 +6,15 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// planItemized handles a statement that has posted the total of a batch to suspense before a report
-// lists the batch's payments. Each payment is then linked with the total, and moved to the account
-// of its own rule.
+// planItemized handles an interim report that lists the payments of a bank's batch, after a
+// statement has posted the batch's total to suspense. Matching has linked each payment with the
+// total. planItemized moves each out of suspense, to the account of its own rule.
 func (c *checker) planItemized() error {
 	totals, err := c.suspendedTotals()
 	if len(totals) == 0 || err != nil {
 		return err
 	}
+	// moved counts the planned moves of each total, to number them.
 	moved := map[*entry]int{}
 	moves, err := c.books.loadMoves()
 	if err != nil {

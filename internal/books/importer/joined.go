@@ -14,8 +14,8 @@ import (
 )
 
 // joinable holds the missing entries of a journal whose entry numbers have more than 15 digits.
-// Release eb8a9c4 rounds those in a workbook, and posts the entries of a day that then have the
-// same number as one.
+// Release 0.3.0 rounded such numbers in a workbook. Two entries of one day could then have the same
+// number, and were posted as one. So the ledger may have such an entry as a part of a larger one.
 type joinable struct {
 	seed    maphash.Seed
 	dates   map[bookfile.Date]bookfile.Cell // the date cell of one entry on each day
@@ -25,7 +25,7 @@ type joinable struct {
 	named bool
 }
 
-// part is an entry that may be a part of one in the ledger.
+// part is a joinable entry, with the hashes of its postings.
 type part struct {
 	cell     bookfile.Cell
 	postings []uint64
@@ -56,8 +56,9 @@ func (j *joinable) add(e *bookfile.Entry, st *journal.Statement) {
 	j.byFirst[postings[0]] = append(j.byFirst[postings[0]], part{e.DateCell, postings})
 }
 
-// refuseJoined refuses a joinable entry if a larger one of the ledger has its date and postings.
-// References cannot tell, because the file may lack the other part.
+// refuseJoined refuses a joinable entry if a larger entry of the ledger has its date and all its
+// postings. The reference of the larger entry cannot be computed, because the file may lack the
+// other part.
 func (c *checker) refuseJoined() error {
 	if len(c.joinable.dates) == 0 {
 		return nil
@@ -100,7 +101,7 @@ func (c *checker) refuseJoined() error {
 }
 
 // refuseBeforeSnapshot refuses a joinable entry if imported entries before the snapshot, which
-// cannot be read, may have its date.
+// cannot be read, may have its date. date is the earliest date of a joinable entry.
 func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
 	const query = "SELECT 1 FROM entry_references WHERE reference LIKE ? AND " +
 		"reference NOT LIKE '" + imports.Prefix + "%' AND " +

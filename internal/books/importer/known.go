@@ -12,19 +12,26 @@ import (
 )
 
 // This file finds the known rows. The reference that a row gets depends on the rest of its file, so
-// the ledger may have the row under any of its [bookfile.Identities]. An entry accounts for at most
-// one row. In a first pass, rows claim the entries that have their id and their content. In a
-// second pass, they claim entries that merely resemble them. An entry is free until it is claimed.
+// the ledger may have the row under any of its [bookfile.Identities]. These are its Names, one for
+// each value that can be its id, and Plain, the series that it has in a file without ids. Each name
+// has two series: Given comes from the id itself, and Derived from the content, as for a file whose
+// ids are not unique. An entry with a derived reference keeps its id in the tag bookfile.IDTag, or
+// in bookfile.RowTag if the id was taken for a row number.
+//
+// An entry accounts for at most one row. In a first pass, rows claim the entries that have their id
+// and their content. In a second pass, they claim entries that merely resemble them. An entry is
+// free until it is claimed.
 
 // matching is the state of the search for known rows.
 type matching struct {
 	seed maphash.Seed
-	// claimed has the hashes of the entries that account for a row. The value is true if the row is
-	// just one of the entry's payments.
+	// claimed has the hashes of the entries that account for a row. The value is true if the entry
+	// has several payments and the row is just one of them, so that other rows can claim the rest.
 	claimed map[uint64]bool
 	reversals
 	filter referenceFilter
-	// chained says, by the index of an import, that its statement precedes or follows the file's.
+	// chained has the value precedes or follows for the log index of each import whose statement is
+	// in the file's chain.
 	chained map[int64]int
 	// clashes has the rows whose id the ledger has with another amount. They are refused, unless
 	// matching finds that one of the two is a batch's total.
@@ -35,17 +42,19 @@ type matching struct {
 	exchangedRows []rowAt
 	// entryOf has the entries of the known rows, if it is not nil.
 	entryOf map[int]usedAt
-	// open says, by row, that the ledger has something under one of its identities.
+	// open says, by row, that the ledger has some entry under one of the row's identities, so that
+	// the second pass must look at the row. It is not about open items.
 	open []bool
-	// repeats counts the rows of a series that has several, by its first reference.
+	// repeats has, for each series with several rows in the file, the number of these rows. The key
+	// is the first reference of the series.
 	repeats map[string]int
-	// assigned is the last number of a series that a missing row got.
+	// assigned has, for each series, the last number that assign gave to a missing row.
 	assigned map[bookfile.Series]int
 	// unnamed counts the rows that are known although the ledger does not have their id. idless
 	// counts the rows that are known although they lack the id that the ledger has.
 	unnamed, idless tally
-	// roundable counts the known rows whose id in the ledger is probably, but not certainly,
-	// unrounded.
+	// roundable counts the known rows whose id has so many digits that release 0.3.0 may have
+	// rounded another id to it, although it probably has not (rounded.go).
 	roundable tally
 	// twins has the rows that are posted although an equal entry has another id.
 	twins    []rowAt
@@ -90,10 +99,12 @@ func newMatching() matching {
 	}
 }
 
-// isClaimed reports whether an entry accounts for a row of the file, or of a consecutive statement.
+// isClaimed reports whether an entry accounts for a row of the file, or for a row of a statement in
+// the file's chain.
 func (c *checker) isClaimed(at usedAt) bool {
 	if len(c.chained) > 0 && c.chained[c.books.runAround(at.index).origin().Index] != 0 &&
-		!isOpening(at.reference) { // an account opens once
+		// An opening entry is exempt, because an account has only one for all its statements.
+		!isOpening(at.reference) {
 		return true
 	}
 	_, claimed := c.claimed[maphash.Comparable(c.seed, at)]
@@ -143,7 +154,9 @@ func (c *checker) freeStanding(s bookfile.Series, fits func(*candidate) bool) *c
 	return c.free(s, func(k *candidate) bool { return !k.cancelled && fits(k) })
 }
 
-// findIdentical is the first pass: it extends c.known by the rows of a chunk.
+// findIdentical is the first pass for a chunk. It extends c.known by the chunk's rows, and finds
+// those that the ledger has with the same content: under their own reference, under their payment
+// id, or under another of their identities. It notes the rest for findEquals.
 func (c *checker) findIdentical(chunk []bookfile.Entry) error {
 	if len(c.known) == 0 && len(chunk) > 0 {
 		c.firstDay = chunk[0].Date
@@ -234,8 +247,10 @@ func (c *checker) identicalTo(r *row) *candidate {
 	return c.freeStanding(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
 }
 
-// claimSimilar finds the rows of a chunk, which begins with the nth row, that the ledger has under
-// one of their identities. It returns the others that need more than to be posted as they are.
+// claimSimilar finds the rows of a chunk that the ledger has under one of their identities, perhaps
+// with other content. The chunk begins with row n. It examines only the missing rows for which the
+// ledger has a candidate, whose series has several rows, or that may have an equal entry under an
+// unknown id. It returns the examined rows that are still missing.
 func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err error) {
 	for i := range chunk {
 		e := &chunk[i]
@@ -312,16 +327,19 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 	return c.countChanged(equal)
 }
 
-// similarTo returns the free entry that is a row under another name or in another version. Banks
-// revise memos, and people revise rules: neither makes another entry.
+// similarTo returns a free entry that is the row under another of its ids, or with revised content.
+// Banks revise memos, and people revise rules: neither makes another entry.
 func (c *checker) similarTo(r *row) *candidate {
 	for i, name := range r.Names {
+		// An entry under the id itself must be identical, or be the client's own with the same
+		// money.
 		k := c.free(name.Given, func(k *candidate) bool {
 			return r.isSame(k) || k.own && c.sameMoney(k.held, r.Entry, &r.st)
 		})
 		if k == nil {
 			k = c.free(name.Derived, func(k *candidate) bool {
-				// The hash covers an id that is no number.
+				// A derived reference covers the id, unless the id is a number. In that case the
+				// series equals Plain, and the entry's tag must have the id.
 				named := name.Derived != r.Plain || k.id == name.ID
 				return named && k.own || r.hasID(k, name.ID)
 			})
@@ -335,6 +353,7 @@ func (c *checker) similarTo(r *row) *candidate {
 	// not take an entry that is known to have another id.
 	k := c.free(r.Plain, func(k *candidate) bool {
 		switch {
+		// A row without a real id takes the client's own entry, or any identical one.
 		case !r.hasRealID():
 		case !k.readable():
 			return r.isTagged(k, "", "")
@@ -351,16 +370,16 @@ func (c *checker) similarTo(r *row) *candidate {
 // row number.
 func (r *row) hasRealID() bool { return r.Named && !r.Counted }
 
-// undecided is the format of a refusal of a row that an entry may or may not be. together is its
-// usual remedy.
+// undecided is the format of the error for a row that may or may not be some entry of the ledger.
+// together is its usual remedy.
 const (
 	undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
 		"remove the row if the ledger has it, or else %s"
 	together = "import it in one file with that entry's row"
 )
 
-// refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
-// other money. taken says that the row cannot get its reference.
+// refuseUndecided refuses a missing row that may or may not be a free entry, or whose id the ledger
+// has for other money. taken says that the row's reference is in use.
 func (c *checker) refuseUndecided(r *row, taken bool) error {
 	// The client has used the row's id for an entry that did not fit the row.
 	own := c.freeStanding(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
@@ -426,8 +445,8 @@ func (c *checker) assign(r *row, taken func(reference string) bool) {
 	}
 }
 
-// countUnnamed counts a known row in c.unnamed if the ledger lacks its id, and that is no row
-// number.
+// countUnnamed counts a known row in c.unnamed if unnamed is set, which says that the row's entry
+// lacks its id. A row whose id is only a row number is not counted.
 func (c *checker) countUnnamed(r *row, unnamed bool) {
 	if unnamed && r.hasRealID() {
 		c.unnamed.add(r.Entry)
@@ -449,7 +468,8 @@ func (t *tally) addCell(cell bookfile.Cell) {
 	t.count++
 }
 
-// noteByContent reports the rows that are known only by their content, and not by an id.
+// noteByContent reports the rows that are known only by their content, and not by an id. entry ends
+// the note, and says how the ledger's entry differs.
 func (c *checker) noteByContent(t tally, entry string) {
 	c.noteTally(t, "is known by its content: the ledger has an equal entry "+entry, "")
 }

@@ -9,8 +9,10 @@ import (
 
 // An entry that is dated long after a row is usually another payment, so these searches come last.
 
-// pairLaterTexts finds the rows without evidence whose amount and text a later open item has, as
-// after a mistyped month. Only the next statement shows whether an entry after this one clears.
+// pairLaterTexts finds the rows without evidence whose amount and text an open item has up to
+// namedDaysMax days later, as after a mistyped month. An item that is dated after the file may well
+// be the next payment, which only the next statement can show, so it gets the weaker reason
+// nextPayment.
 func (g *register) pairLaterTexts(lines []*line, items []*item, f *findings) {
 	open := map[amountKey][]*item{}
 	for i := 0; len(lines) > 0 && i < len(items); i++ {
@@ -33,8 +35,10 @@ func (g *register) pairLaterTexts(lines []*line, items []*item, f *findings) {
 	}
 }
 
-// pairLaterEntries finds the rows that are near a reversed entry, and whose amount was booked after
-// that entry. A correction need not resemble the entry that it replaces.
+// pairLaterEntries finds the rows that may be the correction of a reversed entry. The row must be
+// near that entry in date, and open items that were booked after the entry must have the row's
+// amount. Their texts and dates do not matter, because a correction need not resemble the entry
+// that it replaces.
 func (c *checker) pairLaterEntries(g *register, lines []*line, f *findings) {
 	open := newOpenEntries(g, f.taken)
 	s := &search{c: c, days: c.options.days(), work: searchStepsMax}
@@ -56,7 +60,8 @@ func (c *checker) pairLaterEntries(g *register, lines []*line, f *findings) {
 	}
 }
 
-// openEntries has the open items that were booked by hand, in log order.
+// openEntries has the open items that were booked by hand and that no row has taken: in log order,
+// and by amount.
 type openEntries struct {
 	inLog    []*item
 	byAmount map[amountKey][]*item

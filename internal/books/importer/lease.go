@@ -18,14 +18,18 @@ import (
 // authority. A guard that is "always" can be redefined by anyone, and one that is "never" by
 // nobody.
 //
-// The lease is a sequence of such guards. A step changes one to "never", which can be done once,
-// and defines the next as "always". Even steps acquire the lease, and odd ones release it. Each
-// entry applies only while its import's guard can be changed, so the lease of a killed or stalled
-// import can be revoked at any time.
+// The lease is a numbered sequence of such guards. Step n changes guard n to "never", which can be
+// done only once, and defines guard n+1 as "always". Even steps acquire the lease, and odd ones
+// release it.
+//
+// Each entry is sent together with a fence: a statement that redefines the guard of the releasing
+// step, and so fails once that step is taken. Any other import can therefore revoke the lease of a
+// killed or stalled import, by taking that step.
 
 // How long an import waits for the holder of the lease, and how often it looks.
 const leaseWait, leasePoll = time.Second, 50 * time.Millisecond
 
+// defineGuard returns the expression that defines the guard of a step as "always" or "never".
 func (p *Plan) defineGuard(step int, guard string) string {
 	return fmt.Sprintf("(define-guard! %q %s)", p.turnID(step), guard)
 }
@@ -43,7 +47,8 @@ func (p *Plan) leaseCommand(step int, nonce string) string {
 	return c.String()
 }
 
-// fence returns the statement that is refused once the lease has passed on.
+// fence returns the statement that is refused once this import's lease has been released or
+// revoked.
 func (p *Plan) fence() string { return "Do " + journal.Quote(p.defineGuard(p.lease, "always")) }
 
 // fenced returns a command that applies an entry only if the fence is accepted too.
@@ -55,13 +60,15 @@ func (p *Plan) isStepTaken(b *books, step int) (bool, error) {
 	return code == juno.CodeAuth, err
 }
 
-// planLease finds the next step. A lease can outlast the upgrade, so it counts under all rules.
+// planLease finds the next step of the lease. It does so under all rules, because an import may
+// have acquired the lease before the ledger was upgraded.
 func (c *checker) planLease() (err error) {
 	c.lease, err = firstFree(func(step int) (bool, error) { return c.isStepTaken(c.books, step) })
 	return err
 }
 
-// takeStep takes the next step of the lease, unless another import has.
+// takeStep takes the step p.lease. If another import has taken it, it returns the error of
+// overtaken.
 func (p *Plan) takeStep(ctx context.Context) error {
 	c := new(chunk)
 	c.add(p.leaseStep(p.lease), record)
@@ -73,7 +80,8 @@ func (p *Plan) takeStep(ctx context.Context) error {
 }
 
 // revokeLease waits for another import's lease to end, and ends it after leaseWait. That import may
-// have posted since the check, so the plan is void in any case.
+// have posted since the check, so revokeLease never returns nil: its error makes the caller plan
+// again.
 func (p *Plan) revokeLease(ctx context.Context) error {
 	for range leaseWait / leasePoll {
 		if released, err := p.isStepTaken(p.newest(ctx), p.lease); released || err != nil {
@@ -94,11 +102,13 @@ func (p *Plan) applyLeased(ctx context.Context, r *Result, progress func()) erro
 	if _, refused := errors.AsType[*refusedError](err); err != nil && !refused {
 		return err // the ledger cannot be reached, and the next import revokes the lease
 	}
+	// Release the lease. If that fails, the lease may have been revoked, which would also explain a
+	// refusal.
 	lost := p.takeStep(ctx)
 	if lost == nil {
 		p.lease++
 	} else if err != nil {
-		return lost // which may have caused the refusal
+		return lost
 	}
 	return err
 }
@@ -106,7 +116,8 @@ func (p *Plan) applyLeased(ctx context.Context, r *Result, progress func()) erro
 // sendFenced submits the plan's commands while the import holds the lease. The creations need no
 // fence, because they cannot be applied twice.
 func (p *Plan) sendFenced(ctx context.Context, r *Result, progress func()) error {
-	// After an upgrade, others import without the lease.
+	// If the ledger was upgraded since the check, other imports no longer take the lease, so the
+	// file is planned again.
 	now := p.newest(ctx)
 	if err := now.load(); err != nil || now.rules >= juno.RulesAtomic {
 		return cmp.Or(err, p.overtaken())

@@ -14,14 +14,15 @@ import (
 // A missing row of a statement may be in the books all the same: as a payment that was booked by
 // hand, as the other side of a transfer, or from a file in another format.
 
-// line is a missing row of a statement, or the total of several.
+// line is a missing row of a statement, or the total of several. Its amount is positive if it comes
+// in.
 type line struct {
 	rowAt
 	date    journal.Date
 	ordinal int // the date as a day number
 	amount  juno.Amount
-	// words is a result of wordsOf. Its first described bytes are the words of the row's texts and
-	// its code, and the rest are the words of its id.
+	// words has the words of the row, in the form of wordsOf. words[:described] comes from the
+	// row's texts and its code, and the rest from its id. parsed caches the result of wording.
 	words     string
 	described int
 	parsed    *wording
@@ -50,6 +51,7 @@ type pairing struct {
 	certain bool    // no other line may take the item
 }
 
+// pair makes a line and an item partners. The pair may be changed later unless it is certain.
 func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
 
 // prove pairs a line with an item for a reason, so that no other line may take the item.
@@ -58,6 +60,7 @@ func (l *line) prove(it *item, why *reason) {
 	l.reason = why
 }
 
+// pairSum pairs a line with several items, as their sum.
 func (l *line) pairSum(items []*item, why *reason) {
 	l.items = slices.Clone(items)
 	for _, it := range items {
@@ -71,12 +74,15 @@ func (l *line) isTaken() bool {
 		slices.ContainsFunc(l.parts, (*line).isTaken)
 }
 
-// matchRows compares the missing rows of a statement with the books.
+// matchRows compares the missing rows of a statement with the books. It marks the rows that earlier
+// imports have linked as known, and returns the evidence about the others.
 func (c *checker) matchRows() (all []*evidence, err error) {
 	if c.file.Shape != bookfile.Statement {
 		return nil, nil
 	}
 	c.countMissing()
+	// The items of a register are read only if something needs them: missing rows, a balance to
+	// compare, or a closer look at the known rows.
 	examinesKnown := c.reviews || c.options.Recategorize || len(c.kept) > 0
 	for _, g := range c.registerList {
 		if g.missing == 0 && g.balance == nil && !examinesKnown {
@@ -102,8 +108,9 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 // confirm or dispute the pairs.
 func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error) {
 	c.settleOpening(g)
-	// The candidates are the open items, the rows of other statements, and the recent presumed
-	// items, unless they are claimed or belong to a consecutive statement.
+	// The candidates are the open items, the rows of other statements, and the presumed items since
+	// oldest. Items that a known row has claimed, or that belong to another statement of the chain,
+	// are left out.
 	oldest := addDays(g.first, -max(namedDaysMax, c.options.days()))
 	items := without(g.items, func(it *item) bool {
 		return it.claimed || it.apart ||
@@ -127,6 +134,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	if g.balance == nil {
 		return found, nil
 	}
+	// whole is the last day on which the book balance, with all open items, equals the bank's.
 	whole, _ := g.agreesThrough(func(*item) bool { return false })
 	c.confirmByBalances(g, whole)
 	return found, c.disputeBalances(g, lines, whole)
@@ -137,7 +145,7 @@ func linkable(all []*evidence) []*evidence {
 	return without(all, func(e *evidence) bool { return e.reason.certainty > likely })
 }
 
-// oddLinesMax bounds the memory for rows whose amount no entry has.
+// oddLinesMax bounds the lines that are kept for rows whose amount no item has, to limit memory.
 const oddLinesMax = 200_000
 
 // readLines returns the missing rows by register, except opening balances and rows of zero. It
@@ -176,6 +184,7 @@ func (c *checker) readLines() (map[*register][]*line, error) {
 	})
 }
 
+// newLine returns the line for row n of a statement.
 func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	l := &line{
 		rowAt: rowAt{n, e.DateCell}, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
@@ -203,8 +212,8 @@ func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	return l
 }
 
-// findUncompared finds the missing rows for whose days the ledger lacks the log. Such a row may be
-// an entry without a reference, and only a balance could show that.
+// findUncompared finds the missing rows for whose days the ledger lacks the log, if the file has no
+// balance. Such a row may be a lost entry without a reference, and only a balance could show that.
 func (c *checker) findUncompared() ([]*evidence, error) {
 	isBlind := func(g *register) bool { return g.lost && g.missing > 0 && g.balance == nil }
 	if !slices.ContainsFunc(c.registerList, isBlind) {
@@ -215,7 +224,8 @@ func (c *checker) findUncompared() ([]*evidence, error) {
 		lacks := func(day journal.Date) bool {
 			return !c.books.followsSnapshot(bookfile.Date(addDays(day, -c.options.days())))
 		}
-		// The last day is asked first, because its answer may spare a query for each other day.
+		// If the log is incomplete even near the last day, it is so for every row. Asking that
+		// first may spare a query for each other day.
 		if isBlind(g) && c.isUnexplained(n) && (lacks(g.last) || lacks(journal.Date(e.Date))) {
 			found.rows = append(found.rows, &line{rowAt: rowAt{n, e.DateCell}})
 		}

@@ -12,10 +12,12 @@ import (
 // An entry with a mistyped amount equals no row, and spoils any sum that it is a part of. This file
 // searches for such entries.
 
-// typedScale is the most decimal places that a national currency has.
+// typedScale is the number of decimal places at which the digits of amounts are compared. It covers
+// the national currencies.
 const typedScale = 3
 
-// pairSimilar gives each open item the nearest row that resembles it, but has another amount.
+// pairSimilar gives each free item that no statement has the nearest row that resembles it, but has
+// another amount.
 func (s *search) pairSimilar() error {
 	lines, items := s.leftovers()
 	items = slices.DeleteFunc(items, (*item).stated)
@@ -39,7 +41,7 @@ func (s *search) pairSimilar() error {
 }
 
 // pairNearest gives each free item the nearest free line that fits, within the budget of search
-// steps.
+// steps. The pair gets the reason why, or feeTransfer if the item is a transfer.
 func (s *search) pairNearest(
 	lines []*line, items []*item, why *reason, fits func(*line, *item) bool,
 ) {
@@ -71,8 +73,8 @@ func (s *search) pairNearest(
 	}
 }
 
-// closeShare defines close amounts: they differ by at most 1/closeShare, as after a charge or a
-// discount.
+// closeShare defines close amounts: they differ by at most 1/closeShare of the entry's amount, as
+// after a charge or a discount.
 const closeShare = 20
 
 // areClose reports whether a row has an entry's amount, except for one typing error, a charge or a
@@ -96,8 +98,8 @@ func (s *search) isNear(l *line, it *item) bool {
 	return distance(l, it) <= s.days && it.Source == "" && l.amount.Sign() == it.Amount.Sign()
 }
 
-// addDifferences completes each pair of different amounts with a later entry for their difference,
-// if there is one.
+// addDifferences looks, for each pair of different amounts, for a later entry whose amount is their
+// difference. That entry has probably corrected the first, so the row is paired with both.
 func addDifferences(lines []*line, items []*item) {
 	wanted := map[amountKey][]*line{}
 	for _, l := range lines {
@@ -122,12 +124,14 @@ func (s *search) resembles(l *line, it *item) bool {
 	// The opposite direction counts only with the same amount, as after a mistyped sign.
 	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):
 		return false
+	// A transfer may have lost any fee, so only its direction, its accounts and its date count.
 	case it.Source != "":
 		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.counter) &&
 			distance(l, it) <= s.c.transferDays()
 	case distance(l, it) <= s.days:
-		// A near item needs two exchanged digits, or the row's text together with a further sign,
-		// or its reference in the row's text.
+		// A near item resembles the row in three cases: two digits are exchanged; the row's text
+		// has the item's reference; or the texts agree, and the amounts are close, the texts share
+		// a number or the item is reversed.
 		return isTransposed(l.amount, it.Amount) || it.wording().agrees(l.wording()) &&
 			(areClose(l, it) || it.text.sharesNumber(l.parsed) || it.isVoid()) ||
 			len(it.Reference) >= 3 && strings.Contains(" "+l.words, " "+wordsOf(it.Reference))
@@ -162,6 +166,7 @@ func isMistyped(a, b juno.Amount) bool {
 	}
 	x, y := strconv.FormatInt(min(m, n), 10), strconv.FormatInt(max(m, n), 10)
 	digitsX, digitsY := strings.TrimRight(x, "0"), strings.TrimRight(y, "0")
+	// The same digits with other zeros at the end are a moved decimal point.
 	if digitsX == digitsY || isTransposed(a, b) {
 		return true
 	}
@@ -178,7 +183,7 @@ type groupKey struct {
 	word          string
 }
 
-// group is some rows, or some entries, that the other side may have as their sum.
+// group is some rows or some entries of one day, which the other side may have as their sum.
 type group[T any] struct {
 	groupKey
 	parts []T
@@ -249,8 +254,9 @@ func (s *search) pairMistypedSums() {
 	}
 }
 
-// mayTotal reports whether a free row would be the sum of a batch if one entry were corrected. If
-// the row calls itself a batch, that entry can be wrong by any amount up to its own.
+// mayTotal reports whether a free row would be the sum of a group of items if one of them were
+// corrected. That item must be off by one typing error. If the row's text calls it a batch, the
+// item can be off by any amount up to its own.
 func (l *line) mayTotal(b *group[*item]) bool {
 	if l.isTaken() || l.amount.Sign() != b.sign {
 		return false

@@ -13,17 +13,20 @@ import (
 // This file matches the rows that an earlier link, an id, a reference or a cheque number ties to an
 // entry.
 
-// findLinked marks the rows that an earlier import has linked as known. It recognizes a row by its
-// id if both the row and the link have one, and otherwise by its description. It returns the other
-// rows.
+// findLinked marks as known the rows that an earlier import has linked, and returns the other rows.
+// It recognizes a row by its date and amount, together with its id if both the row and the link
+// have one, and otherwise its description.
 func (c *checker) findLinked(g *register, lines []*line) []*line {
 	type key struct {
 		date             journal.Date
 		amount, text, id string
 	}
 	// Each link is indexed under two keys. The exact key has its id, or else its text and noID. The
-	// loose key has its text, whether or not it has an id. All rows try their best key before any
-	// row tries its second.
+	// loose key has its text, whether or not it has an id.
+	//
+	// A row with an id first looks for that id, and then for a link without an id that has its
+	// text. A row without an id first looks for the latter, and then for any link with its text.
+	// All rows try their first key before any row tries its second.
 	const noID = "-"
 	q := map[key][]*linkedItem{}
 	for _, it := range g.items {
@@ -65,8 +68,9 @@ type linkedItem struct {
 	used bool
 }
 
-// claimLinks claims links that add up to a row, and returns the links that may still be free. An
-// entry accounts for the rows of only one import, which claimedBy remembers.
+// claimLinks claims one of all, or several, whose amounts add up to a row. It returns the links
+// that may still be free, and whether it found any. An entry can be linked by several imports, but
+// accounts here only for the rows of one, which claimedBy remembers.
 func (g *register) claimLinks(
 	l *line, all []*linkedItem, claimedBy map[*item]int64,
 ) (_ []*linkedItem, found bool) {
@@ -90,6 +94,7 @@ func (g *register) claimLinks(
 		}
 	}
 	if parts != nil {
+		// The row is known now, so take it out of the missing rows.
 		g.count(l.date, l.amount.Neg(), -1)
 	}
 	return all, parts != nil
@@ -122,7 +127,8 @@ func (s *search) pairBatchIDs(lines []*line) {
 	}
 }
 
-// pairChecks finds the rows whose check number ends the reference of an entry.
+// pairChecks finds the rows whose cheque number ends the reference of an entry that was booked by
+// hand.
 func (b *bucket) pairChecks() {
 	if !slices.ContainsFunc(b.lines, func(l *line) bool { return l.check != "" }) {
 		return
@@ -143,10 +149,13 @@ func (b *bucket) pairChecks() {
 // nameWordsMax bounds the words of a reference that a row's text is searched for.
 const nameWordsMax = 8
 
-// pairNamed finds the rows whose text has the reference of an entry. It ignores a reference without
-// a digit, or of fewer than three characters, which may be there by chance. A reference of short
-// numbers could be a part of a date or an address, so it counts only within near days.
+// pairNamed finds the rows whose text has the reference of an entry, and pairs them for the reason
+// why. It ignores a reference without a digit, or of fewer than three characters, which may be
+// there by chance. A reference of short numbers could be a part of a date or an address, so it
+// counts only if the entry is at most near days from the row.
 func (b *bucket) pairNamed(account string, near int, why *reason) {
+	// q has the items by the words of their references, without the prefix that an import of this
+	// account adds. longest is the most words of any key.
 	q, longest, prefix := queues[string]{}, 0, account+"/"
 	for _, it := range b.items {
 		if it.line != nil || bookfile.IsDerived(it.Reference) {
@@ -172,6 +181,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 					before, after = near, near
 				}
 				it := q.take(name, l.ordinal-before, l.ordinal+after)
+				// Another download's row counts only on the same day.
 				if it != nil && (it.Day == l.date || !it.stated()) {
 					l.prove(it, why)
 				}

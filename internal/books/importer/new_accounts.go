@@ -7,7 +7,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// noteNewAccounts says what follows for the new accounts whose names imply no kind.
+// noteNewAccounts warns about the new accounts whose names imply no kind, such as asset or expense.
 func (c *checker) noteNewAccounts() {
 	if len(c.kindless) == 0 {
 		return
@@ -17,12 +17,14 @@ func (c *checker) noteNewAccounts() {
 	}
 	first, count := c.kindless[0], len(c.kindless)
 	switch {
+	// openStatement opens the accounts of such a payment list as assets, so they will have a kind.
 	case c.file.Transfers && !c.Wallets:
 		if c.file.PaymentRule() == "" {
 			note("new accounts such as %q are opened as assets; if they are customers' wallets, "+
 				"the file needs --payments wallets", first)
 		}
 		return
+	// Wallets, and the accounts of an export, are expected to have no kind.
 	case !c.Wallets && !c.file.Exported && c.file.PaymentRule() != "wallets":
 		others := ""
 		if count > 1 {

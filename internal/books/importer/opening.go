@@ -10,8 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// planOpenings adds to the file's entries the opening balance that a running balance implies, if
-// the account is new.
+// planOpenings handles --post-opening. For each account that is new, it puts before the file's
+// entries an opening entry with the balance that the file's balances imply.
 func (c *checker) planOpenings() error {
 	if c.file.Prepended() > 0 { // an earlier plan of this import has added them
 		return nil
@@ -50,6 +50,8 @@ func (c *checker) planOpening(e *bookfile.Entry) error {
 	switch {
 	case !used && len(found) == 0, reopens, sameDigest(found, &st):
 		c.file.Prepend(*e)
+	// The account has entries, but no import has opened it. They may include the opening balance,
+	// so the user decides.
 	case len(found) == 0:
 		c.unopened = fmt.Sprintf("the balance before the first row is not posted, "+
 			"because %s has entries; if they lack it: %s", p.Account, st.String())
@@ -58,4 +60,6 @@ func (c *checker) planOpening(e *bookfile.Entry) error {
 	return err
 }
 
+// isOpening reports whether a reference has the form that package bookfile gives to an opening
+// entry.
 func isOpening(reference string) bool { return strings.Contains(reference, "/opening ") }

@@ -11,8 +11,9 @@ import (
 )
 
 // An entry can differ so much from its row that no search pairs the two. The row is then posted,
-// and the entry never clears. So every such duplicate shows as an item that is open for too long.
-// The books may be closed before then, so a recent item is reported too if a row may include it.
+// and the entry never clears, so the duplicate shows as an item that is overdue: open for too long.
+// This file warns of such items. The books may be closed before an item is overdue, so it also
+// warns of a recent item if a posted row may include it.
 
 // isInTransit reports whether the bank can still lack an item on the statement's last day. Any item
 // may take twice --match-days, a transfer transferDays, and a written cheque namedDaysMax.
@@ -22,24 +23,28 @@ func (c *checker) isInTransit(g *register, it *item) bool {
 		it.Source == "" && age <= namedDaysMax && it.isWrittenCheque()
 }
 
-// isOverdue reports whether an open item is late. An interim report need not list every payment.
+// isOverdue reports whether an open item should have cleared by now. No item is overdue for an
+// interim report, which need not list every payment.
 func (c *checker) isOverdue(g *register, it *item) bool {
 	return it.isOpen() && !c.isInTransit(g, it) && !c.lastStatement().Interim
 }
 
-// mayBePosted reports whether a posted row may be, or include, an item. That holds for every
-// overdue item. A more recent one needs a posted row of its direction that is at most --match-days
-// before it, or later. A recent cheque does not count, because it has a row of its own. The row of
-// a transfer goes to the other account or to suspense, whatever fee it has lost.
+// mayBePosted reports whether a posted row may be an item, or include it. That holds for every
+// overdue item. A more recent item needs a posted row of its direction that is dated at most
+// --match-days before it, or later.
 func (c *checker) mayBePosted(g *register, it *item) bool {
+	// last returns the last day of a posted row to an account, in the item's direction.
 	last := func(to string) journal.Date { return g.lastPosted[transferKey{to, it.Amount.Sign()}] }
 	near := addDays(it.Date, -c.options.days())
 	switch {
 	case c.isOverdue(g, it):
 		return true
+	// A recent written cheque does not count, because it will have a row of its own.
 	case it.Source == "":
 		return it.isOpen() && it.Date <= g.through && near <= last("") && !it.isWrittenCheque()
 	}
+	// The item is a transfer. Its row goes to the other account or to suspense, whatever fee it has
+	// lost. A recent transfer counts also if it is only presumed to be cleared.
 	unproven := it.Status == imports.Presumed && daysBetween(it.Date, g.first) <= c.transferDays()
 	return (it.isOpen() || unproven) &&
 		near <= max(last(it.Source), last(bookfile.DefaultCounterAccount))

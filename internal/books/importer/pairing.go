@@ -7,8 +7,9 @@ import (
 	"juno/internal/books/imports"
 )
 
-// The functions of this file take lines and items that all have the same amount, sorted by day. If
-// a line in the list has an item, that item is in the list of items, and the other way round.
+// The functions of this file pair lines and items that all have the same amount, by their dates.
+// Both lists are sorted by day. If a line in the list has an item, that item is in the list of
+// items, and the other way round.
 
 // pairNear extends the pairs of some lines and items to a maximum matching in which no pair is more
 // than days apart. A line or item that has a partner keeps one, and the nearest pairs are made
@@ -51,9 +52,12 @@ func skipBefore(items []*item, ordinal int) []*item {
 	return items
 }
 
-// augment extends the pairs to a maximum matching, and reports whether it added any. Giving each
-// line the earliest item that is left is a maximum matching, as all lines reach equally far. Its
-// pairs and the present ones form disjoint paths, and each path with two free ends gains a pair.
+// augment extends the pairs to a maximum matching, and reports whether it added any.
+//
+// It first computes a second matching, earliest, by giving each line in turn the earliest item that
+// is left within its reach. That is a maximum matching, because all lines reach equally far. The
+// pairs of both matchings together form disjoint paths. A path that begins at a free line and ends
+// at a free item gains a pair if it switches to earliest.
 func augment(lines []*line, items []*item, days int) (grown bool) {
 	if !slices.ContainsFunc(lines, func(l *line) bool { return l.item == nil }) ||
 		!slices.ContainsFunc(items, func(it *item) bool { return it.line == nil }) {
@@ -87,8 +91,8 @@ func augment(lines []*line, items []*item, days int) (grown bool) {
 	return grown
 }
 
-// pairInOrder pairs the lines and items that have partners anew, first with first. No other way has
-// a smaller sum of distances, or a smaller greatest one.
+// pairInOrder pairs anew the lines and items that have partners, the first line with the first item
+// and so on. No other way has a smaller sum of distances, or a smaller greatest one.
 func pairInOrder(lines []*line, items []*item) {
 	for _, l := range lines {
 		if l.item == nil {
@@ -102,9 +106,9 @@ func pairInOrder(lines []*line, items []*item) {
 	}
 }
 
-// preferEarlier gives a line whose item is later a free earlier item instead. Left open, the
-// earlier item would keep the balances apart on the day of the line, and nothing could confirm the
-// pair.
+// preferEarlier gives a line whose item is dated later a free earlier item instead. Left open, the
+// earlier item would make the book balance differ from the bank's on the day of the line, and the
+// balances could not confirm the pair.
 func preferEarlier(lines []*line, items []*item, days int) {
 	for _, l := range lines {
 		if l.item == nil || l.item.ordinal <= l.ordinal {
@@ -118,9 +122,9 @@ func preferEarlier(lines []*line, items []*item, days int) {
 	}
 }
 
-// pairByRules pairs the lines of each category separately. Among rows with one amount, an entry
-// takes the row whose rule names the entry's other account, or else a row that no rule fits. The
-// lines that are left may then take any item for which due is true.
+// pairByRules pairs the lines of each category separately. A line first takes an item that posts to
+// the account of its rule, or is a transfer from that account. A line without a rule takes any
+// transfer. The lines that are left may then take any item for which due is true.
 func (b *bucket) pairByRules(days int, due func(*item) bool) {
 	byOther := groupBy(b.lines, func(l *line) string { return l.other })
 	others := slices.Sorted(maps.Keys(byOther))
@@ -143,6 +147,8 @@ func (b *bucket) extend(lines []*line, days int, fits func(*item) bool) {
 	if !slices.ContainsFunc(b.items, func(it *item) bool { return it.line == nil && fits(it) }) {
 		return
 	}
+	// open has the lines that take part, and held has the items that some of them have now. If all
+	// of them have one, there is nothing to gain.
 	held := map[*item]bool{}
 	var open []*line
 	for _, l := range lines {

@@ -27,6 +27,7 @@ func (c *checker) surveyPayments() error {
 	if err != nil || first > 1 {
 		return err
 	}
+	// paid is the index of the first posting, or the next index if there is none.
 	paid, err := b.firstHeld()
 	b.complete, b.unpaid = true, paid > int64(b.at)
 	return err
@@ -67,6 +68,7 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 	if err != nil {
 		return nil, err
 	}
+	// whole has the rows that are a whole entry, whose other content countChanged compares.
 	whole := map[usedAt]*row{}
 	rows = slices.DeleteFunc(rows, func(r *row) bool {
 		t, found := transfers[r.PaymentID]
@@ -85,6 +87,7 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 				whole[entry] = r
 			}
 		} else if (inParts || !claimed) && c.sameMoney(t, r.Entry, &r.st) {
+			// The index 0 keeps the claim of a payment id apart from the claims of entries.
 			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
 			c.claimed[key] = true
 		}
@@ -104,9 +107,12 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 }
 
 // giveIDs decides which missing rows of a chunk are posted with their payment ids: the first row
-// with each id that is valid and free. Files may repeat an id, so a row whose id another row or
-// another import has is posted without it. A row whose id any other payment has is refused.
-// In a file with refunds an id must name one payment, so every used id is refused.
+// with each id that is valid and free. Files may repeat an id, so a row is posted without its id if
+// another row or another import has it.
+//
+// It refuses a row whose id belongs to a payment that no import of such a file has made. It refuses
+// every used id after an undo (correctsUndone), and in a file with refunds, where an id must name
+// one payment.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
@@ -151,9 +157,10 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	return nil
 }
 
-// correctsUndone reports whether this import follows an undone one, whose payment ids still name
-// the wrong entries. Without any --unit it may be a recurring job from an earlier release, which
-// gets only a note.
+// correctsUndone reports whether this import seems to repeat an undone one, whose payment ids still
+// name the reversed entries. It must give --unit, or have another unit than the undone import.
+// Otherwise it may be a recurring job from an earlier release, which must keep working, and gets
+// only a note.
 func (c *checker) correctsUndone() bool {
 	unit, given := c.file.Unit()
 	return slices.ContainsFunc(c.books.runs, func(r *run) bool {
@@ -170,8 +177,9 @@ func (c *checker) idsStayUsed() string {
 	return " (that frees no payment id: to keep the ids, load a new ledger instead)"
 }
 
-// giveID records whether the next entry is posted with its payment id. It is if the id is free and
-// no earlier row has it.
+// giveID appends to c.withID whether the next entry is posted with its payment id. That is so for a
+// missing entry if free is set, which says that the id is valid and not in the ledger, and no
+// earlier row has the id.
 func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
 	key := maphash.String(c.seed, e.PaymentID)
 	wants := !known && e.PaymentID != "" && !c.paymentIDs[key]
@@ -208,7 +216,8 @@ func (c *checker) usedIDs(ids []string) (used map[string]string, err error) {
 	})
 }
 
-// tryIDs is like usedIDs, but uses trials, and so returns no references. Only a trial finds a
+// tryIDs is like usedIDs, but uses trials, and so returns no references. It tries an entry of zero
+// with each id, which the ledger refuses with E-ID if the id is in use. Only a trial finds a
 // payment before the snapshot, or outside the client's scope.
 func (c *checker) tryIDs(ids []string) (map[string]string, error) {
 	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}

@@ -78,7 +78,8 @@ func WritePlan(
 	return v, buffer.Flush()
 }
 
-// evidenceAbout returns the evidence about the nth row, also if it is known or new.
+// evidenceAbout returns the evidence about row n. For a row without any, it makes up evidence whose
+// reason says that the row is known or new.
 func (c *checker) evidenceAbout(n int) *evidence {
 	at, why := c.entryOf[n], isNew
 	switch {
@@ -108,6 +109,7 @@ func (e *evidence) planned() verdict {
 	return e.verdict
 }
 
+// openKey is a balance and an amount.
 type openKey struct {
 	flowKey
 	amount amountKey
@@ -143,6 +145,7 @@ func labels(items []*item) string {
 	return strings.Join(all, " ")
 }
 
+// describeCandidates returns the text of the plan's column candidates.
 func describeCandidates(items []*item, currency string) string {
 	var all []string
 	for _, it := range items[:min(len(items), namedRowsMax)] {
@@ -183,6 +186,7 @@ func (c *checker) keyStates() {
 	for n, known := range c.known {
 		e := c.evidenceAbout(n)
 		entries := labels(e.entries)
+		// A link with a reversed entry needs its own decision, so a reversal changes the hash.
 		if e.reason == reversedEntry {
 			entries += e.reason.name
 		}

@@ -6,9 +6,9 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// prefetcher returns the Prefetcher of the check. A check reads at one index, so it can start a
-// query early without changing its result. The rows of a quorum read are complete in memory, so
-// unused ones need no Close.
+// prefetcher returns the Prefetcher of the check, which starts queries early if the ledger is
+// distant, to save round trips. A check reads at one index, so an early start does not change a
+// result. A distant ledger's rows are complete in memory, so unused ones need no Close.
 func (b *books) prefetcher() *nearby.Prefetcher[juno.Rows] {
 	if b.queries == nil {
 		b.queries = nearby.NewPrefetcher(b.ctx, b.ledger.Query)
@@ -51,7 +51,8 @@ func (c *checker) prefetchFile() {
 		b.prefetchTrial(assertProbe(c.account))
 	}
 	if c.atomic {
-		// The search of firstFree begins with these.
+		// firstFree will try the turns 0, 1, 3, 7 and so on. The earlier batches bound how far it
+		// gets.
 		for turn := 0; turn <= min(2*len(b.batches), prefetchedTurnMax); turn = 2*turn + 1 {
 			b.prefetchTrial(c.turnProbe(turn))
 		}

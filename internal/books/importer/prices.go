@@ -52,13 +52,15 @@ func (c *checker) planPrices() error {
 	if err != nil {
 		return err
 	}
+	// left has the prices that are not set, by the cause, and causes has its keys in order. beside
+	// has the new prices of pairs that also have rates set by hand.
 	var causes, beside []string
 	left := map[string][]bookfile.Price{}
 	for _, p := range missing {
 		cause := obstacle
 		byHand := stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll
 		// Release 0.4.0 imported no prices, and 0.5.0 imported all. Each rules version keeps the
-		// behavior of its release, so under the older one a pair with rates set by hand gets none.
+		// behavior of its release, so under version 4 a pair with rates set by hand gets none.
 		if cause == "" && byHand && c.books.rules < juno.RulesHold {
 			cause = "the pair has rates that were set by hand: give --prices all"
 		}
@@ -92,7 +94,7 @@ func (c *checker) planPrices() error {
 // storedPrices are the prices that the ledger has.
 type storedPrices struct {
 	rates map[priceKey]juno.Amount
-	// byHand has the pairs with a price that no import has set, in both directions.
+	// byHand has the pairs of currencies with a price that no import has set, in both directions.
 	byHand map[[2]string]bool
 }
 
@@ -128,7 +130,9 @@ func (c *checker) missingPrices() ([]bookfile.Price, storedPrices, error) {
 
 // obstacleToPrices says why the import sets no price at all, or returns "".
 func (c *checker) obstacleToPrices() (string, error) {
-	// Earlier releases left prices out, and repeating their import must change no report.
+	// Earlier releases left prices out, and repeating their import must change no report. So a file
+	// whose entries are all known sets none if it was imported before, or if no record of a
+	// journal's import shows where the entries came from.
 	isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
 	ofJournal := func(r *run) bool { return r.account == "" }
 	if c.options.Prices != pricesAll && c.Entries > 0 && c.Known == c.Entries &&
@@ -145,7 +149,8 @@ func (c *checker) obstacleToPrices() (string, error) {
 	return "", err
 }
 
-// planPrice plans a price and its currencies, or says why not.
+// planPrice plans a price and its missing currencies, or returns the cause why the price is not
+// set. replaces says that the ledger has another rate for that day.
 func (c *checker) planPrice(p bookfile.Price, replaces bool) (cause string) {
 	command, all := priceCommand(p), c.options.Prices == pricesAll
 	if _, err := journal.Parse(command); err != nil {
@@ -162,7 +167,8 @@ func (c *checker) planPrice(p bookfile.Price, replaces bool) (cause string) {
 		return exists
 	})
 	for _, code := range unknown {
-		// A list of prices often has shares that the books never held.
+		// A list of prices often has shares that the books never held. So without --prices all, a
+		// currency is created only if it is in ISO 4217 or the file gives its scale.
 		_, isMoney := iso4217.Places(code)
 		if !c.options.Create || !all && !isMoney && c.file.Scale(code) == "" {
 			return "the ledger lacks a currency, which --create --prices all makes"

@@ -8,9 +8,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The reference of an entry without an id is derived from its content. If any part of it has
-// changed, or if a statement has posted the same payment, it therefore counts as missing, and is
-// posted. But it still shares some trait with the entry that the ledger has.
+// The reference of an entry without an id is derived from its content. So the entry counts as
+// missing if any part of it has changed since it was imported, or if a statement has posted the
+// same payment. This file finds such entries by a trait that they still share with the entry in the
+// ledger, such as the date and memo, or the date and an amount.
 
 // movement is what an entry does to an account.
 type movement struct {
@@ -27,12 +28,12 @@ type heading struct {
 }
 
 // traits returns the hashes of the properties that a correction of an entry may leave unchanged.
-// For a journal, each movement also counts for the given number of days around it. For a statement
-// there are no movements, because matching compares those.
+// One is its heading, unless it has no memo. The others depend on the shape of the file.
 func (c *checker) traits(s *entry, days int) (all []uint64) {
 	h := heading{date: s.date, memo: s.memo}
 	switch {
 	case len(s.postings) < 2:
+	// Each movement is a trait, for its own date and for the given number of days around it.
 	case c.file.Shape == bookfile.Journal:
 		for _, p := range s.postings {
 			m := movement{account: p.Account, currency: p.Currency, amount: p.Change().String()}
@@ -41,8 +42,10 @@ func (c *checker) traits(s *entry, days int) (all []uint64) {
 				all = append(all, maphash.Comparable(c.seed, m))
 			}
 		}
+	// A statement's amounts are no trait, because matching compares them.
 	case c.file.Shape == bookfile.Statement:
 		h.accounts[0] = s.postings[0].Account
+	// A payment's date and amounts together are a trait.
 	default:
 		h.accounts = [...]string{s.postings[0].Account, s.postings[1].Account}
 		all = append(all, c.contentHash(maphash.Comparable(c.seed, s.date), s.postings))

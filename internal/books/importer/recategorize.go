@@ -14,8 +14,8 @@ import (
 )
 
 // movePrefix begins the reference of a move. An entry never changes, so a row gets another category
-// by a move: an entry between its old and its new other accounts, whose reference names the entry
-// of the row. The row's own account is left alone.
+// by a move: a further entry from the row's old category to its new one. The move's reference names
+// the row's entry. The statement's own account is left alone.
 const movePrefix = imports.MovePrefix
 
 func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
@@ -31,7 +31,9 @@ func (b *books) loadMoves() (map[string][]*entry, error) {
 	return moves, b.eachStored("starts_with(reference, ?)", func(s *entry) {
 		stem := stemOf(s)
 		if r := b.runAt(s.index, s.actor); r != nil && r.account == "" {
-			// It came with a journal, and names the index that its entry had in another ledger.
+			// The move came with an imported journal, and names the index that its entry had in
+			// another ledger. It is filed under the index 0, where movesOf finds it by the entry's
+			// reference.
 			_, hash, _ := strings.Cut(strings.TrimPrefix(stem, movePrefix), ":")
 			stem = movePrefix + "0:" + hash
 		}
@@ -39,6 +41,7 @@ func (b *books) loadMoves() (map[string][]*entry, error) {
 	}, movePrefix)
 }
 
+// stemOf returns the reference of a move without its number.
 func stemOf(move *entry) string {
 	return move.reference[:strings.LastIndexByte(move.reference, ':')+1]
 }
@@ -97,6 +100,8 @@ func (c *checker) planMoves() error {
 		err := c.books.storedUnder(references, func(s *entry) { entries[s.usedAt] = s })
 		for i := 0; err == nil && i < len(chunk); i++ {
 			s := entries[c.entryOf[n+i]]
+			// Skip a row whose entry no import has categorized. A payment without a rule must not
+			// move its batch's total either.
 			if s == nil || !c.isEntryOfRow(s, &chunk[i]) ||
 				itemized[s.index] && c.file.IsUncategorized(&chunk[i]) {
 				continue
@@ -131,7 +136,7 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 	}
 	// The move is the row's new postings less everything that its entry and its standing moves have
 	// posted. An Entry counts debits as positive and Change counts credits as positive, so adding
-	// subtracts.
+	// the latter subtracts.
 	row := e.Postings[0]
 	postings := slices.Clone(e.Postings)
 	for _, held := range append([]*entry{s}, earlier...) {
@@ -149,13 +154,16 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 			}
 		}
 	}
-	alone := postings[0].Amount.Sign() == 0 // the entry is the row, and nothing else
+	// The posting to the statement's own account must cancel. Otherwise the entry is more than this
+	// row, and is left alone.
+	alone := postings[0].Amount.Sign() == 0
 	postings = slices.DeleteFunc(postings, func(p bookfile.Posting) bool {
 		return p.Amount.Sign() == 0
 	})
 	if !alone || len(postings) == 0 {
 		return nil
 	}
+	// Do not move a row that a person has moved by hand.
 	for i := range postings {
 		if it, err := c.takeCorrection(s, &postings[i]); it != nil || err != nil {
 			c.corrected.add(e)
@@ -192,10 +200,13 @@ func (c *checker) addMove(e *bookfile.Entry, s *entry, n int, postings []bookfil
 	return nil
 }
 
-// checkMovedTransfer refuses to make a row the transfer that the other statement has posted.
+// checkMovedTransfer refuses a move that would make a row a transfer which the other account's
+// statement has posted already. It counts the row in c.movedAcross if that statement has posted the
+// opposite row to a third account.
 func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
 	it := c.openTransfer(e)
 	if it == nil {
+		// The argument true asks for a row that went to a third account, and not to suspense.
 		found, err := c.otherSideHas(e, true, c.options.days())
 		if found {
 			c.movedAcross.add(e)

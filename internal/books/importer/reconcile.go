@@ -80,7 +80,8 @@ func Reconcile(
 	return all, nil
 }
 
-// listedRows are the rows of a register that a reconciliation shows.
+// listedRows are the rows of a register that a reconciliation shows: the missing ones, and the ones
+// whose links may be wrong.
 type listedRows struct{ missing, inferred []OpenItem }
 
 // listRows returns the listed rows of each register, and the line numbers of the rows that may be
@@ -114,10 +115,12 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 	})
 }
 
+// listed returns an item as an OpenItem, with a remark after its name.
 func (it *item) listed(remark string) OpenItem {
 	return OpenItem{Name: it.name() + remark, Date: it.Date, Amount: it.Amount, Memo: it.Memo}
 }
 
+// reconciliation builds the result for one register. rows and lines are from listRows.
 func (c *checker) reconciliation(
 	g *register, rows listedRows, lines map[usedAt]string,
 ) Reconciliation {
@@ -134,8 +137,10 @@ func (c *checker) reconciliation(
 		switch {
 		case it.Status == imports.Revoked && it.claimed:
 			reversed = append(reversed, it)
+		// Record the days of the posted rows, which mayBePosted needs below.
 		case it.Status == imports.Posted && it.Date <= g.through:
 			g.notePosted(it.Date, it.Amount, "")
+		// A correction that equals what the bank has needs no mention, even if it is dated later.
 		case it.Status == imports.Replaces && openOn(&it.Item).Sign() == 0:
 		case it.Reversed == 0 && it.Date > g.through && (it.Matched || it.Day <= g.through):
 			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
@@ -198,7 +203,8 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 
 // objection returns the first reason why a register is not reconciled, or "".
 func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Place]string) string {
-	// An import without --strict links a disputed row, and so books nothing twice.
+	// mayDouble reports whether importing the file may book a row of this register twice. A
+	// disputed row does not count, because an import without --strict links it.
 	mayDouble := func(e *evidence) bool {
 		return cmp.Or(e.register, g) == g && e.needsReview() && e.reason.certainty != disputed
 	}

@@ -29,8 +29,8 @@ const (
 	guardsMax = 8
 )
 
-// clearedKey returns the key of the tag that a linked entry gets, or "" if it would be too long.
-// Each account has its own, as a transfer is on two statements.
+// clearedKey returns the key of the tag that marks a linked entry as cleared, or "" if the key
+// would be too long. Each account has its own key, because a transfer is on two statements.
 func clearedKey(account string) string {
 	if key := "cleared " + account; juno.CheckName(key) == nil {
 		return key
@@ -38,7 +38,8 @@ func clearedKey(account string) string {
 	return ""
 }
 
-// tagCommand returns the command that sets a tag of an entry, or removes it.
+// tagCommand returns the command by which client sets a tag of the entry that actor posted under
+// reference. An empty value removes the tag.
 func tagCommand(reference, actor, client, key, value string) string {
 	st := journal.Statement{Verb: journal.Annotate, Target: &journal.Target{}}
 	st.Target.Reference, st.Entry.Tags = reference, []journal.Tag{{Key: key, Value: value}}
@@ -48,7 +49,8 @@ func tagCommand(reference, actor, client, key, value string) string {
 	return st.String()
 }
 
-// planLinks plans a link for each new match. An entry that the client can tag also gets a tag.
+// planLinks plans a link for each new match. An entry that the client can tag also gets a tag. It
+// also sets c.guards, because the matches hold only while the accounts are unchanged.
 func (c *checker) planLinks() error {
 	if !c.atomic {
 		return nil
@@ -102,8 +104,9 @@ func (g *register) linkOf(l *line, linked *item) imports.Link {
 	}
 }
 
-// planStatements plans the record of each balance. A file without new rows writes nothing, unless
-// a typed balance or a decision says something that is not recorded yet.
+// planStatements sets c.statements, in which the import's record describes each register. A file
+// without new rows normally writes nothing. c.restates makes it write the record all the same, if a
+// balance from --balance or a decision says something that is not recorded yet.
 func (c *checker) planStatements() error {
 	size := 0
 	for _, g := range c.registerList {
@@ -111,8 +114,9 @@ func (c *checker) planStatements() error {
 			continue
 		}
 		s := c.statementOf(g)
-		// NewReviewed and AllReviewed spare later imports from reporting the same suspected
-		// duplicates again: see reviewOf.
+		// NewReviewed says that no new row is left as a suspected duplicate. AllReviewed says that
+		// the user has confirmed every suspected duplicate among the known rows. Both spare later
+		// imports from reporting the same rows again: see reviewOf.
 		s.NewReviewed = !c.unsearched && !slices.ContainsFunc(c.evidence, func(e *evidence) bool {
 			return e.register == g && e.verdict != verdictLink && e.reason != byDecision &&
 				e.reason != otherPayment
@@ -139,6 +143,7 @@ func (c *checker) planStatements() error {
 // months, and on the day of its balance.
 func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	var days []journal.Date
+	// Subtracting the day of the month gives the end of the previous month.
 	for day := g.through; day >= g.from && len(days) <= monthEndsMax; {
 		days, day = append(days, day), addDays(day, -day.Time().Day())
 	}
@@ -154,7 +159,8 @@ func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	return all
 }
 
-// isRecorded reports whether the client's last record of a statement's days has its balances.
+// isRecorded reports whether the client's last record of a statement with the same account,
+// currency and last day equals s, apart from the flags about reviews.
 func (c *checker) isRecorded(s journal.BankStatement) (same bool) {
 	for _, r := range c.books.runs {
 		for _, old := range r.statements {
@@ -193,6 +199,7 @@ func (c *checker) planTag(g *register, it *item, mayTag map[string]bool) (bool, 
 // a link is estimated.
 func (c *checker) recordLinks(account string, links []imports.Link) {
 	const fixedBytes = 72
+	// fixedBytes estimates the fields of fixed length.
 	for len(links) > 0 {
 		n := 0
 		for size := 0; n < len(links) && size < linkBytesMax; n++ {
@@ -229,6 +236,7 @@ func (p *Plan) head(c *chunk) string {
 		}
 	}
 	command := r.Command()
+	// The payment id of the record takes the turn (turns.go).
 	command.Statements[0].Entry.ID = p.turnID(p.nextTurn())
 	if p.parts == 0 {
 		command.Expect = p.guards

@@ -9,7 +9,8 @@ import (
 )
 
 // Looking a reference up costs as much as reading dozens in order, and most rows of a large file
-// have several references that the ledger lacks. So the ranges that they can be in are read once.
+// have several possible references that the ledger lacks. So all references with the prefixes that
+// the rows can have are read once, into a filter that rules out most look-ups.
 
 // A file with at least filterRowsMin rows gets a filter. The filter reads at most filterPerRow
 // references of a prefix for each row, and at most filterMax in all.
@@ -21,6 +22,8 @@ type referenceFilter struct {
 	hashes   map[uint64]struct{}
 }
 
+// filterPrefixes returns the prefixes of derived references and of a statement's ids, or nil if the
+// file is too small for a filter.
 func (c *checker) filterPrefixes() []string {
 	if c.file.Rows() < filterRowsMin {
 		return nil

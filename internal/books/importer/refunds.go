@@ -13,9 +13,11 @@ import (
 )
 
 // The ledger refuses a refund that exceeds its payment. That alone would stop a large file after
-// its first atomic parts, so the check adds up the refunds of each payment beforehand (ADR 0144).
+// its first atomic batches, so the check adds up the refunds of each payment beforehand (ADR 0144).
 // It compares the sum with the payment's row if the file posts that. Otherwise it asks the ledger
 // in a trial, which also finds a payment before the snapshot.
+//
+// A refund can itself be refunded. It has then come back, and its amount can be refunded again.
 
 // refunded is a payment that missing rows refund, such as "pay-2", which has paid 40 USD and of
 // which the rows so far take back 30 USD.
@@ -65,7 +67,8 @@ func (c *checker) checkRefunds() error {
 	if err := k.findEarlierPayments(); err != nil {
 		return err
 	}
-	// The trials are of the rows before the one that add refuses, so their refusal comes first.
+	// add stops at the first row that it refuses. The trials that it has planned are of earlier
+	// rows, so their refusal comes first.
 	refusal := c.eachMissingEntry(k.add)
 	if err := k.runTrials(); err != nil {
 		return err
@@ -73,8 +76,9 @@ func (c *checker) checkRefunds() error {
 	return refusal
 }
 
-// findEarlierPayments handles the payments that are themselves refunds in the ledger. It adds the
-// payments that those have refunded, since a refund that comes back makes its amount refundable.
+// findEarlierPayments follows the refunded payments that are themselves refunds in the ledger. It
+// adds the payments that those have refunded to k.payments, and so on, since a refund that comes
+// back makes its amount refundable.
 func (k *refundCheck) findEarlierPayments() error {
 	for ids := slices.Sorted(maps.Keys(k.payments)); len(ids) > 0; {
 		idOf := map[usedAt]string{}
@@ -115,6 +119,7 @@ func (k *refundCheck) add(_ int, e *bookfile.Entry, st *journal.Statement) error
 		}
 		part, takes = exchangeSides(part), !takes
 	}
+	// If later rows refund this entry, record what it has paid.
 	p := k.payments[st.Entry.ID]
 	// If a refund has preceded its payment, the trial of that refund fails.
 	if p == nil || len(p.taken) > 0 {
@@ -141,7 +146,8 @@ func (p *refunded) count(part []journal.Posting, takes bool) {
 }
 
 // checkTaken compares the refunds of a payment, up to the entry e, with the payment's row. If the
-// file has no such row, it plans a trial instead. sums says that earlier rows count too.
+// file has no such row, it plans a trial instead. sums says that earlier rows have refunded the
+// payment too, for the advice in an error.
 func (k *refundCheck) checkTaken(e *bookfile.Entry, id string, sums bool) error {
 	p := k.payments[id]
 	if p.paid == nil {
@@ -212,16 +218,17 @@ func exchangeSides(postings []journal.Posting) []journal.Posting {
 	return postings
 }
 
-// unconfirmedRefund is a refund's row that may be known by an entry with other content, such as the
-// ordinary payment that an import without the role reverses has made of it.
+// unconfirmedRefund is a refund's row that the ledger does not have exactly as the file would post
+// it. It may be known by an entry with other content, such as the ordinary payment that an import
+// without the role reverses has made of it.
 type unconfirmedRefund struct {
 	payment string // the id of the refunded payment
 	cell    bookfile.Cell
 	entry   usedAt // the entry that accounts for the row, if there is one
 }
 
-// noteEntryOfRefund records the entry that accounts for row n, if the row is known and is such a
-// refund.
+// noteEntryOfRefund records the entry that accounts for row n, if the row is known and is in
+// c.unconfirmed.
 func (c *checker) noteEntryOfRefund(n int, at usedAt) {
 	if r := c.unconfirmed[n]; r != nil && c.known[n] {
 		r.entry = at
@@ -270,7 +277,7 @@ func claimKeyIn(row []juno.Value) usedAt {
 }
 
 // refundedBy returns, for each of some entries, the id of the payment that the entry reverses, or
-// "" if it is no reversal. It leaves out an entry if that, or its payment, cannot be read.
+// "" if it is no reversal. It leaves out an entry if the entry or its payment cannot be read.
 func (b *books) refundedBy(entries []usedAt) (map[usedAt]string, error) {
 	var indexes, targets []int64
 	wanted := map[usedAt]bool{}

@@ -21,8 +21,11 @@ type refusedError struct {
 // Error returns the refusal.
 func (e *refusedError) Error() string { return refusal(e.code, e.message) }
 
+// refused returns the error for the command at a place in the chunk, whose result is r.
 func (c *chunk) refused(place int, r *juno.Result) error {
-	_, message, _ := journal.Refused(r.Message) // the file has no groups
+	// Refused drops the part of the message that names a statement of a group, because the file has
+	// no groups.
+	_, message, _ := journal.Refused(r.Message)
 	return &refusedError{c.entries[place], c.texts[place], r.Code, message}
 }
 
@@ -46,6 +49,7 @@ func (p *Plan) explain(err error) error {
 
 // cell returns the cell of an entry that the refusal is about.
 func (e *refusedError) cell(entry *bookfile.Entry) bookfile.Cell {
+	// named is the posting whose account the message names, or else the first.
 	named, length := &entry.Postings[0], 0
 	for i := range entry.Postings {
 		// The longest name counts, since one may be a part of another.
@@ -87,7 +91,7 @@ func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile
 	return cell, err
 }
 
-// lineOfMissing skips the first after missing entries, and returns the line of the next one. It
+// lineOfMissing returns the line of the missing entry that follows a number of missing entries. It
 // returns "" if there is none, or if the file cannot be read.
 func (p *Plan) lineOfMissing(after int) string {
 	for n, known := range p.known {
@@ -109,6 +113,7 @@ func (p *Plan) lineOfMissing(after int) string {
 // lineOf returns the line of a cell, such as "7", or "7 of may.csv" among several files. It is
 // empty if the file cannot be read.
 func (p *Plan) lineOf(cell bookfile.Cell) string {
+	// Only an error of the file spells a line, so make an empty one.
 	if fault, ok := errors.AsType[*bookfile.Error](p.file.Errorf(cell, "")); ok {
 		return fault.LineInFile()
 	}

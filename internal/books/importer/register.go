@@ -16,16 +16,17 @@ import (
 // positive if they come in.
 type register struct {
 	flowKey
+	// first and last are the range of dates of the file's rows and balances.
 	first, last journal.Date // the range of dates of the file's rows and balances
-	// from and through are the first and last day of the statement. Value dates can lie outside of
-	// them.
+	// from and through are the first and last day that the statement covers. The dates of its rows
+	// can lie outside of them, for example if they are value dates.
 	from, through journal.Date
 
 	balance *bookfile.Opening // the opening balance; nil if the file has no balance
 	closing juno.Amount       // the closing balance
 	assumed bool              // the opening entry is derived from the closing balance
 	// returns is the first day on which a row leads back to the opening balance. reaches is the
-	// last day on which a row starts from the closing balance.
+	// last day on which a row starts from the closing balance. See findReturns.
 	returns, reaches journal.Date
 
 	missing   int                  // the number of missing rows
@@ -44,17 +45,19 @@ type register struct {
 	matches []*evidence
 	excess  juno.Amount // the cleared balance less the bank's, given these matches
 	// opened says that the books explain the opening balance. repeats says that the opening balance
-	// already includes the entries that the first rows were taken for.
+	// already includes the entries that the first rows were taken for, so that these rows are
+	// really further payments.
 	opened, repeats bool
-	// lastPosted has the last day of a row that is posted to each other account. The key "" stands
-	// for any account.
+	// lastPosted has, for each other account and direction, the last day of a row that is posted.
+	// The account "" stands for any account.
 	lastPosted map[transferKey]journal.Date
 	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
 	rebooked map[string][]*item
 	// transfers has the open items that statements of other accounts have posted. It is loaded when
 	// first needed.
 	transfers []*item
-	// open has the rows of the table function open_items. It is loaded when first needed.
+	// open has the items that the ledger's table function open_items lists, for isThirdParty. It is
+	// loaded when first needed.
 	open map[imports.Place]bool
 
 	exists, loaded bool   // the account and the currency exist; loadRegister has run
@@ -116,6 +119,7 @@ func daysBetween(from, to journal.Date) int { return ordinalOf(to) - ordinalOf(f
 
 func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
 
+// spans reports whether a day is within the dates of the file's rows and balances.
 func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
 
 // eachRow calls visit with every entry of a statement, its register and its number.
@@ -127,6 +131,7 @@ func (c *checker) eachRow(visit func(*register, *bookfile.Entry, int) error) err
 	})
 }
 
+// registerOf returns the register of an account in a currency, and creates it if needed.
 func (c *checker) registerOf(account, currency string) *register {
 	g := c.registers[flowKey{account, currency}]
 	if g == nil {
@@ -173,6 +178,8 @@ func (c *checker) readRegisters() error {
 		if !e.IsOpening() {
 			c.Turnovers.add(g.currency, amount)
 		}
+		// An opening entry that the import adds counts as a row, so the balance before the rows is
+		// lower by its amount. Any other row leads on to the closing balance.
 		if n < c.file.Prepended() { // the opening balance counts as a row
 			g.balance.Amount, g.assumed = minus(g.balance.Amount, amount), g.balance.Derived
 		} else {
@@ -227,7 +234,8 @@ func (g *register) count(date journal.Date, amount juno.Amount, rows int) {
 
 const registerSQL = "SELECT currency, balance, version FROM accounts WHERE name = ?"
 
-// loadRegister reads the books of a register.
+// loadRegister reads the items of a register from the ledger, with their links, and lets the book
+// decide their statuses.
 func (c *checker) loadRegister(g *register) error {
 	var present juno.Amount
 	err := c.books.each(registerSQL, func(row []juno.Value) error {
@@ -243,6 +251,8 @@ func (c *checker) loadRegister(g *register) error {
 	if err != nil || g.version == 0 && present.Sign() == 0 {
 		return err
 	}
+	// unread has the lost entries that only their links describe. Each is dropped from it if the
+	// state has the entry after all.
 	unread, err := c.loadLinks(g)
 	if err != nil {
 		return err
@@ -273,6 +283,9 @@ func (c *checker) loadRegister(g *register) error {
 	for _, e := range undated {
 		c.addItem(g, e, near)
 	}
+	// The book needs two facts about the file to decide what a reversal means: whether a linked row
+	// is imported again and can be posted, and whether a missing row may be the reversal itself, as
+	// a returned payment is.
 	g.book.Reimports = func(l imports.Link, reversal *imports.Item) bool {
 		return g.spans(l.Date) && l.Date > c.books.closed && c.chained[l.By] == 0 &&
 			(l.By < reversal.Index || c.options.Repost)
@@ -286,6 +299,7 @@ func (c *checker) loadRegister(g *register) error {
 	}
 	g.book.Finish(present)
 	slices.SortFunc(g.items, byDay)
+	// A known row that claims a reversed entry also claims its correction.
 	for _, it := range g.items {
 		it.claimed = it.claimed || it.Corrects != nil && it.Corrects.Matched
 	}
@@ -298,8 +312,9 @@ func byDay(a, b *item) int {
 		cmp.Compare(a.Entry, b.Entry))
 }
 
-// loadLinks adds the recorded links to a register's book. It returns the entries before the
-// snapshot as reconstructed from the client's own links, because the state may lack them.
+// loadLinks adds the recorded links to a register's book. A linked entry before the snapshot may
+// have no reference, so that the state lacks it. loadLinks therefore returns the entries before the
+// snapshot as reconstructed from the client's own links.
 func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
 	if len(c.books.runs) == 0 {
 		return nil, nil
@@ -330,6 +345,7 @@ func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
 			e = &entry{usedAt: usedAt{l.LogIndex, l.Reference}, statement: l.Entry}
 			e.date, lost[l.Place().Key()], linkedBy[e] = l.EntryDate, e, l.By
 		}
+		// The links of one import add up to the entry. Those of another would count it twice.
 		if linkedBy[e] == l.By {
 			e.postings = append(e.postings, journal.Posting{
 				Debit: l.Amount.Sign() > 0, Amount: l.Amount.Abs(), Currency: g.currency,
@@ -364,6 +380,7 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	// An entry whose row is posted again counts like an entry of an undone import.
 	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
 	origin.ThirdParty = c.isThirdParty(g, it, origin)
+	// Rows of the chain's other statements count as claimed only in the search for known rows.
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)

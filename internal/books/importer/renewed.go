@@ -8,9 +8,10 @@ import (
 	"juno/internal/books/imports"
 )
 
-// A person who reverses a row's entry, books nothing in its place, and gives the row another
-// account wants it posted again. Such a row is called renewed. Under rules version 5 the row stays
-// known instead, as release 0.5.0 promised.
+// A row whose entry was reversed by hand normally stays known. But a person who reverses a row's
+// entry, books nothing in its place, and gives the row another account wants it posted again. Such
+// a row is called renewed. Under rules version 5 the row stays known instead, as release 0.5.0
+// promised.
 
 // findRenewed returns the reversed entries of renewed rows.
 func (c *checker) findRenewed() (map[usedAt]bool, error) {
@@ -22,7 +23,8 @@ func (c *checker) findRenewed() (map[usedAt]bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A row that was posted and reversed several times has several versions.
+	// A row that was posted and reversed several times has several entries, with the same date,
+	// amount and memo. versions has all of them for each of them.
 	versions, renewed := map[usedAt][]*item{}, map[usedAt]bool{}
 	for _, g := range c.registerList {
 		cancelled := without(g.items, func(it *item) bool { return !c.cancelled[it.claimKey()] })
@@ -35,6 +37,7 @@ func (c *checker) findRenewed() (map[usedAt]bool, error) {
 			return nil, err
 		}
 	}
+	// A row is not renewed if one of its entries was booked in another way, or has been moved.
 	isCorrected := func(it *item) bool {
 		return it.isVoid() && it.HasRow() || len(movesOf(it.claimKey(), moves)) > 0
 	}
@@ -58,6 +61,8 @@ func (c *checker) findRenewed() (map[usedAt]bool, error) {
 // isRenewed reports whether a row goes to another account than its last entry did, and no other
 // entry may be its payment.
 func (c *checker) isRenewed(g *register, e *bookfile.Entry, last *item) (bool, error) {
+	// Apply the redirection to suspense first, so that e has the accounts that it would be posted
+	// to.
 	_, err := c.meetInSuspense(e)
 	isNew := func(p bookfile.Posting) bool {
 		return p.Account != bookfile.DefaultCounterAccount &&

@@ -12,8 +12,9 @@ import (
 )
 
 // The digest of an entry before the snapshot covers its notes, so a row without an id does not
-// match it once they were changed or removed. The state still has its postings, and its date if it
-// was applied under juno.RulesAtomic. So a row with the same money is refused.
+// match it once they were changed or removed. The state still has the entry's postings, and its
+// date if it was applied under juno.RulesAtomic. So a missing row with the same date and amounts
+// may be that entry, and is refused.
 
 // renoted is a missing row that may be an entry before the snapshot with other notes.
 type renoted struct {
@@ -41,11 +42,13 @@ func (c *checker) notedForms(r *row) []*row {
 	return []*row{r, &bare}
 }
 
-// seekByMoney notes a row for refuseRenoted. Of equal rows it keeps the first that can be refused.
+// seekByMoney notes a row for refuseRenoted. Of the rows with the same date and amounts it keeps
+// the first, but prefers one without an id, because only such a row is refused.
 func (c *checker) seekByMoney(r *row) {
 	// The date 0 stands for the entries whose date the state lacks.
 	dates := []journal.Date{0}
-	if c.file.Shape != bookfile.Statement || c.file.HasNotes() { // otherwise matching compares them
+	// For a statement without notes, matching compares the row with the dated entries instead.
+	if c.file.Shape != bookfile.Statement || c.file.HasNotes() {
 		dates = append(dates, journal.Date(r.Date))
 	}
 	sought := renoted{rowAt{r.n, r.DateCell}, !c.lacksID(r.Entry)}

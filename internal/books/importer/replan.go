@@ -11,8 +11,9 @@ import (
 // conflicts are the refusals that another import of the same rows causes.
 var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, juno.CodeConflict}
 
-// guardedRoundsMax is how often an import is planned again only because its account has changed. A
-// busy account always has, and the import then goes without that condition.
+// guardedRoundsMax is how often an import is planned again only because its account has changed
+// since the check (Plan.guards). A busy account has always changed, so the import then goes on
+// without that condition.
 const guardedRoundsMax = 2
 
 // applyInTurn applies the plan. The ledger refuses a batch that is out of turn (see turns.go), or
@@ -48,6 +49,7 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 			}
 			stale++
 		}
+		// The batch with the unknown outcome was applied if its id is no longer free.
 		if r.Unknown > 0 && next.id != p.id {
 			r.noteID(p.id)
 		}
@@ -72,7 +74,7 @@ func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
 	switch {
 	case p.commands() == 0 && !p.restates:
 		return nil
-	// Another import holds the lease.
+	// The next step is a release, so another import holds the lease.
 	case p.lease%2 == 1:
 		return p.revokeLease(ctx)
 	case p.atomic:

@@ -7,12 +7,14 @@ import (
 )
 
 // A person who reverses an imported entry has cancelled it, or has posted the row in another way.
-// So the entry still accounts for its row, if no standing entry does. It is never a reason to
-// refuse a row, because reversing an entry is the remedy for such refusals.
+// So the entry still accounts for its row if no standing entry does, and the row is not posted
+// again. Such an entry is never a reason to refuse a row, because reversing an entry is the remedy
+// for such refusals.
 
 // reversals are the reversed entries that the search for known rows has met.
 type reversals struct {
-	// void has the entries that account for no row, and cancelled has the ones that still can.
+	// void has the entries that account for no row, such as the entries of an undone import.
+	// cancelled has the entries that were reversed by hand and can still account for a row.
 	void, cancelled map[usedAt]bool
 	// kept has the cancelled entries that account for a row.
 	kept []keptRow
@@ -26,11 +28,14 @@ type keptRow struct {
 	n int
 }
 
-// addReversed decides what a reversed entry means for its row, and reports whether it is cancelled.
-// A void one is claimed at once, so its row gets the next reference of its series.
+// addReversed records what a reversed entry means for its row, and reports whether it is cancelled.
+// undone says that its import was undone. A void entry is claimed at once, so that its row stays
+// missing and gets the next reference of its series.
 func (c *checker) addReversed(at usedAt, undone bool) bool {
 	switch {
-	case c.Wallets && !undone: // a refunded payment has been made, and is not made again
+	// A wallet's payment that was reversed has been made and refunded. It counts like a standing
+	// entry, so that it is not made again.
+	case c.Wallets && !undone:
 	case undone, c.reposts(at):
 		c.claim(at)
 		c.void[at] = true

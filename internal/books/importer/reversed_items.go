@@ -9,14 +9,17 @@ import (
 )
 
 // An entry can be reversed, and booked again, before its statement is imported. The row then has
-// the date, reference and text of the reversed entry, and the amount of the correction.
+// the date, reference and text of the reversed entry, and the amount of the correction. This file
+// finds the correction of each reversed entry, and matches rows with the two together. It concerns
+// only entries that never had a row. For these and their reversals, Item.Reversal is set.
 
 // correctionsMax bounds the entries that a reversed entry is compared with: that many with its
 // memo, and that many on the day of its reversal.
 const correctionsMax = 256
 
-// noteRebooked keeps the linked entries that may be corrections. An entry whose correction has
-// cleared must not take the next payment with its memo.
+// noteRebooked collects in g.rebooked the linked entries that have the memo of an earlier reversed
+// entry. One of them may be its correction. Without them, a reversed entry whose correction has
+// cleared would take the next payment with its memo for its correction.
 func (g *register) noteRebooked(it *item) {
 	if it.Memo == "" || !it.isVoid() && len(g.rebooked) == 0 {
 		return
@@ -32,7 +35,9 @@ func (g *register) noteRebooked(it *item) {
 	}
 }
 
-// findCorrections gives each reversed entry without a row the entry that seems to correct it.
+// findCorrections sets item.correction for each reversed entry without a row. The candidates are
+// the open items with its memo around the day of the reversal, the open items of that very day, and
+// the linked items with its memo soon after. Each corrects at most one entry.
 func (g *register) findCorrections() {
 	if !g.hasReversed() {
 		return
@@ -108,7 +113,8 @@ func (it *item) rankFor(old *item) int {
 }
 
 // pairWithReversed runs pairAll, and then searches the remaining rows again with the reversed
-// entries included. A standing entry thus always comes first.
+// entries included. A standing entry thus always comes first. Last, it runs the searches of
+// later_entries.go.
 func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	found, err := c.pairAll(g, lines, items)
 	if err != nil {
@@ -152,9 +158,13 @@ func (g *register) hasReversed() bool {
 	return slices.ContainsFunc(g.items, func(it *item) bool { return it.Reversal != nil })
 }
 
-// beforeReversals returns copies of the reversed entries and of the unpaired items, sorted by day,
-// and the original of each copy. It returns nothing if no entry is reversed. The copy of a
-// corrected entry has the correction's amount, and stands for the reversal and the correction too.
+// beforeReversals returns the items as they were before any reversal: copies of the reversed
+// entries, of their reversals and of the given items, without those that are taken or stated. The
+// copies are sorted by day, and the map has the original of each. It returns nothing if no entry is
+// reversed.
+//
+// The copy of a corrected entry has the correction's amount, and stands for the reversal and the
+// correction too, which are added to taken.
 func (g *register) beforeReversals(
 	items []*item, taken map[*imports.Item]bool,
 ) ([]*item, map[*item]*item) {
@@ -177,6 +187,8 @@ func (g *register) beforeReversals(
 		if it.Reversal != nil && !it.isReversal() && it.Reversal.Date <= it.Date {
 			taken[it.Reversal] = true // it cancels the entry, and is no payment
 		}
+		// A reversal may be a payment that came back. The bank's row for that names the payment, so
+		// a reversal without a memo gets the memo of its entry.
 		if it.isReversal() && it.Memo == "" { // the row of a return names the payment
 			copied.Memo, copied.text = memos[it.Reversal], nil
 		}
@@ -190,8 +202,9 @@ func (g *register) beforeReversals(
 }
 
 // resolveReversed replaces the copies from beforeReversals with the entries to link, and reports
-// whether the evidence counts. Without a correction, only the user knows whether an entry was wrong
-// or was paid back.
+// whether the evidence counts. Evidence without a reversed entry does not, because the first search
+// has covered it. Without a correction, only the user knows whether an entry was wrong or was paid
+// back, so such evidence gets the weak reason reversedEntry.
 func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 	if !slices.ContainsFunc(e.entries, (*item).isVoid) {
 		return false
@@ -203,6 +216,7 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		it := originals[copied]
 		e.entries[i] = it
 		switch next := it.correction; {
+		// A standing entry, in a sum with a reversed one.
 		case !it.isVoid():
 			counts = counts || fits || e.reason == otherAmount
 		case next == nil:
@@ -215,7 +229,10 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 			counts = counts || fits && stood || returned && (fits || charged)
 		default:
 			counts = true
-			// A link with the reversed entry leaves nothing open before the correction's day.
+			// The row is linked with the correction, unless that is certain, has the same amount,
+			// and is on the same side of the statement's last day as the reversal. Then it is
+			// linked with the reversed entry, which leaves nothing open before the correction's
+			// day.
 			if !it.isRebooked() || !next.Amount.Equal(it.Amount) ||
 				(next.Date > through) != (it.Reversal.Date > through) {
 				e.entries[i] = next
@@ -234,13 +251,14 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 // isUncorrected reports whether an item is a reversed entry or a reversal, and has no correction.
 func (it *item) isUncorrected() bool { return it.isVoid() && it.correction == nil }
 
-// isCancelled reports whether all entries are reversed for good, so that none can double a row.
+// isCancelled reports whether all entries of the evidence are reversed and not corrected, so that
+// none can double a row.
 func (e *evidence) isCancelled() bool {
 	return !slices.ContainsFunc(e.entries, func(it *item) bool { return !it.isUncorrected() })
 }
 
-// isRebooked reports whether an entry's correction is certain: it has the same memo, and is dated
-// soon after the reversal.
+// isRebooked reports whether the correction of a reversed entry is certain: it has the same memo,
+// and is dated soon after the reversal. The item must have a correction.
 func (it *item) isRebooked() bool {
 	return it.correction.hasMemoOf(it) &&
 		daysBetween(it.Reversal.Date, it.correction.Date) <= matchDaysDefault

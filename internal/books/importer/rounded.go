@@ -10,23 +10,27 @@ import (
 	"juno/internal/command/journal"
 )
 
-// neighborsMax is how many log entries on each side of an entry are searched for others of its
-// import.
+// neighborsMax is how many log entries on each side of an entry are searched for other entries of
+// its import.
 const neighborsMax = 8
 
-// suspect is an entry of the ledger that may be a row, or stand in its place, by rounding.
+// suspect is a row (entry), with a reference that rounding may have given it or another row, and
+// the log index of the entry that has this reference. Derived says that the reference comes from
+// the content. Unchanged says that it is the row's own id, which looks as if it had been rounded.
 type suspect struct {
 	bookfile.Rounded
 	index int64
 	entry *bookfile.Entry
 }
 
-// refuseRounded refuses a row that release eb8a9c4 may have posted with numbers that it rounded to
-// 15 digits, or whose id that release may have produced by rounding another id. The content cannot
-// decide that: two payments can be equal, and one can be revised.
+// refuseRounded handles the rows of a workbook with numbers of more than 15 digits, which release
+// 0.3.0 rounded. It refuses a row that this release may have posted with rounded numbers, or whose
+// id it may have produced by rounding another id. The content cannot decide that: two payments can
+// be equal, and one can be revised. uses has the ledger's uses of the rows' references.
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
 	var suspects []suspect
 	var indexes []int64
+	// inFile has the references of the rows that have such numbers.
 	inFile := map[string]bool{}
 	for i := range chunk {
 		e := &chunk[i]
@@ -86,7 +90,8 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 	return nil
 }
 
-// hasExactly reports whether the ledger has an entry with all its digits.
+// hasExactly reports whether the ledger has the row e with all its digits, so that the entry under
+// the rounded reference form does not matter.
 func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[string][]use) bool {
 	var st journal.Statement
 	c.statement(e, &st)
@@ -98,6 +103,7 @@ func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[
 	if (!e.Derived || e.ID == "") && slices.ContainsFunc(found, isOwn) || sameContent(found, st) {
 		return true
 	}
+	// Another download may have posted the row under its alias, with the id in a tag.
 	other := *e
 	other.Reference = e.Alias
 	isID := func(t bookfile.Tag) bool { return t.Name == bookfile.IDTag }

@@ -18,8 +18,9 @@ import (
 
 // run is an earlier import: a row of the table imports.
 type run struct {
-	// digest is the hash of the file, and account is the account of a statement or "". selection
-	// says which part of the file was read.
+	// id names the import, file is the name of its file, and digest is the file's hash. account is
+	// the account of a statement, or "". selection names the sheet or the bank account that was
+	// read.
 	id, file, digest, account, signer, selection string
 
 	index      int64 // the log index of its first record
@@ -42,7 +43,8 @@ func (r *run) origin() imports.Origin {
 // isOf reports whether the run imported a statement of an account, or of a parent account.
 func (r *run) isOf(account string) bool { return imports.Covers(r.account, account) }
 
-// mayShareRows reports whether the import may have found its known rows in an earlier one.
+// mayShareRows reports whether r may have found some of its known rows among the entries of
+// earlier: it is a later, standing import of another file to the same account.
 func (r *run) mayShareRows(earlier *run) bool {
 	return !r.undone && r.known > 0 && r.account == earlier.account && r.digest != earlier.digest &&
 		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
@@ -66,6 +68,7 @@ func (b *books) loadRuns() error {
 	return err
 }
 
+// runsSQL returns the query for all imports. statements is the expression for the last column.
 func runsSQL(statements string) string {
 	return "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
 		"known, log_index, " + statements + " FROM imports ORDER BY log_index"
@@ -92,7 +95,8 @@ func (b *books) readRuns(statements string) error {
 	return err
 }
 
-// runAt returns the import that wrote a client's command at an index, or nil.
+// runAt returns the import that wrote the command at a log index, if actor is that import's signer.
+// Otherwise it returns nil.
 func (b *books) runAt(index int64, actor string) *run {
 	if r := b.runAround(index); r != nil && r.signer == actor {
 		return r
@@ -100,7 +104,7 @@ func (b *books) runAt(index int64, actor string) *run {
 	return nil
 }
 
-// runAround returns the import whose record claims an index, or nil.
+// runAround returns the import one of whose batches includes a log index, or nil.
 func (b *books) runAround(index int64) *run {
 	n := sort.Search(len(b.batches), func(i int) bool { return b.batches[i].first > index })
 	if n == 0 || b.batches[n-1].last < index {
@@ -109,7 +113,8 @@ func (b *books) runAround(index int64) *run {
 	return b.batches[n-1].run
 }
 
-// needRules returns an error if the ledger's rules are too old for an option.
+// needRules returns an error if the ledger's rules are older than juno.RulesAtomic, which option
+// needs for the reason because.
 func (b *books) needRules(option, because string) error {
 	if b.rules >= juno.RulesAtomic {
 		return nil
@@ -176,9 +181,10 @@ func (c *checker) undoLine(r *run) string {
 	return line
 }
 
-// refuseRereading refuses a file if an import of the same bytes, with the same selection and
-// account, posted entries that no row accounts for now. If that import was to another account, it
-// only adds a note.
+// refuseRereading refuses a file that was imported before and is now read in another way, for
+// example with other flags. The sign is that an import of the same bytes, with the same selection
+// and account, posted entries that no row accounts for now. If that import was to another account,
+// it only adds a note.
 //
 // fault is the error of the search for known rows, and is returned unless the file is refused. The
 // check is made only if fault is a fault of the file, or if it is nil and rows are missing.
@@ -196,7 +202,9 @@ func (c *checker) refuseRereading(fault error) error {
 			return cmp.Or(fault, err)
 		}
 		entries = slices.DeleteFunc(entries, func(s *entry) bool {
-			// Another client's record counts only for entries that move the account.
+			// Drop the entries that need no row: moves, opening entries, and totals that the file
+			// now lists as single payments. Another client's record counts only for entries whose
+			// first posting is to its account.
 			foreign := r.signer != c.client && !r.isOf(s.postings[0].Account)
 			return foreign || c.isClaimed(s.usedAt) || isMove(s.reference) ||
 				isOpening(s.reference) ||

@@ -10,9 +10,10 @@ import (
 )
 
 const (
-	// namedDaysMax bounds two distances: how long after a row an entry that the row names can be
-	// dated, and how long before the first statement an entry can be dated that nothing shows to be
-	// open.
+	// namedDaysMax, about two months, is how far the searches reach if more than the amount speaks
+	// for a pair, such as a reference or a text. For example, it bounds how long after a row an
+	// entry that the row names can be dated, and how long before the first statement a presumed
+	// item can be dated.
 	namedDaysMax = 62
 	// staleDays is the age from which an open item may well have a mistyped year.
 	staleDays = 183
@@ -54,8 +55,9 @@ func keyOf(a juno.Amount) amountKey {
 
 func itemKey(it *item) amountKey { return keyOf(it.Amount) }
 
-// pairAll runs all searches on some lines, which are in the order of their file, and some items. It
-// returns the evidence for the pairs that it finds.
+// pairAll runs all searches on some lines, which are in the order of their file, and some items.
+// The searches run from the strongest evidence to the weakest, and each sees only what the earlier
+// ones have left. It returns the evidence for the pairs that it finds.
 func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	if len(lines) == 0 || len(items) == 0 {
 		return nil, nil
@@ -92,6 +94,7 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s.withResembling(s.pairMistypedSums)
 	s.withResembling(s.pairLateSums)
 	s.pairPartialSums()
+	// What is left may still have the text of a near entry, with a quite different amount.
 	lines, items = s.leftovers()
 	items = slices.DeleteFunc(items, (*item).stated)
 	s.pairNearest(lines, items, otherPayment, func(l *line, it *item) bool {
@@ -100,7 +103,9 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	return s.collect(), nil
 }
 
-// withResembling runs a search in which the items that only resemble their rows are free.
+// withResembling runs a search in which the items that pairSimilar has paired count as free,
+// because they may be parts of a sum instead. An item that the search does not take goes back to
+// its line.
 func (s *search) withResembling(run func()) {
 	held := map[*item]*line{}
 	for _, it := range s.items {
@@ -144,7 +149,8 @@ func (s *search) buckets(lines []*line) (all []*bucket) {
 	return slices.DeleteFunc(all, func(b *bucket) bool { return len(b.items) == 0 })
 }
 
-// pairEqual pairs lines with the items of their amount that they name, or that are near.
+// pairEqual pairs lines with the items of their amount that they name, or that are near. After the
+// strong evidence, it pairs the near items that fit the rows' rules, and then any near items.
 func (s *search) pairEqual(lines []*line) error {
 	buckets := s.buckets(lines)
 	var contested []*item // the items that rows of different categories compete for
@@ -166,8 +172,8 @@ func (s *search) pairEqual(lines []*line) error {
 	if err := s.c.loadAccounts(contested); err != nil {
 		return err
 	}
-	// No balance can confirm an entry that is dated after the file, so no other pair gives way to
-	// it.
+	// No balance can confirm an entry that is dated after the file, so such an entry is not due,
+	// and is paired last.
 	due := func(it *item) bool { return it.Day <= s.last || s.c.options.Match == matchAll }
 	for _, b := range buckets {
 		b.pairByRules(s.days, due)
@@ -188,8 +194,9 @@ func (s *search) pairEqual(lines []*line) error {
 func (s *search) pairLate(lines []*line) {
 	for _, b := range s.buckets(lines) {
 		b.pairNamed(s.account, namedDaysMax, lateAmount)
-		// pairNext gives each free line that takes accepts the earliest free item that fits, from
-		// before days before the line to after days after it.
+		// pairNext gives each free line the earliest free item that fits. It considers only the
+		// lines that takes accepts, and the items from before days before the line to after days
+		// after it.
 		pairNext := func(before, after int, takes func(*line) bool, fits func(*item) bool) {
 			items := without(b.items, func(it *item) bool { return !fits(it) })
 			for _, l := range b.lines {
@@ -203,9 +210,10 @@ func (s *search) pairLate(lines []*line) {
 			}
 		}
 		for _, withID := range []bool{false, true} {
-			// Within the file's days, any row of another download can be the line. Otherwise only a
-			// download in another format can have the same row, so exactly one of the two must have
-			// an id.
+			// Pair the rows of other downloads. Any of them can be the line if it is dated strictly
+			// within the file's days. At the edges it is probably a row before or after the file,
+			// and counts only if the opening balance is unexplained and the download has another
+			// format, so that exactly one of the two has an id.
 			pairNext(s.days, s.days, func(l *line) bool { return withID == (l.id != "") },
 				func(it *item) bool {
 					return it.stated() && (s.first < it.Day && it.Day < s.last || !s.opened &&
@@ -270,6 +278,7 @@ func (s *search) reasonOf(l *line) *reason {
 		return otherCheque
 	// The year of the entry may be mistyped. Only a cheque is linked by its text after so long.
 	case l.reason == byText && isStale && !it.isCheque():
+		// The reference is right, but so far from the row that the link gets a note.
 		return lateAmount
 	case (l.reason == byText || l.reason == byReference) && isStale,
 		l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
@@ -278,6 +287,7 @@ func (s *search) reasonOf(l *line) *reason {
 		return s.weighText(l, it)
 	case l.reason != nil && l.reason != lateAmount:
 		return l.reason
+	// The remaining pairs have only their amount in common.
 	case it.stated():
 		return otherDownload
 	case contradicts(l, it):
@@ -288,10 +298,12 @@ func (s *search) reasonOf(l *line) *reason {
 	return cmp.Or(l.reason, nearAmount)
 }
 
-// weighText distinguishes a pair whose texts identify the payment from one whose texts another
-// payment could have too.
+// weighText returns the reason for a pair whose texts agree. The texts identify the payment
+// (byText) if they share a number, or are equal and near. Otherwise another payment could have the
+// same text.
 func (s *search) weighText(l *line, it *item) *reason {
 	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
+	// onlyEntry says that the entry is a cheque and the row is not.
 	onlyEntry := l.lacksCheque(it)
 	switch numbered := row.sharesNumber(memo); {
 	case !onlyEntry && (numbered || near && slices.Equal(row.Words, memo.Words)):
@@ -331,7 +343,8 @@ func (c *checker) loadAccounts(items []*item) error {
 	return err
 }
 
-// queues has lists of items by key, each sorted by day.
+// queues has lists of items by key, each sorted by day. The days that callers ask for must not
+// decrease, because from forgets the earlier items.
 type queues[K comparable] map[K][]*item
 
 // from returns the items under a key from the first free one that is not before a day. It forgets
@@ -345,7 +358,8 @@ func (q queues[K]) from(key K, ordinal int) []*item {
 	return rest
 }
 
-// take returns the first free item under a key between two days, or nil.
+// take returns the first free item under a key between two days, or nil. The item stays free until
+// the caller gives it a line.
 func (q queues[K]) take(key K, first, last int) *item {
 	if all := q.from(key, first); len(all) > 0 && all[0].ordinal <= last {
 		return all[0]

@@ -6,8 +6,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// An account on both sides of an entry must cover what it pays to itself, and the balances after
-// the entry do not show that amount. The check assumes that the entry's other payers have funds.
+// An account on both sides of an entry must have the funds for what it pays to itself, although its
+// balance after the entry does not show that amount. For example, a payment of 50 from an account
+// to itself needs a balance of 50. The check assumes that the entry's other payers have funds.
 
 // noteSelfPayments lowers flow.own for the entry whose flows are c.touched.
 func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting) {
@@ -23,7 +24,8 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 			continue
 		}
 		// others is what the other accounts pay in this currency, and credits is what this account
-		// receives. The part of it that the others do not supply is own.
+		// receives. own is the part of credits that the others do not supply, which the account
+		// pays to itself.
 		others := plus(totals[f.currency], debits[f].Neg())
 		credits := plus(plus(f.sum, f.before.Neg()), debits[f])
 		own := plus(credits, others.Neg())
@@ -36,7 +38,8 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 	}
 }
 
-// trySelfPayments asks the ledger whether each account can cover flow.own.
+// trySelfPayments asks the ledger whether each account can cover flow.own, by a trial in which it
+// pays that amount to itself.
 func (c *checker) trySelfPayments() error {
 	for _, f := range c.flowList {
 		if f.own.sum.Sign() == 0 {

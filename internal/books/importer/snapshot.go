@@ -10,15 +10,16 @@ import (
 	"juno/internal/query"
 )
 
-// lostDays caches what is known about the dates of the entries that cannot be read, because the
-// ledger begins with a snapshot or its log was shortened. Their dates may be later than the
-// snapshot.
+// lostDays caches what is known about the dates of the lost entries, which cannot be read because
+// the ledger begins with a snapshot or its log was shortened. An entry can be dated ahead, so their
+// dates may be later than the snapshot.
 type lostDays struct {
 	through bookfile.Date // some may have this date or a later one
 	before  bookfile.Date // all are earlier; 0 if no such date is known
 }
 
-// followsSnapshot reports whether all entries from a date on can be read.
+// followsSnapshot reports whether all entries that are dated on or after a date can be read. If the
+// ledger cannot tell, it reports false.
 func (b *books) followsSnapshot(date bookfile.Date) bool {
 	// Ask the ledger only about a date that lies between the two cached bounds.
 	switch {
@@ -32,9 +33,9 @@ func (b *books) followsSnapshot(date bookfile.Date) bool {
 	return date > b.lost.through
 }
 
-// mayLack reports whether an entry that cannot be read may have the date or a later one. It asks
-// for a report from that date on, as of the last such entry. The ledger either refuses that report,
-// or returns the sums of entries that were dated ahead.
+// mayLack reports whether a lost entry may have the date or a later one. It asks for the turnover
+// from that date on, as of the last lost entry. If the ledger refuses that report for lack of
+// history, or the report has a turnover, there may be such an entry.
 func (b *books) mayLack(date bookfile.Date) (found bool) {
 	first, err := b.firstIn("log")
 	if err != nil || first == 1 {
@@ -50,8 +51,10 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	if err == nil || query.IsMissing(err, query.MissingForReport) {
 		return found || err != nil
 	}
-	// The balances do not fit a report, or the nodes are of an earlier release. These queries
-	// stream, but the second reads every reference.
+	// The query has failed for another reason: the balances do not fit a report, or the nodes are
+	// of an earlier release. Fall back to two queries that need little memory. The first fails if
+	// the ledger lacks the history for the day before. The second finds entries that were dated
+	// ahead, but reads every reference.
 	ignore := func([]juno.Value) error { return nil }
 	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date))
 	if err == nil && b.rules >= juno.RulesAtomic {
@@ -61,15 +64,18 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	return found || err != nil
 }
 
-// dateLost makes the register's book balance on the statement's last day agree with the ledger's,
-// although the dates of some entries are lost. If undated reversals explain the difference, it
-// dates them after that day. Otherwise it returns the present balance less the lost entries of
-// later days.
+// dateLost makes the register's book balance on the statement's last day agree with the ledger's
+// own figure, although the dates of some entries are lost. present is the balance with all entries,
+// and undated has the reversals without a date.
+//
+// If some of those reversals explain the difference, it dates them after that day, and returns
+// present. Otherwise it returns present less the lost entries of later days.
 func (c *checker) dateLost(
 	g *register, present juno.Amount, undated []*entry,
 ) (juno.Amount, error) {
-	// later starts as the book balance on the last day by the entries that were read. Less the
-	// ledger's own figure, it is the sum of the lost entries that belong to later days.
+	// later starts as the book balance on the last day, computed from present and the entries that
+	// were read. Subtracting the ledger's own figure leaves the sum of the lost entries that belong
+	// to later days.
 	later := minus(present, minus(g.book.BookedOn(lastDate), g.book.BookedOn(g.through)))
 	const text = "SELECT net_debit FROM balances(?) WHERE account = ? AND currency = ?"
 	err := c.books.each(text, func(row []juno.Value) error {
@@ -96,8 +102,9 @@ func (c *checker) dateLost(
 	return present, nil
 }
 
-// findDropped finds out which entries the nodes of a cluster lack. A directory leaves such entries
-// out of a result, but nodes refuse a query unless its conditions exclude them.
+// findDropped sets b.dropped to the last entry that the nodes of a cluster lack. A local directory
+// leaves such entries out of a result, but nodes refuse a query unless its conditions exclude them.
+// It asks until a query succeeds, because a refusal may name only some of the missing entries.
 func (b *books) findDropped() error {
 	for {
 		_, err := b.firstIn("log")
@@ -111,7 +118,7 @@ func (b *books) findDropped() error {
 
 var historyTable = regexp.MustCompile(`FROM (log|journal|postings|transfers)\b`)
 
-// retained returns a query that excludes the entries that findDropped has found.
+// retained rewrites a query so that it excludes the entries that findDropped has found.
 func (b *books) retained(text string) string {
 	if b.dropped == 0 {
 		return text

@@ -11,7 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// statement fills st with the command that posts an entry, reusing its memory.
+// statement fills st with the command that posts an entry, reusing its memory. A journal.Statement
+// is a command of the ledger, and not a bank's statement.
 func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 	tags, postings := st.Entry.Tags[:0], st.Entry.Postings[:0]
 	for _, tag := range e.Tags {
@@ -29,7 +30,8 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 	}
 	slices.SortFunc(tags, func(a, b journal.Tag) int { return strings.Compare(a.Key, b.Key) })
 	for _, posting := range e.Postings {
-		// Zero is a credit, which needs no authority.
+		// An amount of zero is a credit, which needs no authority. For wallets the sides are
+		// reversed; see Plan.Wallets.
 		debit := posting.Amount.Sign() > 0
 		if p.Wallets {
 			debit = posting.Amount.Sign() < 0
@@ -78,14 +80,15 @@ func (p *Plan) eachMissingEntry(visit func(int, *bookfile.Entry, *journal.Statem
 	})
 }
 
-// openStatement returns the command that creates an account.
+// openStatement returns the command that creates an account. The account has no floor, and has the
+// kind that the file or its name gives it.
 func (p *Plan) openStatement(name string) journal.Statement {
 	st := journal.Statement{Verb: journal.Open}
 	st.Account = journal.Settings{Name: name, FloorNone: true}
 	kind := p.file.KindOf(name)
 	if kind == "" && p.file.Transfers && !p.Wallets {
-		// With this kind the book balance of a source falls, and the next import finds the same
-		// direction.
+		// The list credits its sources. As an asset, a source's balance falls by that, and
+		// chooseDirection decides the same way for the next import.
 		kind = journal.Asset.String()
 	}
 	for k := journal.Asset; k <= journal.Expense; k++ {

@@ -10,7 +10,8 @@ import (
 )
 
 // A bank may show a batch as one row or as its payments, and the books may have it the other way.
-// An entry may also have a mistyped amount. No index finds either, so both searches are bounded.
+// This file searches for such sums. No index can find them, nor the mistyped amounts of
+// mistyped.go, so both searches have a budget of steps.
 
 // searchStepsMax bounds each search, in additions or comparisons.
 const searchStepsMax = 1 << 23
@@ -40,7 +41,8 @@ func totalOf(parts []*line) *line {
 	return total
 }
 
-// totalsOf returns a line for each batch of the bank that has all its payments among some lines.
+// totalsOf returns a line for each batch of the bank that has all its payments among some lines,
+// which are in the order of the file.
 func totalsOf(lines []*line) (totals []*line) {
 	for i, l := range lines {
 		if end := i + l.batchSize; l.batchSize > 1 && end <= len(lines) &&
@@ -52,7 +54,8 @@ func totalsOf(lines []*line) (totals []*line) {
 	return totals
 }
 
-// spend reports whether the search may take some more steps.
+// spend takes some steps from the search's budget, and reports whether the budget allows them. If
+// not, it sets checker.unsearched.
 func (s *search) spend(steps int) bool {
 	s.work -= steps
 	s.c.unsearched = s.c.unsearched || s.work < 0
@@ -78,8 +81,8 @@ func itemOrdinal(it *item) int { return it.ordinal }
 func itemDate(it *item) int    { return ordinalOf(it.Date) }
 
 // pairSums finds a row that is several entries, and an entry that is several rows of one day.
-// Successive parts are likelier than scattered ones, and are tried first. Cheques wait to be paid
-// in, so the books can be twice the usual days ahead.
+// Successive parts (runSum) are likelier than scattered ones, and are tried first. Cheques wait to
+// be paid in, so an entry may be up to twice --match-days before its row.
 func (s *search) pairSums() {
 	lines, items := s.leftovers()
 	for _, why := range []*reason{runSum, scatteredSum} {
@@ -93,7 +96,8 @@ func (s *search) pairSums() {
 	}
 }
 
-// fewItems is how many open items have so few sums that one of them rarely fits a row by chance.
+// fewItems is a number of open items with so few possible sums that a sum rarely fits a row by
+// chance.
 const fewItems = 12
 
 // pairLateSums finds a row that is several open items of any age, if few are open.
@@ -186,8 +190,9 @@ func (s *search) splitEntry(it *item, lines []*line, why *reason) {
 	}
 }
 
-// findParts returns several candidates that add up to total, or nil. Only successive ones may have
-// both signs, as a sale and its fee do.
+// findParts returns several of all that add up to total, or nil. For runSum they must be
+// successive, and may have both signs, as a sale and its fee do. For scatteredSum they must all
+// have the sign of the total.
 func findParts[T any](
 	s *search, all []T, amountOf func(T) juno.Amount, total juno.Amount, why *reason,
 ) []T {
@@ -216,6 +221,8 @@ func findRun[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount) []
 	var sum juno.Amount
 	for i, x := range all {
 		next := plus(sum, amountOf(x))
+		// The run begins where the sum so far was less by total. The start i is added only
+		// afterwards, so a run has at least two candidates.
 		if start, found := starts[keyOf(minus(next, total))]; found {
 			return all[start : i+1]
 		}

@@ -16,7 +16,8 @@ const namedRowsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
 
-// claim returns the text that says what the first row of some evidence may be.
+// claim returns the text that follows "line 7 may be" in a message, such as "entry 12 (inv-3): 40
+// EUR on 2026-03-14".
 func (e *evidence) claim() string {
 	var names []string
 	for _, it := range e.entries[:min(len(e.entries), namedEntriesMax)] {
@@ -42,13 +43,15 @@ func (e *evidence) claim() string {
 		text = "the sum of " + text
 	case len(e.rows) > 1 && len(e.entries) == 1:
 		text = fmt.Sprintf("one of %d rows that add up to %s", len(e.rows), text)
+	// The evidence names no entry, so the text only counts the further rows.
 	case len(e.rows) > 1:
 		text = fmt.Sprintf(", as may %d later ones", len(e.rows)-1)
 	}
 	return fmt.Sprintf(e.reason.claim, text)
 }
 
-// refuseSuspects returns the first refusal among the verdicts.
+// refuseSuspects returns an error for the first evidence whose verdict is to refuse the file, if
+// there is any.
 func (c *checker) refuseSuspects() error {
 	refused := without(c.evidence, func(e *evidence) bool { return e.verdict != verdictRefuse })
 	if len(refused) == 0 {
@@ -62,8 +65,9 @@ func (c *checker) refuseSuspects() error {
 		e.claim(), more, planRemedy))
 }
 
-// noteVerdicts reports the rows and links that may be wrong, and counts the others whose reason has
-// a note.
+// noteVerdicts adds the notes about the verdicts. It names the posted rows that may be duplicates
+// and the links that may be wrong. The rows that are posted beside an equal entry get one note for
+// each reason.
 func (c *checker) noteVerdicts() {
 	posted := slices.Concat(c.toReview(), c.evidenceBy(otherPayment))
 	c.noteEach(posted, "is posted, and may be", "so are %d further rows",
@@ -95,8 +99,9 @@ func (c *checker) evidenceBy(r *reason) []*evidence {
 	})
 }
 
-// noteEach adds a note for each of the first rows of some evidence, in which what connects the line
-// with its claim. rest is the format of the note that counts the others. The remedy comes last.
+// noteEach adds a note for each of the first namedRowsMax elements of all. The argument what stands
+// between the line and the claim, as "is taken for" does. rest is the format of the note that
+// counts the others, and remedy is the last note.
 func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	for _, e := range all[:min(len(all), namedRowsMax)] {
 		c.Notes = append(c.Notes, "line "+c.lineOf(e.rows[0].cell)+" "+what+" "+e.claim())
@@ -109,8 +114,9 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	}
 }
 
-// remedy says how to change a verdict. Except in a dry run, it returns byHand for a ledger that
-// cannot undo an import, and for a file with payment ids, which an undo does not free.
+// remedy says how to change a verdict: by a plan, after an undo unless this is a dry run. It
+// returns byHand instead if an undo would not help, because the ledger's rules have none, or
+// because the file has payment ids, which an undo does not free.
 func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:
@@ -121,6 +127,7 @@ func (c *checker) remedy(byHand string) string {
 	return byHand
 }
 
+// isWeakLink reports whether the evidence is a link that may be wrong, and so gets a note.
 func (e *evidence) isWeakLink() bool {
 	return e.verdict == verdictLink && e.reason.certainty.isReported()
 }

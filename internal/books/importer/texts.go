@@ -11,7 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// wording is a memo, or the text of a row, as the two are compared.
+// wording is a memo, or the text of a row, in the form in which the two are compared: as a sorted
+// set of words.
 type wording struct {
 	imports.Words
 	numbers []string // the words that are numbers, without leading zeros
@@ -26,11 +27,12 @@ var (
 		"entgelt zinsen frais")
 )
 
-// newWording takes a result of wordsOf.
+// newWording returns the wording of words, which is a result of wordsOf.
 func newWording(words string) *wording {
 	w := &wording{Words: make([]string, 0, strings.Count(words, " "))}
 	for word := range strings.FieldsSeq(words) {
 		if isNumber(word) {
+			// Drop the leading zeros, but keep one digit.
 			word = word[min(len(word)-len(strings.TrimLeft(word, "0")), len(word)-1):]
 			w.numbers = append(w.numbers, word)
 		}
@@ -64,7 +66,8 @@ func (w *wording) hasAll(words []string) bool {
 }
 
 // says reports whether the text has a significant word: one of at least three bytes and two
-// characters that is no year.
+// characters that is no year. Counting bytes admits words of two characters in scripts such as
+// Chinese.
 func (w *wording) says() bool {
 	return slices.ContainsFunc(w.Words, func(word string) bool {
 		return len(word) >= 3 && utf8.RuneCountInString(word) > 1 && !imports.IsYear(word)
@@ -78,14 +81,18 @@ func (w *wording) agrees(other *wording) bool {
 		w.sharesNumber(other)
 }
 
+// sharedNames returns the words of both texts that may be part of the other party's name.
 func (l *line) sharedNames(it *item) []string {
 	return l.wording().SharedNames(it.wording().Words)
 }
 
+// conflicts reports whether the texts describe different payments of one kind, as "Rent January"
+// and "Rent February" do.
 func (l *line) conflicts(it *item) bool { return imports.Conflict(l.words[:l.described], it.Memo) }
 
 // sharesNumber reports whether both texts have the same document number, such as an invoice's or a
-// cheque's, and one of them has all numbers of the other.
+// cheque's, and one of them has all numbers of the other. A document number has at least three
+// digits, and looks like a year only if both texts are cheques.
 func (w *wording) sharesNumber(other *wording) bool {
 	return slices.ContainsFunc(w.numbers, func(n string) bool {
 		return len(n) >= 3 && other.Has(n) &&
@@ -93,7 +100,8 @@ func (w *wording) sharesNumber(other *wording) bool {
 	}) && (w.hasAll(other.numbers) || other.hasAll(w.numbers))
 }
 
-// textCandidatesMax is how many entries with one of its words a row is compared with.
+// textCandidatesMax bounds the entries with which a row is compared for each of its words, or in
+// one search by amount, so that many equal payments do not take quadratic time.
 const textCandidatesMax = 16
 
 // nameWordsShared is the most shared words that count in the choice among equal payments.
@@ -129,8 +137,9 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 			}
 		}
 	}
-	// The second pass reaches back any number of days, but skips the entries that may have cleared
-	// while statements were missing. The third pass includes them.
+	// Then pair the texts that merely agree, in three passes. The first takes near entries. The
+	// second reaches back any number of days, but skips the entries that may have cleared while
+	// statements were missing. The third includes them.
 	agree := func(l *line, it *item) bool { return l.parsed.agrees(it.text) }
 	b.pairWords(described, days, days, agree, byText)
 	recent := func(l *line, it *item) bool { return !it.beforeGap && agree(l, it) }
@@ -141,7 +150,8 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 	}), days)
 }
 
-// pairNames pairs by shared words. They prove nothing, but distinguish equal payments better than
+// pairNames pairs near rows and items by the words that they share, the most words first. Shared
+// words prove nothing, so the pairs get no reason, but they distinguish equal payments better than
 // their dates do. A word that most rows have, such as "dues", counts less than a rare one.
 func (b *bucket) pairNames(items []*item, days int) {
 	if len(items) == 0 {
@@ -165,8 +175,8 @@ func (b *bucket) pairNames(items []*item, days int) {
 }
 
 // pairWords gives each free row the oldest entry that shares a word with it and fits it. The entry
-// may be up to before days before the row, and up to after days after it. The two are equal in a
-// search among near entries.
+// may be up to before days before the row, and up to after days after it. before equals after in a
+// search among near entries, and is larger in a search among distant ones.
 func (b *bucket) pairWords(
 	items []*item, before, after int, fits func(*line, *item) bool, why *reason,
 ) {

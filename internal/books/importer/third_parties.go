@@ -8,11 +8,13 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A third party is a client that may not debit an account. The ledger's tables ignore what a third
-// party has recorded about that account.
+// A third party is a client that may not debit an account. Anybody can credit an account, and so
+// could post something that looks like a row of its statement. The ledger's tables of open items
+// therefore ignore the statements and links that a third party has recorded for that account.
 
-// checkThirdParty adds a note if the ledger will ignore the statement and the links of this import.
-// It refuses an import that would link some rows in vain and pay for the others.
+// checkThirdParty adds a note if the client is a third party to the statement's account, so that
+// the ledger will ignore the statement and the links of this import. It refuses an import that has
+// both links, which would have no effect, and rows to post.
 func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
 		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
@@ -55,13 +57,14 @@ func (u *undoing) refuseThirdParty() error {
 }
 
 // assertProbe returns a command that fails with E-AUTH if its sender is a third party to an
-// account.
+// account. It is a balance assertion, with an arbitrary date and the test currency XTS.
 func assertProbe(account string) string {
 	return "Assert " + journal.Quote(account) + " 0 XTS on 2000-01-01"
 }
 
-// isThirdParty reports whether an entry only looks like a row of the account's statement. A scope
-// can hide its signer, so open_items decides.
+// isThirdParty reports whether an entry that looks like a row of the account's statement was posted
+// by a third party. The client's scope can hide the entry's signer, so the ledger decides: its
+// table function open_items lists such an entry as still open.
 func (c *checker) isThirdParty(g *register, it *item, o imports.Origin) bool {
 	if it.actor == c.client || !g.book.ClaimsRow(&it.Item, o) {
 		return false

@@ -11,20 +11,24 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A rule may send a row to another own account whose statement has the same transfer, and has left
-// it in suspense. The row then goes to suspense too, where the two cancel.
+// A transfer is on the statements of two accounts. The first statement may have posted its row to
+// suspense, for lack of a rule. If a rule then sent the second statement's row to the first
+// account, that account would have the money twice. So the second row goes to suspense too, where
+// the two cancel.
 
 // suspended has the sorted days of the rows that an account's statements have posted, by kind of
 // row.
 type suspended map[rowKind][]journal.Date
 
+// rowKind is the amount of a posted row, and where it went.
 type rowKind struct {
 	currency, amount string
 	categorized      bool // it went to another account than suspense
 }
 
-// otherSideHas reports whether the statement of a row's other account has the opposite row at most
-// apart days away. It looks for a row in suspense, or with categorized for one in a third account.
+// otherSideHas reports whether the statement of a row's other account has posted the opposite row,
+// at most apart days away. If categorized is false it looks for a row in suspense, and otherwise
+// for one that went to a third account.
 func (c *checker) otherSideHas(e *bookfile.Entry, categorized bool, apart int) (bool, error) {
 	if c.account == "" || len(e.Postings) != 2 {
 		return false, nil
@@ -59,7 +63,8 @@ func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
 	return met, err
 }
 
-// findCrossed finds the transfers whose other side its statement has posted to a third account.
+// findCrossed finds the rows that are a transfer by their rule, while the other account's statement
+// has posted the opposite row to a third account.
 func (c *checker) findCrossed() (all []*evidence, _ error) {
 	if c.account == "" || !slices.Contains(c.known, false) ||
 		!slices.ContainsFunc(c.books.runs, func(r *run) bool { return r.account != "" }) {
@@ -69,6 +74,7 @@ func (c *checker) findCrossed() (all []*evidence, _ error) {
 		if !c.isUnexplained(n) {
 			return nil
 		}
+		// A row that will meet its other side in suspense is in order.
 		if met, err := c.otherSideHas(e, false, c.transferDays()); met || err != nil {
 			return err
 		}
@@ -120,7 +126,8 @@ func (c *checker) loadSuspended(account, importing string) (suspended, error) {
 	return rows, err
 }
 
-// redirect applies meetInSuspense to the nth entry, which is missing.
+// redirect applies meetInSuspense to row n, which is missing, and records the result for
+// Plan.command.
 func (c *checker) redirect(e *bookfile.Entry, n int) error {
 	met, err := c.meetInSuspense(e)
 	if met {
@@ -136,9 +143,9 @@ type transferKey struct {
 	sign   int
 }
 
-// openTransfer returns a transfer in the direction of a row that the statement of the row's other
-// account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a
-// transfer from being matched, so its amount does not count.
+// openTransfer returns an item that may be the transfer of a row, or nil. The statement of the
+// row's other account must have posted it, it must have the row's direction, and no row may account
+// for it. Its amount does not count, because a fee may be the very reason why it was not matched.
 func (c *checker) openTransfer(e *bookfile.Entry) *item {
 	own, day := e.Postings[0], ordinalOf(journal.Date(e.Date))
 	g := c.registers[flowKey{own.Account, own.Currency}]
@@ -170,7 +177,8 @@ func (c *checker) noteTransfers() {
 	c.noteTally(c.movedAcross, "is moved, and may be "+fmt.Sprintf(crossed.claim, ""), "")
 }
 
-// linkedEntries returns the entries whose links meet a condition on the file's account.
+// linkedEntries returns the log indexes of the entries whose links meet the condition where. The
+// condition's parameter is the file's account.
 func (c *checker) linkedEntries(where string) (map[int64]bool, error) {
 	linked := map[int64]bool{}
 	query := "SELECT log_index FROM import_links WHERE " + where

@@ -8,8 +8,8 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// Nothing in a file without balances shows that all its signs are reversed. A person sees it in the
-// sums of each direction.
+// Nothing in a file without balances shows that all its signs are reversed. So the import reports
+// the sums of each direction, in which a person can see that.
 
 // Turnover is what a file moves in one currency, such as 2 rows of 70 EUR in and 1 of 9 EUR out.
 type Turnover struct {

@@ -12,9 +12,10 @@ import (
 
 // A plan is valid only until another import posts or links the same rows. References cannot enforce
 // that, because they belong to one client and depend on the columns of a file. So imports are
-// serialized. The record of each batch has the next payment id of a sequence, which the ledger
-// accepts only once. The statements of each account have their own sequence, and all other files
-// share one.
+// serialized by turns. A turn is a number in a sequence, and has a payment id, which the ledger
+// accepts only once. The record of each batch has the id of the turn that was next at the check, so
+// the batch is refused if another import has written since. The statements of each account have
+// their own sequence, and all other files share one.
 
 // turnID returns the payment id of a turn.
 func (p *Plan) turnID(turn int) string {
@@ -58,6 +59,7 @@ func firstFree(isTaken func(int) (bool, error)) (free int, err error) {
 		}
 		return !taken
 	}
+	// Double the bound until a number is free, and then bisect.
 	for !isFree(free) {
 		free = 2*free + 1
 	}
@@ -65,7 +67,8 @@ func firstFree(isTaken func(int) (bool, error)) (free int, err error) {
 	return free, err
 }
 
-// newest returns the books as they are at their first query.
+// newest returns a new view of the ledger, which reads at the newest index and not at the index of
+// the check.
 func (p *Plan) newest(ctx context.Context) *books {
 	return &books{ctx: ctx, ledger: p.ledger, client: p.client}
 }
@@ -73,8 +76,9 @@ func (p *Plan) newest(ctx context.Context) *books {
 // checkTurn returns the refusal that the next batch would get if its turn is taken. Checking first
 // keeps the refused batch out of the log.
 func (p *Plan) checkTurn(ctx context.Context) error {
-	// Between two parts of a large file, another import has hardly any time to take the turn. The
-	// query would also leave the ledger idle until it has stored all results of the last part.
+	// Skip the check between two batches of a large file, when another import has hardly any time
+	// to take the turn. The query would also leave the ledger idle until it has stored all results
+	// of the last batch.
 	if p.tookTurn {
 		return nil
 	}

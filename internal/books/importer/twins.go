@@ -5,9 +5,9 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// Some banks give a row another id in each download, or in each of their formats, and an entry from
-// before payment ids has none. Such a row is new by its id, and has a twin: an equal entry of the
-// ledger that no row of the file accounts for.
+// Some banks give a row another id in each download, or in each of their formats. Likewise, a row
+// with a payment id may have been imported without one. Such a row is new by its id, but has a
+// twin: an equal entry of the ledger that no row of the file accounts for.
 
 // mayHaveTwin reports whether the ledger may have an entry of the file under another id.
 func (c *checker) mayHaveTwin(e *bookfile.Entry) bool {
@@ -19,9 +19,10 @@ func (c *checker) mayHaveEqual(e *bookfile.Entry) bool {
 	return c.lacksID(e) || c.mayHaveTwin(e)
 }
 
-// checkTwin refuses a bank's new row that has a twin, because the file would list both if they were
-// two payments. The exception is the file's first day, on which it can begin between the two. A row
-// of that day, or of any other kind of file, is posted and reported.
+// checkTwin handles a missing row that has a twin. A file in a bank's own format would list both if
+// they were two payments, so its row is refused. The exception is the file's first day, because the
+// file can begin between the two. A row of that day, or of any other kind of file, is posted and
+// reported.
 func (c *checker) checkTwin(r *row) error {
 	if !c.mayHaveTwin(r.Entry) {
 		return nil
@@ -41,12 +42,14 @@ func (c *checker) checkTwin(r *row) error {
 				if r.Statement == nil || !r.Statement.Interim && r.Statement.Opening == nil {
 					return fault
 				}
-				// Matching may find that one of the two is from an interim report.
+				// One of the two may be from an interim report, which matching finds out. So the
+				// refusal waits until then.
 				c.clashes = append(c.clashes, clash{r.n, fault})
 				return nil
 			}
 		}
 	}
+	// A twin before the snapshot can be found only by its date and amounts.
 	if !c.file.HasBankIDs() && len(c.equals.unread) > 0 && !c.books.followsSnapshot(r.Date) {
 		c.seekByMoney(r)
 	}
@@ -59,7 +62,9 @@ const (
 	bankTwinRemedy = ": if the bank changes its ids, import with --columns id=-"
 )
 
-// findDistinct returns what the search for known rows has noticed about missing ones.
+// findDistinct returns as evidence what the search for known rows has noticed about missing ones:
+// that they have a twin, or an entry with day and month exchanged. Such rows are posted with a
+// note.
 func (c *checker) findDistinct() (all []*evidence, _ error) {
 	reasons := [...]*reason{otherID, exchanged}
 	if c.file.HasBankIDs() {

@@ -25,7 +25,7 @@ type Undone struct {
 	Notes []string
 }
 
-// undoing is the plan of an undo.
+// undoing is the plan of an undo. texts are its commands.
 type undoing struct {
 	Undone
 	books   *books
@@ -40,6 +40,8 @@ type undoing struct {
 // The record that says so comes last, so a second call completes one that was interrupted. Of the
 // options, only DryRun and Strict apply.
 func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Undone, error) {
+	// An undo may take several rounds, each with a new plan. The counts of the first are the
+	// result.
 	var first *undoing
 	for round := 1; ; round++ {
 		u := &undoing{books: &books{ctx: ctx, ledger: ledger, client: client}}
@@ -59,7 +61,8 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Und
 		}
 		err := u.apply(ctx)
 		refused, ok := errors.AsType[*refusedError](err)
-		// Another undo, or an attempt whose outcome was lost, has done a part of it.
+		// These refusals mean that another undo, or an attempt whose outcome was lost, has done a
+		// part of the work. So plan again.
 		again := ok && slices.Contains([]juno.Code{juno.CodeReversed, juno.CodeReference},
 			refused.code)
 		if !again || round == idleRoundsMax {
@@ -117,6 +120,8 @@ func (u *undoing) planReversals() (err error) {
 	if err != nil {
 		return err
 	}
+	// The standing moves of each entry are reversed with it, and are appended to the list. If an
+	// entry is itself a move, a later move of the same row must be undone first.
 	for i := 0; len(moves) > 0 && i < len(u.entries); i++ {
 		if r := u.books.laterMove(u.entries[i], moves); r != nil && u.holds(u.entries[i]) {
 			return fmt.Errorf("import %s has recategorized its rows again: undo that first", r.id)
@@ -188,12 +193,13 @@ func (u *undoing) holds(s *entry) bool { return u.books.runAt(s.index, s.actor) 
 // planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
 // entries that they are linked with.
 func (u *undoing) planUnlinking() error {
-	// bereft says, by the id of another import, that one of its links names an entry that is being
-	// reversed.
+	// reversed has the log indexes of the entries that are being reversed. bereft says, by the id
+	// of another import, that one of its links names such an entry.
 	reversed, bereft := map[int64]bool{}, map[string]bool{}
 	for _, s := range u.entries {
 		reversed[s.index] = true
 	}
+	// keys has the keys of the tags that this import's links have set, by entry.
 	keys := map[usedAt][]string{}
 	var references []string
 	const query = "SELECT import_id, signer, account, log_index, reference, tagged, date " +
@@ -230,6 +236,7 @@ func (u *undoing) planUnlinking() error {
 	if u.closedLinks > 0 {
 		u.Notes = append(u.Notes, "removing links changes the open items of the closed period")
 	}
+	// A tag command must name the entry's signer. An entry whose signer is hidden keeps its tag.
 	actors := map[usedAt]string{}
 	const uses = "SELECT log_index, reference, actor FROM entry_references WHERE reference"
 	err = eachIn(u.books, uses+inList, references, func(row []juno.Value) error {
@@ -253,7 +260,7 @@ func (u *undoing) apply(ctx context.Context) error {
 	for rest := u.texts; len(rest) > 0; {
 		c := new(chunk)
 		for len(rest) > 0 && submit.CheckAtomic(len(c.texts)+1, c.size+len(rest[0])) == nil {
-			// The mark makes r.Created count the commands that were applied.
+			// Each command is marked as a creation, only so that r.Created counts the applied ones.
 			c.add(rest[0], creation)
 			rest = rest[1:]
 		}
@@ -272,5 +279,5 @@ func (u *undoing) apply(ctx context.Context) error {
 	return nil
 }
 
-// signerOf returns the name of a client, which a scope may hide.
+// signerOf returns the name of a client for a message, or a placeholder if a scope hides it.
 func signerOf(name string) string { return cmp.Or(name, "SIGNER") }

@@ -13,11 +13,13 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// A row's content, and so its reference, has the amounts after conversion by --unit. So every
-// import records its unit, and later ones look for their rows in the other units too (ADR 0123).
+// The flag --unit scales the amounts of a table, for example from cents. A row's content, and so
+// its derived reference, has the amounts after that conversion. So every import records its unit,
+// and later ones look for their rows in the other units too (ADR 0123).
 
-// These marks extend the selection in a record, which is otherwise in lower case. A unit other than
-// 1 follows it, with the digest of the table's header, as in UNIT minor HEADER 5ad3c7f2.
+// A record has no field for the unit, so these marks append it to the selection, which is otherwise
+// in lower case. Only a unit other than 1 is appended, with the digest of the table's header, as in
+// "UNIT minor HEADER 5ad3c7f2".
 const unitMark, headerMark = "UNIT ", " HEADER "
 
 // selection returns what a record says about how the file was read.
@@ -30,7 +32,8 @@ func (p *Plan) selection() string {
 		p.file.HeaderDigest()
 }
 
-// cutUnit is the inverse of Plan.selection. Any client can write a record, with any text.
+// cutUnit is the inverse of Plan.selection. Any client can write a record, with any text, so a text
+// that does not parse is taken for a selection with the unit 1.
 func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string) {
 	selection, text, _ := strings.Cut(recorded, unitMark)
 	text, header, _ = strings.Cut(text, headerMark)
@@ -41,8 +44,9 @@ func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string)
 	return strings.TrimSuffix(selection, " "), unit, header
 }
 
-// checkUnit refuses a table whose unit is ambiguous, or adds a note if the amounts may be right as
-// they are written.
+// checkUnit refuses a table without --unit if an earlier import of such a file had one. It also
+// refuses a table that names a unit, as the header amount_cents does, unless the amounts may be
+// right as they are written; then it adds a note.
 func (c *checker) checkUnit() error {
 	unit, given := c.file.Unit()
 	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {
@@ -72,9 +76,10 @@ func (c *checker) checkUnit() error {
 	return nil
 }
 
-// mayBeWhole reports whether a recurring job from an earlier release may be right to post the
-// amounts as they are. It may be if the ledger counts in that unit too, or if the job has run
-// before.
+// mayBeWhole reports whether the amounts of a table that names a unit may be right as they are
+// written, so that a recurring job from an earlier release is not stopped. They may be if the
+// finding is weak, if the ledger's currencies count in that unit too, or if the accounts have
+// imported rows already.
 func (c *checker) mayBeWhole(ambiguity *bookfile.UnitAmbiguity) (bool, error) {
 	if ambiguity.Weak {
 		return true, nil
@@ -136,7 +141,7 @@ func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
 
 // otherUnits returns the other units in which the ledger may have rows of the file.
 func (c *checker) otherUnits() []bookfile.Unit {
-	// Imports below rules version 4 have left no record.
+	// Imports below rules version 4 have left no record, and always had the unit 1.
 	units := map[bookfile.Unit]bool{}
 	if c.books.derived {
 		units[bookfile.WholeUnit] = true

@@ -20,8 +20,8 @@ type evidence struct {
 	verdict verdict
 }
 
-// certainty selects a row of the table verdicts, which describes each value. Lower values are more
-// certain.
+// certainty says how strong some evidence is. It selects a row of the table verdicts, which
+// describes each value. Lower values are more certain.
 type certainty int
 
 const (
@@ -36,7 +36,7 @@ const (
 	unrelated
 )
 
-// isReported reports whether the user must be told of a link, because it may be wrong.
+// isReported reports whether a link with this certainty gets a note, because it may be wrong.
 func (c certainty) isReported() bool { return c == inferred || c == disputed }
 
 // verdict is what becomes of a row.
@@ -54,8 +54,8 @@ const (
 )
 
 // verdicts gives the verdict for each certainty: by default, with --strict, with --match all and
-// with --match none. An empty cell leaves the decision to the first two columns. It is also the
-// source of the table in docs/IMPORT.md.
+// with --match none. An empty cell in the last two columns means that the flag changes nothing. The
+// table in docs/IMPORT.md is made from this one.
 var verdicts = [...]struct {
 	evidence                    string
 	standard, strict, all, none verdict
@@ -99,6 +99,7 @@ var verdicts = [...]struct {
 	unrelated: {"None", verdictPost, verdictPost, "", ""},
 }
 
+// verdictOn looks up the verdict for a certainty under the options.
 func (o *Options) verdictOn(c certainty) verdict {
 	switch row := &verdicts[c]; {
 	case o.Match == matchAll && row.all != "":
@@ -228,6 +229,8 @@ func (c *checker) findEvidence() error {
 	return nil
 }
 
+// addEvidence records some evidence. The first evidence about a row, which is the strongest, goes
+// into c.evidenceOf.
 func (c *checker) addEvidence(e *evidence) {
 	c.evidence = append(c.evidence, e)
 	for _, l := range e.rows {
@@ -240,7 +243,8 @@ func (c *checker) addEvidence(e *evidence) {
 // isUnexplained reports whether the nth row is missing, and no detector has evidence about it.
 func (c *checker) isUnexplained(n int) bool { return !c.known[n] && c.evidenceOf[n] == nil }
 
-// needsReview reports whether the evidence asks for a decision.
+// needsReview reports whether the evidence asks for the user's decision: it refuses the file, or
+// posts a suspected duplicate.
 func (e *evidence) needsReview() bool {
 	return e.verdict == verdictRefuse || e.verdict == verdictReport && e.reason.certainty < distinct
 }
@@ -278,6 +282,7 @@ func (c *checker) applyVerdicts() error {
 			g.balance, g.excess = nil, zero
 		}
 	}
+	// A refusal that waited for matching applies if its row is still missing.
 	for _, clash := range c.clashes {
 		if !c.known[clash.n] {
 			return clash.fault

@@ -2,8 +2,10 @@ package importer
 
 import "juno/internal/books/bookfile"
 
-// findOtherWordings finds the missing rows that the ledger has with a description from other
-// columns, so that correcting --columns adds nothing.
+// findOtherWordings finds the missing rows of a chunk that the ledger has with a description from
+// other columns, so that importing a file again with a corrected --columns adds nothing. The
+// description is part of a derived reference, so each other choice of columns gives another series
+// to look up. The chunk begins with row n.
 func (c *checker) findOtherWordings(chunk []bookfile.Entry, n int) error {
 	if !c.books.derived {
 		return nil
@@ -34,6 +36,7 @@ func (c *checker) findOtherWordings(chunk []bookfile.Entry, n int) error {
 			}
 			r := c.rowOf(&chunk[i], n+i)
 			if k := c.free(s, func(k *candidate) bool {
+				// An entry with another id is another payment.
 				other := k.id != "" && r.hasRealID() && k.id != r.ID
 				return !other && (k.own || c.sameMoney(k.held, r.Entry, &r.st))
 			}); k != nil {
