@@ -43,7 +43,7 @@ func Usagef(format string, args ...any) error {
 	return &usageError{fmt.Sprintf(format, args...)}
 }
 
-// isUsage reports whether an error is one of Usagef.
+// isUsage reports whether an error comes from Usagef.
 func isUsage(err error) bool { return errors.As(err, new(*usageError)) }
 
 // Code returns the exit code for the error of a subcommand. unknown lists the errors that mean that

@@ -40,6 +40,7 @@ func (v *Verb) calls(path string, set *flag.FlagSet) []string {
 		return strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n")
 	}
 	words := []string{path}
+	// The line has "[flags]" once if there is any flag: Compact removes the repetitions.
 	set.VisitAll(func(*flag.Flag) { words = append(words, "[flags]") })
 	words = append(slices.Compact(words), strings.Fields(v.Args)...)
 	return []string{strings.Join(words, " ")}

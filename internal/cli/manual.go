@@ -26,6 +26,7 @@ func (p *Program) ManualVerb() Verb {
 // roff escapes what troff would read as a request.
 var roff = strings.NewReplacer(`\`, `\e`, "-", `\-`, "\n.", "\n\\&.", "\n'", "\n\\&'")
 
+// roffText escapes a text for troff. The added line break makes roff escape the first line too.
 func roffText(s string) string { return strings.TrimPrefix(roff.Replace("\n"+s), "\n") }
 
 // manual writes the page in troff's man macros.

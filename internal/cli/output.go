@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// exitBrokenPipe is what a shell reports of a process that SIGPIPE ended.
+// exitBrokenPipe is the exit code that a shell reports for a process that SIGPIPE ended.
 const exitBrokenPipe ExitCode = 141
 
 // checkedOutput is standard output that remembers its first failed write, so that no subcommand has
@@ -34,7 +34,8 @@ func (o *checkedOutput) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// File returns the file that is written to, to ask whether it is a terminal; nil if it is no file.
+// File returns the file that is written to, or nil if the destination is no file. Callers use it to
+// ask whether the output is a terminal.
 func (o *checkedOutput) File() *os.File { return File(o.to) }
 
 // File returns the file behind a stream of a Console, or nil if there is none.
@@ -46,9 +47,12 @@ func File(stream io.Writer) *os.File {
 	return file
 }
 
-// verdict returns the error that a subcommand ends with, given the one that it returned. After a
-// failed write, it prints a message unless the pipe was closed. It then replaces success, or an
-// error that has no other cause than that write, by an exit code. Any other error stays as it is.
+// verdict returns the error that a subcommand ends with, given the one that it returned. path is
+// the subcommand's full name.
+//
+// If a write has failed, verdict prints a message, unless the pipe was closed. It then returns an
+// exit code in place of success, or of an error that has no other cause than that write. Any other
+// error is returned as it is.
 func (o *checkedOutput) verdict(returned error, path string, messages io.Writer) error {
 	o.mu.Lock()
 	failed := o.err

@@ -67,6 +67,7 @@ func (p *Program) call(ctx context.Context, c Console, args []string) (path stri
 		return path, Usagef("no subcommand %.40q%s", args[0], p.suggestion(args[0]))
 	}
 	path += " " + v.Name
+	// Descend to the innermost subcommand, such as export in "juno snapshot export".
 	for args = args[1:]; len(v.Verbs) > 0; {
 		inner, rest, err := v.choose(args)
 		if errors.Is(err, flag.ErrHelp) {
@@ -94,6 +95,7 @@ func (p *Program) call(ctx context.Context, c Console, args []string) (path stri
 	return path, action(ctx, c, words)
 }
 
+// suggestion returns the advice for an unknown subcommand, after "; ", or "" if there is none.
 func (p *Program) suggestion(word string) string {
 	if p.Suggest == nil {
 		return ""

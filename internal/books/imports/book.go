@@ -13,10 +13,11 @@ import (
 const MovePrefix = "import:moved:"
 
 const (
-	// outstandingDaysMax is how long before the first statement an item can be open. Older ones are
-	// not read.
+	// outstandingDaysMax is how many days before the first statement an item can be dated and still
+	// be open. Older items count as cleared, and usually need not be read (From).
 	outstandingDaysMax = 366
 
+	// firstDate and lastDate stand for "no limit". Their digits are YYYYMMDD.
 	firstDate, lastDate = journal.Date(1000_01_01), journal.Date(9999_12_31)
 )
 
@@ -34,15 +35,19 @@ type Statement struct {
 type Book struct {
 	Account, Currency string
 	Statements        []Statement // in the order of their first days, after Finish
-	// First is the first day of any statement.
+	// First is the first day of any statement, or lastDate if there is none. If an import has
+	// recorded no statement, the dates of its rows count instead.
 	First journal.Date
-	// Reimports, if not nil, reports whether a link's row is in the file that is being imported,
-	// and can be posted. If the link's entry is reversed and not corrected, the link then ends: the
-	// item stays Void, and keeps its Links.
+	// Reimports, if not nil, is called with a link whose entry was reversed and not corrected, and
+	// with the last reversal of that entry. It reports whether the file that is being imported has
+	// the link's row and can post it again. The link then no longer clears the entry, which stays
+	// Void. The item keeps its Links.
 	Reimports func(l Link, reversal *Item) bool
-	// Returns, if not nil, reports whether a row that is being imported may be a reversal.
+	// Returns, if not nil, reports whether the file that is being imported has a row that may be
+	// the bank's side of the given reversal.
 	Returns func(reversal *Item) bool
-	// Err is the first sum that was out of range.
+	// Err is the error of the first sum that was out of range. The results are unreliable if it is
+	// set.
 	Err error
 
 	undated    bool                // some import has recorded no statement
@@ -56,11 +61,12 @@ type Book struct {
 	pending []*Item                      // the items that no row accounts for
 	void    []*Item                      // the reversed entries and their reversals
 	revoked map[datedAmount][]*Item      // the posted rows whose entries were reversed by hand
-	// lastImport has a key for the row of each link to a reversed entry. The value is the last
-	// import that had a row with that date and amount.
+	// lastImport shows whether the row of a link to a reversed entry was imported again. Its keys
+	// are the dates and amounts of those rows. The value is the last import that had such a row.
 	lastImport map[datedAmount]int64
-	// returns has a key for the opposite amount of each reversed entry. The value is the posted
-	// rows with that amount, which may be the bank's return of the payment.
+	// returns collects the posted rows that may be the bank's return of a reversed payment. Its
+	// keys are the negated amounts of the reversed entries, and a value has the rows with that
+	// amount.
 	returns     map[string][]*Item
 	corrections []*Item // the items with the status Replaces
 	guessed     bool    // the open items before a statement were inferred from their sum
@@ -73,6 +79,7 @@ type clearing struct {
 	by  int64
 }
 
+// datedAmount is the key by which equal rows of different imports are recognized.
 type datedAmount struct {
 	date   journal.Date
 	amount string
@@ -101,6 +108,8 @@ func (b *Book) AddImport(o Origin, statements []journal.BankStatement) {
 	if o.Undone || !Covers(o.Account, b.Account) {
 		return
 	}
+	// Without a recorded statement, the days that the import covers are known only from its
+	// entries, so From must include all entries.
 	b.undated = b.undated || len(statements) == 0
 	for i := range statements {
 		if s := (Statement{&statements[i], o.Index}); s.Account == b.Account &&
@@ -130,6 +139,7 @@ func AddDays(date journal.Date, days int) journal.Date {
 	return journal.DateOfTime(date.Time().AddDate(0, 0, days))
 }
 
+// plus returns x + y, and records an overflow in b.Err.
 func (b *Book) plus(x, y juno.Amount) juno.Amount {
 	sum, err := x.Add(y)
 	if b.Err == nil {
@@ -138,11 +148,13 @@ func (b *Book) plus(x, y juno.Amount) juno.Amount {
 	return sum
 }
 
-// Add gives an item its first status. Items must come in log order. Posted and Linked are final;
-// Finish and Settle may change the others.
+// Add gives an item its first status. o is the import that posted the item's entry. Items must come
+// in log order. Posted and Linked are final; Finish and Settle may change the others.
 func (b *Book) Add(it *Item, o Origin) {
 	it.Day, b.booked[it.Date] = it.Date, b.plus(b.booked[it.Date], it.Amount)
 	isRow := b.looksLikeRow(it, o) && !o.ThirdParty
+	// An import has posted the entry, but not for a row of this balance. For example, it is a
+	// transfer that the statement of another account has.
 	if o.Account != "" && !it.leadsRow() {
 		it.Source = o.Account
 	}
@@ -173,12 +185,14 @@ func (b *Book) looksLikeRow(it *Item, o Origin) bool {
 
 // ClaimsRow reports whether an item looks like a row of a statement, although anybody could have
 // posted it: it credits the account, which needs no authority, and it does not come from an import
-// of exactly that account. Only then must the caller set Origin.ThirdParty.
+// of exactly that account. If it reports true, the caller must check the signer's authority and set
+// Origin.ThirdParty before it calls Add.
 func (b *Book) ClaimsRow(it *Item, o Origin) bool {
 	return b.looksLikeRow(it, o) && it.Amount.Sign() <= 0 && o.Account != b.Account
 }
 
-// addStanding gives a status to an item that is not reversed.
+// addStanding gives a status to an item that is not reversed. isRow says that an import has posted
+// the item for a row.
 func (b *Book) addStanding(it *Item, isRow bool) {
 	switch {
 	case isRow:
@@ -191,8 +205,9 @@ func (b *Book) addStanding(it *Item, isRow bool) {
 	}
 }
 
-// dayOf returns the day on which an import cleared a row. A value date can lie outside the days of
-// the row's statement.
+// dayOf returns the day on which the import with the index by cleared a row with that date. A value
+// date can lie outside the days of the row's statement, so it is moved into them. If the import has
+// recorded no statement, dayOf lowers b.First to the date instead.
 func (b *Book) dayOf(date journal.Date, by int64) journal.Date {
 	if s, recorded := b.byImport[by]; recorded {
 		return min(max(date, s.From), s.Through)
@@ -203,6 +218,7 @@ func (b *Book) dayOf(date journal.Date, by int64) journal.Date {
 	return date
 }
 
+// clear adds an amount to the sum that an import has cleared on a day.
 func (b *Book) clear(day journal.Date, by int64, amount juno.Amount) {
 	key := clearing{day, by}
 	b.cleared[key] = b.plus(b.cleared[key], amount)
@@ -278,7 +294,8 @@ func (b *Book) ClearedOn(day journal.Date) juno.Amount {
 	return sum
 }
 
-// withoutRows returns the sum of the items through a day that are Presumed or Included.
+// withoutRows returns the sum of the items through a day that are cleared although no row accounts
+// for them, which are the Presumed and the Included ones.
 func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
 	for _, it := range b.pending {
 		if it.Status != Open && it.Date <= day {
@@ -292,14 +309,16 @@ func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
 // end of a day. An entry is left out once its reversal has cancelled it. An entry, its reversal and
 // its correction are left out while together they equal what the bank has.
 func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
-	// standing sums each reversed entry with its reversals so far. net is what the books have, less
-	// what the bank has, of each row's entry with its reversals and corrections.
+	// standing is the sum of each reversed entry and its reversals through the day, by the index of
+	// the entry. It is zero once they cancel.
 	standing := map[int64]juno.Amount{}
 	for _, it := range b.void {
 		if it.Date <= day {
 			standing[it.Reversed] = b.plus(standing[it.Reversed], it.Amount)
 		}
 	}
+	// net is the amount that the books have and the bank lacks, summed over a row's reversed entry,
+	// its reversals and its corrections. The key is Item.original.
 	net := map[int64]juno.Amount{}
 	for _, it := range slices.Concat(b.void, b.corrections) {
 		net[it.original] = b.plus(net[it.original], it.ClearedOn(day).Neg())

@@ -5,7 +5,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Place names a journal entry: by its reference, or else by its place in its command.
+// Place identifies a journal entry. Index is the log index of its command. Within the command, the
+// entry is identified by its Reference, or by its position Entry if it has no reference.
 type Place struct {
 	Index, Entry int64
 	Reference    string
@@ -23,7 +24,8 @@ func (p Place) Key() Place {
 // Status says whether the bank has an item, and how that is known.
 type Status uint8
 
-// The statuses. Posted and all later ones mean that a row accounts for the item.
+// The statuses. Their order matters: an item with a status after Void counts as cleared, and Posted
+// and all later ones mean that a row accounts for the item.
 const (
 	Open     Status = iota
 	Void            // it is reversed, or is the reversal, and no row accounts for it
@@ -52,8 +54,8 @@ type Item struct {
 	Memo   string
 	// Leads says that the entry's first posting is to the balance, as in the entry of a row.
 	Leads bool
-	// Reversed is set for a wholly reversed entry and for its reversals. It is the index of that
-	// entry.
+	// Reversed is set for a wholly reversed entry and for its reversals. It is the log index of the
+	// reversed entry, so Reversed == Index distinguishes that entry from its reversals.
 	Reversed int64
 	// Matched says that a row of the file that is being imported accounts for the item.
 	Matched bool
@@ -65,15 +67,15 @@ type Item struct {
 	Source string       // the other account whose statement posted it
 	Links  []Link
 	parts  []part // if the bank has it as several rows
-	// Reversal is set for a Void entry that never had a row, and for its reversals. It is the last
-	// reversal.
+	// Reversal is set for a Void entry that never had a row, and for its reversals. It points to
+	// the last of those reversals.
 	Reversal *Item
 	// Corrects is the reversed entry that this item Replaces. The links move from that entry to
 	// this item.
 	Corrects *Item
 	imported bool // it is reversed, and an import has posted it
-	// original is set for a row's reversed entry, its reversals and its corrections. It is the
-	// index of that entry.
+	// original is set for the reversed entry of a row, for its reversals and for its corrections.
+	// It is the log index of the reversed entry.
 	original int64
 }
 
@@ -101,14 +103,15 @@ func (it *Item) ClearedOn(day journal.Date) (sum juno.Amount) {
 }
 
 // Reversals finds the entries that are wholly reversed, and their reversals. A refund of a part is
-// a payment like any other. Call AddReversal for every reversal, then AddTarget for their targets,
-// and then Of.
+// a payment like any other. The target of a reversal is the entry, or the group of entries, that it
+// reverses. Call AddReversal for every reversal, then AddTarget for their targets, and then Of.
 type Reversals struct {
 	targets map[Place]Place
 	whole   map[Place]bool
 }
 
-// AddReversal notes that an entry reverses the entry, or the group, with an index and a reference.
+// AddReversal records that the entry at a place is a reversal. index and reference identify its
+// target.
 func (r *Reversals) AddReversal(at Place, index int64, reference string) {
 	if r.targets == nil {
 		r.targets, r.whole = map[Place]Place{}, map[Place]bool{}

@@ -2,19 +2,29 @@
 // which postings the bank has cleared. The tables imports and import_links show the records (ADR
 // 0057). Read record.go first, then item.go and book.go.
 //
-// A statement is a bank statement, and a row is one of its lines. An import either posts a row as a
-// new journal entry, or links it to an entry that the books already have. An [Item] is the effect
-// of one journal entry on one balance. A row accounts for the item that it posted or is linked to.
-// An item is cleared once the bank is known to have it, and open until then. A [Book] decides that
-// for all items of a balance.
+// A statement is a bank statement, and a row is one of its lines. The books are the journal entries
+// of the ledger, and a balance is one account in one currency. An import either posts a row as a
+// new journal entry, or links it to an entry that the books already have. An import is identified
+// by the log index of its first record. Undoing an import reverses its entries and ends its links.
 //
-// A record is the value of a command with a reference. The state keeps such a value so that a retry
-// can repeat it, and so a ledger that was restored from a snapshot has every record. Any client can
-// write one, so the tables show what it says about an account only if the signer had authority over
-// that account.
+// An [Item] is the effect of one journal entry on one balance. A row accounts for the item that it
+// posted or is linked to. An item is cleared once the bank is known to have it, and open until
+// then. A [Book] decides that for all items of a balance. The book balance is the sum of all items.
+// The cleared balance is the sum of the cleared ones, and should equal the balance that the bank
+// reports.
 //
-// The value is a Hopper string of words that blanks separate: the fields as the query of a URL, and
-// then the links.
+// A reversal is an entry that takes back an earlier one. A reversed entry and its reversals are
+// void unless a row accounts for one of them. A correction is a new entry with the same amount that
+// a bookkeeper posts in place of the reversed one, for example with another expense account. A
+// return is a reversal that the bank has as a row too, such as a bounced direct debit.
+//
+// A record is the value that a command with a reference returns. The state keeps such a value so
+// that a retry can repeat it, and so a ledger that was restored from a snapshot has every record.
+// Any client can write one, so the tables show what it says about an account only if the signer had
+// authority over that account.
+//
+// The value is a string of the contract language Hopper. It consists of words that blanks separate:
+// first the fields, encoded as the query of a URL, and then one word for each link.
 package imports
 
 import (
@@ -42,8 +52,9 @@ type Record struct {
 	Selection string
 	// Commands is the number of commands that follow the record in its atomic batch.
 	Commands int
-	// Added and Recategorized count the entries among those commands. Known counts the rows of the
-	// whole file that the books had already.
+	// Added and Recategorized count the entries among those commands: the ones that post a row, and
+	// the ones that move a known row to another category. Known counts the rows of the whole file
+	// that the books had already.
 	Added, Recategorized, Known int
 	Links                       []Link
 	// Statements describe the balances of the file. Only the first record has them.
@@ -72,8 +83,10 @@ type Link struct {
 // Place returns the place of the linked entry.
 func (l *Link) Place() Place { return Place{l.LogIndex, l.Entry, l.Reference} }
 
-// A row that is the sum of several entries has a link with the amount of each. Released nodes read
-// a fixed number of fields, so the row's amount follows the hash in Text, after one of these marks.
+// A row that is the sum of several entries has one link for each entry, with that entry's amount.
+// Released nodes read a fixed number of fields, so the row's own amount is appended to the hash in
+// Text, after one of these marks. For a row of 30 with two entries, the links have the texts
+// HASH*30 and HASH+30.
 const firstPart, laterPart = "*", "+"
 
 // SetPart marks the link as part n, counted from 0, of a row whose whole amount is row.
@@ -99,12 +112,14 @@ func (r *Record) Rows() (n int) {
 	return n
 }
 
+// texts returns the text fields of the record, by their names in the encoding.
 func (r *Record) texts() map[string]*string {
 	return map[string]*string{
 		"account": &r.Account, "file": &r.File, "digest": &r.Digest, "selection": &r.Selection,
 	}
 }
 
+// counts returns the numeric fields of the record, by their names in the encoding.
 func (r *Record) counts() map[string]*int {
 	return map[string]*int{
 		"commands": &r.Commands, "added": &r.Added, "recategorized": &r.Recategorized,
@@ -187,6 +202,8 @@ func (l *Link) String() string {
 	}, ",")
 }
 
+// parseLink is the inverse of Link.String. Anybody can write a record, so it also checks that the
+// amount, the currency and the reference are valid.
 func parseLink(word string) (l Link, ok bool) {
 	const fields = 10
 	f := strings.Split(word, ",")

@@ -8,17 +8,25 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A bookkeeper may reverse the entry of a row, whether posted or linked, and book a corrected
-// entry. The bank still has the row, so the correction is then cleared in its place.
+// This file decides the status of reversed entries. If a row accounts for such an entry, whether
+// posted or linked, there are three possibilities:
+//
+//   - The bank has the reversal too. The entry and the reversal are then two ordinary payments.
+//   - A bookkeeper has posted a correction. The bank still has the row, so the correction is
+//     cleared in place of the entry, and gets the status Replaces.
+//   - There is no correction. The entry and its reversals get the status Revoked, unless the row is
+//     imported again.
 
 const (
 	// These constants bound how many days before and after a reversed row its correction can be
 	// dated.
 	correctionDaysBefore, correctionDaysAfter = 62, 5
-	// rebookingDays is how far from the reversal a correction with the same memo can be dated.
+	// rebookingDays is how many days from a reversal a correction with the same memo, or the row of
+	// a return, can be dated.
 	rebookingDays = 21
 )
 
+// rowKey returns the date and the amount of the link's whole row.
 func (l *Link) rowKey() datedAmount {
 	_, amount := l.Row()
 	return datedAmount{l.Date, amount}
@@ -46,29 +54,34 @@ func (b *Book) noteRow(it *Item) {
 	}
 }
 
-// noteImport records that an import has a row, if a link to a reversed entry has such a row too.
+// noteImport records in b.lastImport that the import with the index by has a row. It ignores a row
+// that is no key of that map.
 func (b *Book) noteImport(row datedAmount, by int64) {
 	if last, needed := b.lastImport[row]; needed {
 		b.lastImport[row] = max(last, by)
 	}
 }
 
-// addReversed adds a reversed entry or a reversal. An undo ends the links to its entries.
+// addReversed adds a reversed entry or a reversal, with the status Void.
 func (b *Book) addReversed(it *Item, o Origin) {
 	it.Status, b.void = Void, append(b.void, it)
 	it.imported = o.Account != "" || o.Undone
+	// Undoing an import also ends the links that other imports have to its entries.
 	if !o.Undone {
 		it.Links = b.linksOf(it)
 	}
+	// From here on, noteRow collects the rows that may return this payment.
 	if opposite := it.Amount.Neg().String(); it.Index == it.Reversed && b.returns[opposite] == nil {
 		b.returns[opposite] = []*Item{}
 	}
+	// From here on, noteImport records the imports that have the linked rows again.
 	for _, l := range it.Links {
 		b.lastImport[l.rowKey()] = max(b.lastImport[l.rowKey()], l.By)
 	}
 }
 
-// correcting is the state of the search for corrections.
+// correcting is the state of the search for corrections. A group is a reversed entry followed by
+// its reversals, in log order. It lacks the entry if that is dated before Book.From.
 type correcting struct {
 	*Book
 	groups   map[int64][]*Item  // the void items, by Item.Reversed
@@ -82,6 +95,7 @@ func (b *Book) settleReversed() {
 	for _, it := range b.void {
 		c.groups[it.Reversed] = append(c.groups[it.Reversed], it)
 	}
+	// A later import may have linked the row of a reversed entry to another entry.
 	for _, links := range b.links { // order: a maximum
 		for i := 0; len(b.lastImport) > 0 && i < len(links); i++ {
 			b.noteImport(links[i].rowKey(), links[i].By)
@@ -95,7 +109,9 @@ func (b *Book) settleReversed() {
 			rowless = append(rowless, it)
 		} else if n > 0 && it.Index == it.Reversed &&
 			b.lastImport[it.Links[0].rowKey()] > max(c.reversalOf(it).Index, it.Links[n-1].By) {
-			it.Links = nil // the row has been posted or linked again
+			// An import after both the reversal and the last link has posted or linked the row
+			// again, so the row no longer accounts for this entry.
+			it.Links = nil
 		}
 	}
 	c.settleReturned()
@@ -117,6 +133,8 @@ func (b *Book) settleReversed() {
 	for _, it := range uncorrected {
 		c.revoke(it)
 	}
+	// Set Item.Reversal, unless the entry has turned out to be a return or a reversed correction. A
+	// reversal gets it only if its entry has it.
 	for _, it := range rowless {
 		if it.Status == Void && it.original == 0 &&
 			(it.Index == it.Reversed || c.groups[it.Reversed][0].Reversal != nil) {
@@ -133,6 +151,8 @@ func (c *correcting) settleReturned() {
 	for _, it := range c.void {
 		first := c.groups[it.Reversed][0]
 		mayReturn := first.Date < it.Date && (len(first.Links) > 0 || c.isPosted(first))
+		// The bank has the reversal if a row is linked to it. It may also have it if it has the
+		// entry, the reversal is dated later, and some row fits the reversal.
 		if it.Index != it.Reversed && (len(it.Links) > 0 || mayReturn && c.hasReturn(first, it)) {
 			returned[it.Reversed] = true
 		}
@@ -147,8 +167,10 @@ func (c *correcting) settleReturned() {
 	c.byAmount = nil // rebuild it, since it lacks the reversals that are open now
 }
 
-// hasReturn reports whether a row may be the reversal of an entry. People often learn of a return
-// from its statement, so that row may have been posted first.
+// hasReturn reports whether some row may be the bank's side of the reversal of an entry. That row
+// can be in the file that is being imported. It can also have been posted before the reversal,
+// because people often learn of a return from the statement; it then counts only if the entry has
+// no correction.
 func (c *correcting) hasReturn(entry, reversal *Item) bool {
 	if c.Returns != nil && c.Returns(reversal) {
 		return true
@@ -171,8 +193,8 @@ func (c *correcting) reversalOf(it *Item) *Item {
 	return group[len(group)-1]
 }
 
-// revoke clears an entry and its reversals, so that the cleared balance lacks the row only from the
-// day of the reversal.
+// revoke gives the status Revoked to the group of an item. It clears the entry and its reversals
+// alike, so the cleared balance has the row until the day of the reversal and lacks it afterwards.
 func (c *correcting) revoke(it *Item) {
 	if it.Status == Revoked {
 		return
@@ -181,6 +203,8 @@ func (c *correcting) revoke(it *Item) {
 		if len(member.Links) > 0 && !c.isPosted(member) {
 			c.clearByLinks(member)
 		} else {
+			// The bank's date of a linked row can be later than the reversal, which must not be
+			// cleared before the entry that it takes back.
 			if len(it.Links) > 0 {
 				member.Day = max(member.Day, it.Day)
 			}
@@ -221,6 +245,8 @@ func (c *correcting) replace(row *Item) bool {
 // correction of it that was reversed in turn. An item with the same memo is preferred, then the one
 // nearest in date to the row, and then one that is itself reversed.
 func (c *correcting) correctionOf(row, last *Item) *Item {
+	// day is the later of the entry's date and the row's date. linkedBy is the import that linked
+	// the row, or 0 if the row was posted.
 	reversal, day, linkedBy := c.reversalOf(last), row.Date, int64(0)
 	if !c.isPosted(row) {
 		day, linkedBy = max(day, row.Links[0].Date), row.Links[0].By
@@ -233,12 +259,18 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 	for _, it := range c.withAmountOf(row) {
 		same := it.Memo != "" && strings.EqualFold(it.Memo, last.Memo)
 		withReversal := it.Date == reversal.Date && !Conflict(it.Memo, last.Memo)
+		// An item can be the correction if it is dated near the row. It can also be dated on the
+		// day of the reversal, if its memo does not conflict, or near the reversal, if it has the
+		// same memo.
 		fits := from <= it.Date && it.Date <= to || withReversal ||
 			same && daysApart(it.Date, reversal.Date) <= rebookingDays
 		switch {
+		// Skip an item with the wrong date, or one that belongs to another row.
 		case !fits || it.Matched || it.original != 0:
 		case !same && it.Index < linkedBy && (!withReversal || linkedBy < reversal.Index):
-			// The import saw this item and linked another, so it is no correction.
+			// The item existed when the import linked the row to another entry, so it is a
+			// different payment. That does not apply if it has the same memo, or if it accompanies
+			// a reversal that preceded the import too.
 		case it.Status == Void:
 			if it.Index > last.Index {
 				void = append(void, it)
@@ -271,6 +303,7 @@ func (c *correcting) withAmountOf(row *Item) []*Item {
 
 func daysApart(a, b journal.Date) int64 { return int64(a.Time().Sub(b.Time()).Abs().Hours()) / 24 }
 
+// nearest returns the first item with the least distance away, or nil if there are none.
 func nearest(items []*Item, away func(*Item) int64) *Item {
 	if len(items) == 0 {
 		return nil

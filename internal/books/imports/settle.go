@@ -10,8 +10,10 @@ import (
 )
 
 // No row accounts for the entries before the first statement, or for the entries of a month whose
-// statement was never imported. They are cleared as far as the bank's balances show. The result is
-// derived anew each time, so a later link corrects a wrong inference.
+// statement was never imported. This file infers from the bank's closing balances which of them the
+// bank has. The excess of a statement is the cleared balance less its closing balance. For example,
+// an excess of -40 is explained if the bank has an open item of 40. The result is derived anew each
+// time, so a later link corrects a wrong inference.
 
 // Settle decides the status of the items without a row, from the recorded statements that end
 // before the given day.
@@ -19,6 +21,8 @@ func (b *Book) Settle(before journal.Date) {
 	b.guessed = false
 	for _, it := range b.pending {
 		it.Status = Open
+		// Until a balance shows otherwise, assume that the bank has everything that is dated before
+		// the first statement.
 		if it.Date < b.First && b.First != lastDate && !it.Matched {
 			it.Status = Presumed
 		}
@@ -39,7 +43,8 @@ func (b *Book) Settle(before journal.Date) {
 		}
 		excess := b.plus(b.plus(earlier, inferred), s.Closing.Neg())
 		for i := 0; i < len(days) && days[i].day <= s.Through; i++ {
-			// A later download can continue the last day.
+			// A later download can add rows to the statement's last day. This closing balance does
+			// not include them.
 			if days[i].day < s.Through || days[i].by <= s.Index {
 				excess = b.plus(excess, b.cleared[days[i]])
 			}
@@ -49,14 +54,19 @@ func (b *Book) Settle(before journal.Date) {
 			continue
 		}
 		last = new(b.Explain(excess, AddDays(s.From, -1), s.Through))
+		// Explain has changed the cleared balance by the difference between the new and the old
+		// excess.
 		inferred = b.plus(inferred, b.plus(*last, excess.Neg()))
 	}
 }
 
-// Explain looks for the items that make the cleared balance exceed a balance of the bank, and
-// changes their status. It returns zero if they explain the excess, and otherwise the whole excess.
+// Explain looks for items whose status accounts for an excess of the cleared balance over a balance
+// of the bank, and changes their status. It returns zero if it finds them, and otherwise the whole
+// excess.
+//
 // It considers first only the Presumed items, and then also the open items through each of the
-// given days. It guesses a subset only if no such set fits as a whole.
+// given days. In a first pass, it tests whether the bank has all items of such a set. Only if no
+// set fits does a second pass guess a subset.
 func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount {
 	// The inserted day 0 selects no open item, which leaves only the Presumed ones.
 	for _, day := range slices.Insert(through, 0, 0) {
@@ -116,11 +126,15 @@ func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool 
 	return true
 }
 
-// CoveredSince returns the end of the last gap between the statements up to one that begins on a
-// day, or 0. Imports that recorded no statement cover the days of their rows.
+// CoveredSince returns the first day after the last gap between statements, or 0 if there is no
+// gap. It considers the statements that begin up to day, and assumes one that begins on day. isGap
+// is called with the last day that is covered and the next one that is, and reports whether a
+// statement is missing between them. Imports that recorded no statement cover the days of their
+// rows.
 func (b *Book) CoveredSince(
 	day journal.Date, isGap func(through, from journal.Date) bool,
 ) (since journal.Date) {
+	// ends maps the first day of each covered period to its last day.
 	ends := map[journal.Date]journal.Date{day: day}
 	for c := range b.cleared { // order: a set
 		ends[c.day] = c.day

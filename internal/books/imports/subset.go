@@ -7,7 +7,7 @@ import "juno"
 // often.
 const pairCandidatesMax, tripleCandidatesMax = 64, 24
 
-// SubsetWork returns about how many additions Subset needs for some candidates.
+// SubsetWork returns about how many additions Subset needs for n candidates.
 func SubsetWork(n int) int {
 	pairs, triples := min(n, pairCandidatesMax), min(n, tripleCandidatesMax)
 	return 2*n + pairs*pairs/2 + triples*triples*triples/6
@@ -35,7 +35,8 @@ func Subset[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, siz
 	return choose(all[:min(len(all), tripleCandidatesMax)], amountOf, total, 3)
 }
 
-// choose returns n candidates with a total, of which the last is as early as it can be.
+// choose returns n candidates whose amounts add up to total, or nil. Of several such sets, it
+// returns one whose last candidate comes earliest in all.
 func choose[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, n int) []T {
 	for i := n - 1; i < len(all); i++ {
 		if n == 1 {

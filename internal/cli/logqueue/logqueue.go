@@ -37,7 +37,8 @@ type Log struct {
 	done    chan struct{}
 }
 
-// item is a line, and how many were dropped after it.
+// item is a line, with the number of lines that were dropped after it. An item without a line only
+// counts dropped lines.
 type item struct {
 	line    []byte
 	dropped int
@@ -82,6 +83,8 @@ func (l *Log) Write(b []byte) (int, error) {
 // Fail logs the reason why the process ends.
 func (l *Log) Fail(text string) { l.print(slog.LevelError, "failed", text, []byte(text+"\n")) }
 
+// print queues a message: as the bytes plain in a text log, and as an event with a level and a text
+// in a JSON log.
 func (l *Log) print(level slog.Level, event, text string, plain []byte) {
 	if !l.json {
 		l.put(plain)
@@ -90,7 +93,7 @@ func (l *Log) print(level slog.Level, event, text string, plain []byte) {
 	l.Logger().Log(context.Background(), level, strings.TrimSuffix(text, "\n"), "event", event)
 }
 
-// enqueuer takes lines that are formatted already.
+// enqueuer is the writer for slog's handlers. It queues their lines without formatting them again.
 type enqueuer struct{ log *Log }
 
 // Write implements io.Writer.
@@ -99,6 +102,7 @@ func (e enqueuer) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
+// put queues a line, or counts it as dropped if the queue is full. It ignores lines after Close.
 func (l *Log) put(line []byte) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -142,6 +146,7 @@ func (l *Log) take() (item, bool) {
 	}
 }
 
+// run copies the queued lines to the destination, until the queue is closed and empty.
 func (l *Log) run() {
 	defer close(l.done)
 	dropped := 0

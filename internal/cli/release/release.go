@@ -1,8 +1,9 @@
 // Package release names the version of the programs.
 //
 // The file VERSION holds the number of the release that this source is or will become, so that a
-// build needs neither Git nor make. The packages get the same number from deploy/version. The
-// client libraries, the rules and the stored formats have versions of their own.
+// build needs neither Git nor make. The installation packages get the same number from the script
+// deploy/version. The client libraries, the rules and the stored formats have versions of their
+// own.
 package release
 
 import (
