@@ -13,7 +13,8 @@ import (
 func AccountsOf(text string) (names []string) {
 	c, err := journal.Parse(text)
 	if err != nil {
-		st, _ := state.Parse(juno.CommandLanguage(text), text) // a program gives no names
+		// The text is in another language, such as a transfer. A program gives no names.
+		st, _ := state.Parse(juno.CommandLanguage(text), text)
 		return st.Accounts
 	}
 	var opened []string

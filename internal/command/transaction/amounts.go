@@ -12,8 +12,9 @@ import (
 
 // amounts sums up, by account, what the tried items of a buffer have moved. A query that reads only
 // balances gets these sums instead of the items, so the nodes need not execute a long block again
-// for each query. Unlike the net changes in summary, which serve trials, the sums also cover items
-// that are not plain, such as a capture, a refund or a program.
+// for each query. The net changes in summary serve trials, and cover only plain items. These sums
+// also cover other items, such as a capture, a refund or a program, for which the trial reports
+// them.
 type amounts struct {
 	upto int // the number of items that it covers
 	// exact is the index after the last item that sums cannot replace. Queries execute the items
@@ -65,6 +66,7 @@ func (a *amounts) add(it *item) bool {
 		for c := range it.eachChange {
 			sums = append(sums, query.Sum{Change: c})
 		}
+	// Any other item needs the keys from its trial, to show that it has changed only amounts.
 	case it.keys == nil || !a.addKeys(it):
 		return false
 	}
@@ -114,13 +116,15 @@ func (s *Session) attachSums(ctx context.Context, q juno.Query, accounts []strin
 		}
 		w.Sums = append(w.Sums, a.sums[account]...)
 	}
-	w.Steps = append(w.Steps, query.Step{}) // sums need an entry
+	// query.Writes requires an empty last step, in whose entry it applies the sums.
+	w.Steps = append(w.Steps, query.Step{})
 	return w.Attach(q)
 }
 
-// outdated reports whether another command may have changed one of the pending entries in a.pending
-// up to the log entry at. The sums would then be stale: a command is pinned to the payments of its
-// trial, but not to the amount that it releases.
+// outdated reports whether another command may have changed one of the pending entries in
+// a.pending, after the item's trial and up to the log entry at. The sums would then be stale: the
+// pin of a capture fixes the money that it pays, but not the rest that it releases. An error counts
+// as a change.
 func (s *Session) outdated(ctx context.Context, a *amounts, at juno.Index) bool {
 	if len(a.pending) == 0 || at <= a.checked {
 		return false

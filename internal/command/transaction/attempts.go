@@ -24,7 +24,8 @@ type attempts struct {
 	hint  nearby.Hint
 	began time.Time
 	count int
-	// overtaken counts, over all attempts, the other entries between a check and its command.
+	// overtaken counts the entries of other commands that got into the log between a check and its
+	// command, over all attempts.
 	overtaken int
 }
 

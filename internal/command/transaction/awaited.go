@@ -2,7 +2,8 @@ package transaction
 
 // awaited is a buffered statement whose RETURNING rows the caller holds back until the commit has
 // supplied their positions in the log; see Statement.Awaited. items are the commands that the
-// statement added to the buffer, and replays are its rows that needed no command.
+// statement added to the buffer, and replays are its rows that repeat an earlier write, and so
+// needed no command.
 type awaited struct {
 	result  *Result
 	items   []*item

@@ -19,8 +19,11 @@ type buffer struct {
 	mark
 	count, bytes int // the number and the size of the live items
 
-	request juno.RequestID // the number that the application chose for the commit, or 0
-	logged  string         // the command that the log has under that number
+	// request is the request number that the application chose for the commit, or 0.
+	request juno.RequestID
+	// logged is the command that the log already has under that number. It is not empty in a
+	// resend.
+	logged string
 
 	// entries has the journal entries that further rows of postings can join, by reference. If it
 	// is nil, join rebuilds it.
@@ -42,13 +45,15 @@ type mark struct {
 	generated  int  // how many references have been generated
 	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
 
-	seen sight // what the application has seen of programs, below juno.RulesAtomic
+	// seen is what the application has seen of programs. Only groupProtocol uses it.
+	seen sight
 }
 
 // restore discards what was added after a mark.
 func (b *buffer) restore(m mark) {
 	for _, it := range slices.Backward(b.items[m.length:]) {
 		b.drop(it)
+		// The item had continued the postings of an earlier one, which becomes live again.
 		if old := it.replaces; old != nil {
 			old.dropped, b.summary = 0, summary{}
 			b.account(old, 1)
@@ -108,6 +113,8 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 		b.memory += rowMemory(w, w.Texts[row])
 		added = append(added, it)
 	}
+	// Refuse postings that may be a retry of a whole entry, because joining them would double the
+	// entry's amounts.
 	if i := slices.IndexFunc(added, (*item).isAmbiguous); i >= 0 {
 		b.entries = nil
 		return ambiguousEntry(added[i])
@@ -120,7 +127,9 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	for _, it := range added {
 		it.finish(d)
 		b.account(it, 1)
-		// An entry applies after everything that precedes its last posting.
+		// The item continues an entry of an earlier statement. The entry moves to the end of the
+		// buffer, because it applies after everything that precedes its last posting. If the old
+		// item was complete, the summary may include it, and is rebuilt.
 		if old := it.replaces; old != nil {
 			b.drop(old)
 			b.memory += postingBytes*len(old.entry.Postings) + len(old.Text)
@@ -218,9 +227,9 @@ func checkBatch(count, bytes int) error {
 		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise("Commit more often.")
 }
 
-// identify gives an id to every payment that has none. It is called just before the application can
-// see an id, and no earlier, because the ledger keeps each id for ever. A block that is sent again
-// takes the ids from its first commit.
+// identify gives a payment id to every payment that has none. It is called just before the
+// application can see an id, and no earlier, because the ledger keeps each id for ever. A resend
+// takes the ids from its first commit, so that it is the same command.
 func (b *buffer) identify() {
 	// In a resend, logged has the statements of the first commit that correspond to the items
 	// without ids. next takes the id from each of them in turn.
@@ -262,6 +271,8 @@ func (it *item) identify(next func() string) {
 		return
 	}
 	c := it.Fields()
+	// An item that is no inserted entry may have several statements, or be in another language,
+	// which Fields wraps in a statement Do.
 	c.Statements = slices.Clone(c.Statements)
 	for i := range c.Statements {
 		st, id := &c.Statements[i], next()

@@ -36,9 +36,9 @@ func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) contex
 }
 
 // transactionTime returns the value of now(), which is normally when the transaction began. The
-// leader's clock may be ahead of this one, so the time is raised beyond the entries that the
-// transaction sees when it first asks. Otherwise a condition such as committed_at < now() would
-// drop them.
+// leader's clock may be ahead of this one, so the time is raised beyond the commit times of the
+// entries that the transaction sees when it first asks. Otherwise a condition such as committed_at
+// < now() would drop those entries.
 func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 	if s.now != 0 {
 		return s.now
@@ -48,8 +48,10 @@ func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 		seen, _ = s.head(ctx) // if the ledger cannot be read, the query reports that
 	}
 	s.now, s.before = max(s.began, seen.Time+1, s.time), cmp.Or(s.snapshot, seen.Index)
+	// The rows of the buffered writes show a commit time one millisecond before now(). That must be
+	// in the same minute, hour and day.
 	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {
-		s.now++ // own rows are a millisecond earlier, and must be in the same minute, hour and day
+		s.now++
 	}
 	return s.now
 }

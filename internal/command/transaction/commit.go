@@ -17,8 +17,8 @@ import (
 const expectationsAtOnce = 150
 
 // Commit ends a block, and sends its buffered writes atomically. It returns the outcome of their
-// last command, or the zero outcome if there are none. After an error they are not in the ledger,
-// unless it is a juno.ErrUnknown. A block that has failed is rolled back.
+// last command, or the zero outcome if there are none. After an error this call has not applied
+// them, unless the error is a juno.ErrUnknown. A block that has failed is rolled back.
 func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if s.state == Failed {
 		return o, s.Rollback()
@@ -31,12 +31,14 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if b.count == 0 {
 		return o, s.checkReplay(ctx)
 	}
-	// Send each row as its own entry if the application has not made a transaction of them and
-	// awaits RETURNING, because programs use log_index as the key of such a row.
+	// The last argument sends each row as a log entry of its own. That is done for an implicit
+	// block without a request number whose RETURNING rows are awaited, because applications use
+	// log_index as the key of such a row.
 	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.independent && b.request == 0)
 	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
 	switch o = v.Outcome; {
 	case err != nil:
+	// The outcome of an atomic batch is unknown. Count stays 0, since it cannot be sent again.
 	case errors.Is(o.Err, juno.ErrUnknown) && v.each != nil:
 		err = &UnknownError{Err: o.Err, First: o.Request}
 	case errors.Is(o.Err, juno.ErrUnknown):
@@ -58,8 +60,9 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	return o, WithCommitted(err, describe(s.applied))
 }
 
-// checkReplay checks the reads of a block whose only write was a replay. If they have changed,
-// another transaction has made that write meanwhile, and both have acted on the same rows.
+// checkReplay checks the reads of a block that has nothing to send. That matters only if its write
+// was a replay of an entry after its first read. If the reads have changed, another transaction has
+// made that write meanwhile, and both have acted on the same rows.
 func (s *Session) checkReplay(ctx context.Context) (err error) {
 	if s.repeated.inBlock && s.reads.any() && s.repeated.entry > s.reads.oldest {
 		_, err = s.validate(ctx)
@@ -76,7 +79,8 @@ type verdict struct {
 	each    []juno.Outcome // one outcome for each item, if they were an atomic batch
 }
 
-// isRace reports whether another writer has taken a name that ON CONFLICT found unused.
+// isRace reports whether the items were refused because another writer has taken a reference, an id
+// or an account name after the trial, in a row that ON CONFLICT would have skipped.
 func (v *verdict) isRace() bool {
 	return isDuplicate(v.Outcome) && slices.ContainsFunc(v.items, func(it *item) bool {
 		return it.skips(v.Outcome, false) && (v.culprit == nil || v.culprit == it)
@@ -101,11 +105,13 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		return v, err
 	}
 	d := s.dependence(b, items)
+	// Release the locks that the commit takes, and keep the ones that the block had before.
 	defer s.unlock(len(s.locker.held))
 	read, _ := s.reads.keys() // without those that the protocol has added to the dependence
 	if err := s.lockWritten(ctx, writtenKeys(items), read, lockWrite); err != nil {
 		return v, err
 	}
+	// Only a write that depends on reads or on guarded keys needs preconditions.
 	if s.depends() || d.any() && !separate {
 		v, err = s.sendChecked(ctx, b, items, d)
 	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
@@ -133,7 +139,7 @@ func (v *verdict) outcomeOf(i int) juno.Outcome {
 }
 
 // located completes the verdict on items that were sent as one command. It finds the item that a
-// refusal is about.
+// refusal is about, and removes statement numbers that the application has not written.
 func (v verdict) located(items []*item) verdict {
 	v.items = items
 	if len(items) == 1 {
@@ -177,8 +183,10 @@ func (s *Session) sendChecked(
 		if err == nil {
 			v, err = send(expect)
 		}
+		// The ledger checks no preconditions of a replay. If another transaction has made this
+		// write after the check, check again, so that both do not act on the same reads.
 		if err == nil && v.Replayed && v.Index > at && !s.isRequest(ctx, v.Outcome) {
-			_, _, err = s.check(ctx, d) // the ledger checks no preconditions of a replay
+			_, _, err = s.check(ctx, d)
 		}
 		// Retry only if a precondition of the transaction failed. In an atomic batch, a conflict
 		// with a culprit is the failure of that item's own condition.
@@ -186,11 +194,14 @@ func (s *Session) sendChecked(
 			return v, err
 		}
 		failed.add(at, v.Index)
-		// A chosen number is used up now, and under another one a resend could pay twice.
+		// A chosen request number is used up now, and under another one a resend could pay twice.
+		// Discarded reads cannot be checked at a later entry, so a retry would fail too.
 		if b.request != 0 || s.reads.dropped {
 			break
 		}
-		if len(items) == 1 && items[0].moves != "" { // a group of several is tried by pinGroup
+		// The conflict may be that the program now moves other money, which no retry can fix. For
+		// several items, pinGroup finds that out in the next attempt.
+		if len(items) == 1 && items[0].moves != "" {
 			if err := s.checkPin(ctx, items[0]); err != nil {
 				return v, err
 			}
@@ -200,7 +211,8 @@ func (s *Session) sendChecked(
 }
 
 // sendItems sends items under preconditions: as one command if they fit, because that can be sent
-// again under one request number, and otherwise as an atomic batch.
+// again under one request number, and otherwise as an atomic batch. With separate, several items
+// are always sent as a batch.
 func (s *Session) sendItems(
 	ctx context.Context, b *buffer, items []*item, expect []journal.Expectation, separate bool,
 ) (v verdict, err error) {
@@ -262,6 +274,7 @@ func (s *Session) sendBatch(
 	for part := range slices.Chunk(expect, expectationsAtOnce) {
 		texts = append(texts, (&journal.Command{Group: true, Expect: part}).String())
 	}
+	// guards is the number of commands that have only preconditions.
 	guards := len(texts)
 	for _, it := range items {
 		texts = append(texts, it.text())

@@ -81,6 +81,7 @@ func (c *Coordinator) exclusive(ctx context.Context) (release func(), err error)
 	}
 	within, cancel := context.WithTimeout(ctx, holdMax)
 	defer cancel()
+	// Go on when holdMax has passed, even if ordinary writes are still running.
 	if _ = await(within, done); ctx.Err() != nil {
 		release()
 		return nil, context.Cause(ctx)

@@ -29,7 +29,8 @@ type dependence struct {
 
 func (d *dependence) any() bool { return d.whole || len(d.guarded)+len(d.read)+len(d.valued) > 0 }
 
-// depends reports whether the block has read something that any write of it may depend on.
+// depends reports whether the block has read something that its writes may depend on: it has
+// recorded a query, or has seen accounts at REPEATABLE READ.
 func (s *Session) depends() bool { return s.reads.any() || s.repeatable() && s.observed.any() }
 
 // repeatable reports whether written keys are compared with the snapshot, as at REPEATABLE READ.
@@ -43,6 +44,7 @@ func (s *Session) guarded(items []*item) []statekey.Key {
 	return slices.DeleteFunc(writtenKeys(items), func(k statekey.Key) bool { return !p.guards(k) })
 }
 
+// dependence returns what must be unchanged for items of a buffer to commit.
 func (s *Session) dependence(b *buffer, items []*item) *dependence {
 	d := &dependence{items: items}
 	if s.repeatable() {

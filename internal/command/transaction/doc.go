@@ -5,24 +5,39 @@
 //
 // # Terms
 //
+// The ledger has no transactions of its own. It executes signed commands, one in each entry of its
+// log, and either applies or refuses each. An entry, where it is a juno.Index, is an entry of the
+// log; a journal entry is a set of postings that balance. A Group is one command with several
+// statements, and an atomic batch is several commands; both apply atomically. A group can have
+// preconditions, such as "this account is unchanged". A program is a command in the contract
+// language, whose payments may depend on the state.
+//
 // A block is the statements between BEGIN and COMMIT. An implicit block is one that the front end
-// has opened around statements that a driver sent together. An item is one command that a statement
-// produces: a CALL, a row, or the postings of one journal entry. A plain item is one whose whole
-// effect follows from its text, such as an ordinary payment. An item is incomplete while its
-// postings do not balance, and live until it is dropped from the block.
+// has opened around statements that a driver sent together. The snapshot of a block is the entry as
+// of which its queries read. A write is either buffered until COMMIT, or sent at once, and then
+// cannot be rolled back.
+//
+// An item is one command that a statement produces: a CALL, a row, or the postings of one journal
+// entry. A plain item is one whose whole effect follows from its text, such as an ordinary payment.
+// An item is incomplete while its postings do not balance, and live until it is dropped from the
+// block. A verdict is the ledger's answer to items that were sent together.
 //
 // A trial executes items on the nodes without logging them, and reports a finding for each item
 // that needs attention. Its input is a list of steps (query.Step), each of which is a command or a
-// list of net changes of balances. An entry, where it is a juno.Index, is an entry of the log. A
-// key is a statekey.Key, which names a part of the ledger's state, such as one balance. A query is
-// confined if package reach can list the keys that its result depends on. To pin a program is to
-// require that it moves the same money at COMMIT as in its trial.
+// list of net changes of balances. To admit items is to try them and act on the findings. To pin a
+// program is to require that it moves the same money at COMMIT as in its trial; the precondition
+// "expect moves" does that with a digest of its payments.
+//
+// A key is a statekey.Key, which names a part of the ledger's state, such as one balance. A query
+// is confined if package reach can list the keys that its result depends on. A limited session has
+// a scope, and sees only the accounts in it. A pending entry reserves money until it is captured,
+// which pays the money, or is released.
 //
 // Three things keep a retry from paying twice. A reference is a name that the application gives to
 // a journal entry, such as an invoice number. A payment id also names a payment, and can be used
-// once. A request number identifies a signed command of one client; the application may choose it,
-// and can then send the same command again. A replay is a command that repeats a used reference or
-// request number with the same content, and gets the first outcome.
+// once. A request number identifies a signed command of one client. The application may choose it,
+// and can then send the same writes again, which is called a resend. A replay is a command that
+// repeats a used reference or request number with the same content, and gets the first outcome.
 //
 // # Blocks
 //
@@ -31,7 +46,12 @@
 // long block, the nodes keep the earlier writes in memory between trials (rules5.go). Queries read
 // a snapshot plus the buffered writes (package query). COMMIT sends them as one command, a Group,
 // if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are not
-// buffered. The rules version of the ledger decides the protocol for these steps; see rules.go.
+// buffered.
+//
+// The rules version of the ledger decides the protocol for these steps (rules.go). Version 3
+// (juno.RulesJournal) has groups, and uses groupProtocol. Version 4 (juno.RulesAtomic) adds atomic
+// batches, payment ids and "expect moves", and uses batchProtocol. From version 5 (juno.RulesHold)
+// on, a precondition can name any key, and keyProtocol is used.
 //
 // # Isolation
 //

@@ -19,14 +19,13 @@ type effect struct {
 	// changes come from the text of a plain item, and from the trial of any other.
 	changes []query.Change
 
-	// The remaining fields come from the item's trial: the value that it returned, the gas that it
-	// used, and the entry after which it was tried. For sums, see amounts.
-	value   string
-	gas     uint64
+	// The remaining fields come from the item's trial.
+	value   string         // the value that it returned
+	gas     uint64         // the gas that it used
 	moves   string         // the digest of what its programs moved
 	keys    *statekey.Sets // nil if it is plain, or no trial has reported them
-	sums    []query.Sum
-	triedAt juno.Index
+	sums    []query.Sum    // see amounts
+	triedAt juno.Index     // the entry after which it was tried
 }
 
 // effectOf returns the effect that follows from the text of an item.
@@ -47,12 +46,14 @@ func effectOf(it *item) effect {
 		return effect{plain: true, opens: st.Accounts[0]}
 	case st.Verb == state.VerbTransfer:
 		return effect{plain: true, changes: changesOfRoute(&st)}
+	// These commands are not plain, but their text gives their changes of balances.
 	case st.Verb == state.VerbPrimitive || st.Verb == state.VerbAdjust:
 		return effect{changes: changesOfRoute(&st)}
 	}
 	return effect{}
 }
 
+// effectOfStatement is effectOf for a journal command with one statement.
 func effectOfStatement(st *journal.Statement) (e effect) {
 	switch {
 	case st.Verb == journal.Open && !st.Account.IfNotExists:
@@ -146,7 +147,8 @@ func writtenKeys(items []*item) (all []statekey.Key) {
 	return statekey.Sorted(all)
 }
 
-// createdKeys returns the keys of the unique names that an item takes.
+// createdKeys returns the keys of the unique names that an item takes: references, payment ids and
+// the account that it opens. If it opens none, the last key is empty, and matches nothing.
 func (it *item) createdKeys() (all []statekey.Key) {
 	if it.keys != nil {
 		return it.keys.Created

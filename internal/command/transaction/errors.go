@@ -25,6 +25,7 @@ type Error struct {
 // Error implements error.
 func (e *Error) Error() string { return e.Message }
 
+// fail returns an error with a SQLSTATE, which is PostgreSQL's code of five characters.
 func fail(state, format string, args ...any) *Error {
 	return &Error{State: state, Message: fmt.Sprintf(format, args...)}
 }
@@ -38,14 +39,16 @@ func (e *Error) advise(hint string) *Error {
 var ErrAborted = fail("25P02",
 	"current transaction is aborted, commands ignored until end of transaction block")
 
-// ErrNoWriteQuorum is the juno.ErrNoQuorum of a write, which no weaker read can avoid.
+// ErrNoWriteQuorum is the juno.ErrNoQuorum of a write. Unlike a query, a write cannot avoid it by
+// asking for a weaker read consistency.
 var ErrNoWriteQuorum = fmt.Errorf("nothing was sent: %w", juno.ErrNoQuorum)
 
 // UnknownError is a submission that may or may not be in the log. It is a juno.ErrUnknown.
 type UnknownError struct {
 	Err error
-	// First is the first of Count request numbers. Sent again under them, it is executed once.
-	// Count is 0 for a transaction that is an atomic batch: it cannot be sent again.
+	// First is the first of Count request numbers. If the submission is sent again under them, it
+	// is executed at most once. Count is 0 for a transaction that is an atomic batch, which cannot
+	// be sent again.
 	First juno.RequestID
 	Count int
 }
@@ -111,7 +114,8 @@ func refusedEarlier(o juno.Outcome) *Error {
 	return e
 }
 
-// refusedItem returns the refusal of an item, which may be nil, with its row.
+// refusedItem returns the refusal of an item as an error that names its statement and its row. it
+// is nil if the refused item is not known.
 func refusedItem(it *item, o juno.Outcome) *Error {
 	e := Refused(o)
 	if it == nil {
@@ -186,7 +190,8 @@ func (e *CommittedError) Unwrap() error { return e.Err }
 func locate(r *juno.Result, owners []*item) *item {
 	i, own, located := journal.Refused(r.Message)
 	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
-		// the original message names only the gas that was left
+		// Several items have shared the gas. The ledger's message names only the gas that was left
+		// for the last of them, which would mislead.
 		r.Message, own = gasUsedUp, gasUsedUp
 	}
 	switch {

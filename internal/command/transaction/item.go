@@ -24,9 +24,10 @@ type item struct {
 	// its entry. unnamed says that the application gave the entry no reference; it stays set if one
 	// is generated later.
 	postings, unnamed bool
-	// unique says that a repeated reference is a duplicate key, even with the same content. It is
-	// set for an inserted entry with a reference, unless RETURNING names the column replayed and
-	// the statement has no ON CONFLICT.
+	// unique says that a repeated reference is a duplicate key, even with the same content, as SQL
+	// expects of an INSERT. It is set for an inserted entry with a reference. The exception is a
+	// statement without ON CONFLICT whose RETURNING names the column replayed, because its
+	// application expects replays.
 	unique bool
 	// optional is set by ON CONFLICT DO NOTHING, and conflict is the column that the clause names,
 	// if any.
@@ -55,9 +56,10 @@ func (it *item) incomplete() bool {
 	return currency != ""
 }
 
-// isAmbiguous reports whether the item is postings under ON CONFLICT that add a balanced entry to
-// another one, or repeat it. They may be a duplicate, which must not be paid, or further lines,
-// which must not be skipped.
+// isAmbiguous reports whether the item is postings under ON CONFLICT that may be either a duplicate
+// or further lines of one entry. That is so if they balance and were added to an entry that
+// balanced already, or if they are periodic. A duplicate must not be paid, and further lines must
+// not be skipped.
 func (it *item) isAmbiguous() bool {
 	if !it.postings || !it.optional || it.unnamed || it.incomplete() {
 		return false
@@ -162,7 +164,8 @@ func join(to, row *item) (*item, error) {
 	return to, nil
 }
 
-// finish fills in the defaults of a new item, and makes its command.
+// finish fills in the defaults of an item, generates its text if that is empty, and derives its
+// effect from the text.
 func (it *item) finish(d defaults) {
 	if e := it.entry; e != nil {
 		if e.Reference == "" && d.reference != nil {
@@ -179,7 +182,8 @@ func (it *item) finish(d defaults) {
 	it.effect = effectOf(it)
 }
 
-// command returns the item with its fields.
+// command returns the item as a parsed command. It restores the field Journal, which an item with
+// an entry does not keep.
 func (it *item) command() command.Parsed {
 	c := it.Parsed
 	if it.entry != nil {

@@ -23,7 +23,8 @@ var (
 // SetLockTimeout bounds each wait for a lock. 0 means no limit.
 func (s *Session) SetLockTimeout(d time.Duration) { s.lockTimeout = d }
 
-// acquire takes the lock of a key, and reports whether the session did not have it before.
+// acquire takes the lock of a key, and reports whether the session did not have it before. With
+// wait, it waits for the lock, at most for the session's lock timeout.
 func (s *Session) acquire(
 	ctx context.Context, key statekey.Key, mode lockMode, wait bool,
 ) (bool, error) {
@@ -50,6 +51,7 @@ func (s *Session) lockWritten(
 	ctx context.Context, written, read []statekey.Key, mode lockMode,
 ) error {
 	within := scope.From(ctx)
+	// A limited session locks only the keys that it can see; see lock_scope.go.
 	written, read = locksWithin(within, locksOf(written), true), locksWithin(within, read, false)
 	all := written
 	if len(read) > 0 {
@@ -67,6 +69,8 @@ func (s *Session) lockWritten(
 		if _, err := s.acquire(ctx, key, m, false); err == nil {
 			continue
 		}
+		// All waits of this call share one time limit. It is longer than the session's lock
+		// timeout, so that the timeout can still fail the statement.
 		if waitCtx == nil {
 			var cancel context.CancelFunc
 			waitCtx, cancel = context.WithTimeoutCause(ctx, max(writerWaitMax, 2*s.lockTimeout),
@@ -91,7 +95,9 @@ func locksOf(keys []statekey.Key) []statekey.Key {
 	return statekey.Sorted(locks)
 }
 
-// learnKeys finds the keys of items that have had no trial, if a lock or a precondition needs them.
+// learnKeys finds the keys of items that have had no trial. It does so only if they are needed: at
+// REPEATABLE READ, or while some session has a lock that a write must wait for. It skips more items
+// than fit into one trial.
 func (s *Session) learnKeys(ctx context.Context, items []*item) error {
 	unknown := func(it *item) bool { return !it.plain && it.keys == nil }
 	if len(items) > trialItemsMax || !slices.ContainsFunc(items, unknown) ||

@@ -37,8 +37,13 @@ func mayLock(q juno.Query) bool {
 	return strings.Contains(text, "update") || strings.Contains(text, "share")
 }
 
-// lockRows locks the keys of a locking read. It returns the query to run. If COMMIT should check a
-// different query, it also returns that query's text.
+// lockRows locks the keys of a locking read, which is a query with FOR UPDATE or FOR SHARE. It
+// returns the query to run. If COMMIT should check a different query, it also returns that query's
+// text.
+//
+// rows.Without(nil) is the user's query without SKIP LOCKED, which the nodes do not take.
+// leftUnlocked is set only for a valid query, since an invalid one gets an error instead of a
+// warning.
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,
 ) (q juno.Query, checked string, err error) {
@@ -61,6 +66,7 @@ func (s *Session) lockRows(
 	if err != nil {
 		return q, "", err
 	}
+	// Either the conditions have named every key, or the result cannot show further keys.
 	if all || !rows.Listed() {
 		s.leftUnlocked = !all && rows.Valid() || len(busy) > 0
 		q, err = s.inBlock(ctx, rows.Without(nil), rows.Query)
@@ -77,6 +83,7 @@ func (s *Session) lockRows(
 		if err == nil {
 			found, complete, err = s.keysOfRows(ctx, &q, rows)
 		}
+		// The query for the keys is invalid, for example because the user's query is.
 		if _, invalid := errors.AsType[*juno.QueryError](err); invalid && skipped == nil {
 			s.leftUnlocked = true
 			q, err = s.inBlock(ctx, rows.Without(nil), rows.Query) // which reports its own error
@@ -85,6 +92,7 @@ func (s *Session) lockRows(
 		if err == nil {
 			fresh, busy, err = s.lockAll(ctx, found, clause)
 		}
+		// A row may have changed before its new lock was taken, and a busy row must be left out.
 		if err == nil && (fresh || len(busy) > 0) {
 			continue
 		}

@@ -7,8 +7,7 @@ import (
 )
 
 // A lock delays the payments of others, and a conflict reveals that they use a key. So a session
-// that cannot write takes no lock, and a limited one (a session with a scope of accounts) locks
-// only the keys that it can see.
+// that cannot write takes no lock, and a limited one locks only the keys that it can see.
 
 // ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
 func (s *Session) ForbidLocks() { s.locksForbidden = true }
@@ -16,9 +15,9 @@ func (s *Session) ForbidLocks() { s.locksForbidden = true }
 // lockByName returns the lock that a session takes for a key that it has named, for example in a
 // WHERE clause, and not read. ok is false if the session may not lock the key.
 //
-// The name of a reference does not say whose entry it is, so a limited session may not be allowed
-// to see it. Its lock is therefore qualified by the scope. Sessions of the same scope still wait
-// for each other, for example over an unpaid invoice.
+// A reference or a payment id does not say whose entry it is, so a limited session may not be
+// allowed to see that entry. Its lock is therefore qualified: the name is prefixed by the scope.
+// Sessions of the same scope still wait for each other, for example over an unpaid invoice.
 func lockByName(within scope.Scope, key statekey.Key) (_ statekey.Key, ok bool) {
 	if !within.Limited() {
 		return key, true

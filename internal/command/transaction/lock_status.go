@@ -12,6 +12,7 @@ var modeNames = [...]string{
 	lockShare: "ShareLock", lockWrite: "RowExclusiveLock", lockExclusive: "ExclusiveLock",
 }
 
+// lockedTables has the table under which the lock of a kind of key is shown.
 var lockedTables = map[statekey.Kind]string{
 	statekey.Account: "accounts", statekey.Reference: "entry_references", statekey.ID: "transfers",
 }

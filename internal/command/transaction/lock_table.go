@@ -33,7 +33,8 @@ var (
 type lockTable struct {
 	mu    sync.Mutex
 	byKey map[statekey.Key]*keyLock
-	// readers is how many requests have another mode than lockWrite.
+	// readers counts the requests, granted or waiting, whose mode is not lockWrite. Only those can
+	// make a write wait.
 	readers int
 }
 
@@ -51,6 +52,7 @@ type keyLock struct {
 	queue   []*lockRequest
 }
 
+// lockRequest is one session's request for the lock of a key, in one mode.
 type lockRequest struct {
 	owner   *locker
 	lock    *keyLock
@@ -170,6 +172,7 @@ func (t *lockTable) release(owner *locker, n int) {
 	}
 }
 
+// remove withdraws some requests. t.mu is not held.
 func (t *lockTable) remove(all []*lockRequest) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

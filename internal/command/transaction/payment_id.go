@@ -10,8 +10,9 @@ import (
 const idColumn = "payment_id"
 
 // skips reports whether ON CONFLICT leaves out the item, which may be nil, after the refusal o.
-// repeats says that the same payment was made under its reference. A conflict in another column
-// than the one that the statement names stays an error, because the row would go unpaid.
+// repeats says that the item has the reference and the content of an earlier payment. A conflict in
+// another column than the one that the statement names stays an error, because the row would go
+// unpaid.
 func (it *item) skips(o juno.Outcome, repeats bool) bool {
 	switch {
 	case it == nil || !it.optional || !isDuplicate(o):
@@ -55,10 +56,12 @@ func idUsedTwice(id string) juno.Outcome {
 	return refusal(juno.CodeID, "id %q is used twice in the transaction", id)
 }
 
-// identifyReturned gives ids to the payments of a statement that commits by itself, if RETURNING
-// names payment_id, because Reverse does not accept a log position as an id. It makes two
-// exceptions: drivers add RETURNING * unasked, and a statement with a request number must be the
-// same command when it is sent again.
+// identifyReturned gives ids to the payments of a statement whose RETURNING names payment_id. A
+// payment without an id shows its log position in that column, and the application could not pass
+// that to Reverse.
+//
+// There are two exceptions. Drivers add RETURNING * unasked, so it gives no ids. A statement with a
+// request number gets none, because it must be the same command when it is sent again.
 func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
 	identifies, err := s.identifiesReturned(ctx, st, b)
 	if identifies {

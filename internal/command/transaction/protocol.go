@@ -34,4 +34,6 @@ type protocol interface {
 	sender(ctx context.Context, b *buffer, items []*item) (sendFunc, error)
 }
 
+// sendFunc sends the items of a commit under some preconditions. It is called once for each
+// attempt.
 type sendFunc func(expect []journal.Expectation) (verdict, error)

@@ -51,6 +51,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	if s.level.fixed() || s.locked || s.buffer.count > 0 || mayLock(q) {
 		parsed = s.parse(ctx, q)
 	}
+	// checked is the text of the query that COMMIT checks, if that is not the one that runs.
 	checked := ""
 	if _, locking := parsed.Lock(); locking {
 		s.Lock()
@@ -67,6 +68,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	if s.level == RepeatableRead {
 		s.observed.addQuery(parsed)
 	}
+	// Outside a block, the locks of a locking read end with the statement.
 	if s.state == Idle {
 		s.unlock(0)
 	} else if err == nil && s.records() {
@@ -85,11 +87,14 @@ func (s *Session) parse(ctx context.Context, q juno.Query) *reach.Query {
 // records reports whether COMMIT checks what the block reads now.
 func (s *Session) records() bool { return s.locked || s.level == Serializable }
 
-// inBlock returns a query at the snapshot of the block and with its writes, if there is a block.
+// inBlock returns a query at the snapshot of the block and with its writes, if there is a block. of
+// is the parsed form of q.
 func (s *Session) inBlock(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (_ juno.Query, err error) {
 	b := &s.buffer
+	// Outside a block the query needs no snapshot. Nor does it at READ COMMITTED, as long as the
+	// block has no snapshot, no writes and no recorded reads.
 	if s.state == Idle || s.moves(b) && s.snapshot == 0 && !s.records() && b.count == 0 {
 		return q, nil // it reads the newest entry by itself
 	}
@@ -122,6 +127,7 @@ type recorded struct {
 
 func (r *readSet) any() bool { return r.oldest != 0 }
 
+// add records a query. If that exceeds readsMax or readBytesMax, it discards all queries.
 func (r *readSet) add(read *recorded) {
 	q := &read.query
 	if r.oldest == 0 {
@@ -191,9 +197,10 @@ func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 	})
 }
 
-// atCommitTime returns a serializable read as it would be with now() after the newest entry; nil
-// if that makes no difference. The transaction follows that entry, so a condition such as
-// committed_at <= now() must not hide a concurrent write from the check.
+// atCommitTime returns a copy of a serializable read in which now() is just after the newest entry,
+// or nil if that cannot change its result. COMMIT checks the copy too. The transaction is ordered
+// after that entry, so a condition such as committed_at <= now() must not hide a concurrent write
+// from the check.
 func (s *Session) atCommitTime(read *recorded, head juno.Head) *recorded {
 	if s.level != Serializable || head.Time < read.clock.Transaction ||
 		!query.MayReadClock(read.query) {
@@ -232,7 +239,8 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	if err == nil {
 		defer rows.Close()
 		var b []byte
-		// provisional is the log index that the rows of the buffered writes show in a result.
+		// provisional is the log index that the rows of the buffered writes show in a result. Under
+		// rules version 3 it is the next index, and later it is the greatest integer.
 		provisional := q.At + 1
 		if s.batches() {
 			provisional = math.MaxInt64

@@ -17,7 +17,8 @@ import (
 // own.
 
 // repetition records that the ledger already had one of the writes, so the writes that were sent
-// with it may be repetitions too. Like the access mode, it outlasts an implicit block.
+// with it may be repetitions too. It lasts from Session.Start to the next Start, and so covers all
+// statements that a driver has sent together, even beyond the end of a block.
 type repetition struct {
 	entry juno.Index // the first entry that was repeated, or 0
 	// inBlock says that a write of the open block has repeated a reference, and numbered that a
@@ -70,11 +71,12 @@ func (it *item) paysUnnamed() bool {
 	return pays && it.dropped == 0 && len(it.names()) == 0
 }
 
-// hasSeveralWrites reports whether the items of b and the statements that the block has sent at
-// once are more than one write.
+// hasSeveralWrites reports whether the block has more than one write, counting the live items of b
+// and the statements that it has sent at once.
 func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }
 
-// mayReplay reports whether an item that repeats an entry is skipped, with the first outcome.
+// mayReplay reports whether an item that repeats an earlier entry is accepted as a replay. It is
+// then dropped, and its rows get the first outcome. Otherwise it is refused as a duplicate.
 func (s *Session) mayReplay(b *buffer, it *item) bool {
 	return it != nil && !it.unique && (b.independent || !s.hasSeveralWrites(b))
 }
@@ -101,10 +103,11 @@ func repeatedWithOtherWrites(first juno.Index) error {
 const skipUsed = "To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING, or " +
 	"look it up in entry_references before a CALL."
 
-// refuseAfterReplay returns the error for a write that follows a replay in the same block. After
-// ROLLBACK TO, the application could mistake that error for a duplicate of this write, and commit
-// without it. So if there is a savepoint and a trial shows that the write is no duplicate, COMMIT
-// is made to fail too.
+// refuseAfterReplay returns the error for a write that follows a replay in the same block.
+//
+// With a savepoint, the application could mistake that error for a duplicate of this write, roll
+// back to the savepoint, and commit without the write. So if the write has a reference or an id,
+// and a trial shows that it is no duplicate, COMMIT is made to fail too.
 func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
 	var b buffer
 	unnamed := func(it *item) bool { return len(it.names()) == 0 }

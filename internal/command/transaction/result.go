@@ -168,6 +168,9 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 		o.Result.Value = it.ownValue(o.Result.Value)
 	}
 	for n, row := range it.rows {
+		// The parser's Row fills the columns that follow from the row and its outcome. The loop
+		// corrects the ones that are not known yet, or that depend on the item's position or
+		// defaults.
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
 			unknown := r.Buffered && (c.Of == "status" || c.Of == "replayed")
@@ -208,6 +211,8 @@ func (r *Result) addItems(v *verdict, client string) {
 }
 
 // place is the outcome of an item, and the number of its first operation within its command.
+// Operations are numbered from 0, as the column op shows. Each posting of an inserted entry counts
+// as one, and so does any other item.
 type place struct {
 	juno.Outcome
 	op int

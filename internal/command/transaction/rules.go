@@ -33,7 +33,8 @@ func (s *Session) returnsIDs() bool { return s.rules >= juno.RulesParties }
 // trial (query.Sum).
 func (s *Session) reportsSums() bool { return s.rules >= juno.RulesParties }
 
-// learnRules finds out the rules version of the ledger, once for each transaction.
+// learnRules finds out the rules version of the ledger, once for each transaction. Nodes of early
+// releases report none, and count as juno.ContractsVersion, so that s.rules is not 0 afterwards.
 func (s *Session) learnRules(ctx context.Context) error {
 	if s.rules != 0 {
 		return nil
@@ -51,6 +52,7 @@ func (s *Session) Mode(ctx context.Context, wanted Mode) (Mode, error) {
 	if wanted == Immediate {
 		return wanted, nil
 	}
+	// Outside a block, each statement asks again, because the ledger may have been upgraded.
 	if s.state == Idle {
 		s.rules = 0
 	}
@@ -66,8 +68,8 @@ func (s *Session) Batches(ctx context.Context) (bool, error) {
 	return s.rules >= juno.RulesAtomic, err
 }
 
-// checkWords refuses items that need juno.RulesAtomic on a ledger with earlier rules, which would
-// log them as a syntax error.
+// checkWords refuses items whose verbs or clauses need juno.RulesAtomic on a ledger with earlier
+// rules, which would log them as a syntax error.
 func (s *Session) checkWords(ctx context.Context, items []*item) error {
 	for _, it := range items {
 		what := it.Needs()

@@ -17,6 +17,7 @@ import (
 // balances work as in batchProtocol.
 type groupProtocol struct{ batchProtocol }
 
+// attach implements protocol. The buffered writes are attached as one command.
 func (s groupProtocol) attach(
 	ctx context.Context, q juno.Query, _ *reach.Query,
 ) (juno.Query, error) {
@@ -50,12 +51,15 @@ func (s groupProtocol) sender(ctx context.Context, b *buffer, items []*item) (se
 // try implements protocol. It reports on one item at most, because a group stops at its first
 // refusal.
 func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
+	// Try the new items after all earlier ones. Take as many new items as fit into one command, and
+	// shrink the range by a quarter until they do. Not all need to fit now, because ON CONFLICT may
+	// still drop some.
 	before, size := complete(b.items[:b.tried]), 0
 	for r.upto = b.tried; r.upto < len(b.items) && size <= bytesMax; r.upto++ {
 		size += len(b.items[r.upto].Text)
 	}
 	var items []*item
-	for { // as many as fit: ON CONFLICT may still drop some
+	for {
 		items = slices.Concat(before, probing(b.items[b.tried:r.upto]))
 		if len(items) == 0 || checkGroup(items) == nil {
 			break
@@ -68,6 +72,8 @@ func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r rep
 	if err != nil || len(items) == 0 {
 		return r, err
 	}
+	// The group was refused for the reference of a CALL. That may be a replay, which only a trial
+	// of the item alone can show.
 	if f.Result.Code == juno.CodeReference && f.item != nil && f.item.entry == nil {
 		alone, err := s.tryAsRetry(ctx, f.item, moment{r.at.Index, s.time})
 		if err != nil {
@@ -115,7 +121,7 @@ func (s groupProtocol) tryAsRetry(ctx context.Context, it *item, m moment) (find
 	return f, err
 }
 
-// readsClock reports whether what an item does may depend on the commit time.
+// readsClock reports whether the effect of an item may depend on the commit time.
 func readsClock(it *item) bool { return !it.plain }
 
 // tryTogether asks what items would do as one command at the moment m. It stores the entry after
@@ -136,6 +142,8 @@ func (s groupProtocol) tryTogether(
 		c.Reference = randomName() // never a replay, so that a used reference is located
 		text, owners = c.String(), all
 	}
+	// The table trial has one row for each part of the result. Pinning a program also needs its
+	// operations, and the balances that it has changed.
 	wanted := "what IN ('status', 'code', 'message', 'value', 'gas')"
 	if slices.ContainsFunc(items, (*item).runsProgram) {
 		wanted += " OR what = 'operation' OR what = 'change' AND item LIKE 'bal/%'"

@@ -13,12 +13,16 @@ import (
 	"juno/internal/query"
 )
 
-// Even on an unchanged ledger, the time, the hash and the signers of a command can differ from its
-// trial, and a program can read all three. So a postcondition follows the programs whose effects
-// the application has seen. It is a statement that requires the balances that their trial left, and
-// a commit time up to which they make no further payment.
+// This file is part of groupProtocol. Even on an unchanged ledger, the time, the hash and the
+// signers of a command can differ from its trial, and a program can read all three. So a
+// postcondition follows the programs whose effects the application has seen. It is a further
+// statement of the group, which refuses the group unless two things hold: the balances are as the
+// trial left them, and the commit time is not after a deadline. The deadline is a time at which a
+// trial still made the same payments.
 
 const (
+	// postconditionText is the message of a failed postcondition, and postconditionEnd is the end
+	// of its text. A postcondition is recognized by them.
 	postconditionText = "the transaction saw other payments"
 	postconditionEnd  = `) "` + postconditionText + `")`
 	// testsMax bounds the gas of a postcondition.
@@ -36,8 +40,10 @@ func (s groupProtocol) sendSeen(
 ) (v verdict, err error) {
 	var head juno.Head
 	f, err := s.tryAgain(ctx, seen, moment{at, wallClock()}, &head)
+	// If the trial refuses or replays the items, that is the verdict, and nothing is sent. But a
+	// trial lacks the cosigners and the gas limit of untried items, so for those it proves nothing.
 	if ended := isRefused(f.Outcome) || f.Replayed; ended && b.untried {
-		err = movesOtherMoney() // the commit may do what the trial cannot
+		err = movesOtherMoney()
 	} else if ended {
 		return verdict{Outcome: f.Outcome, items: items, culprit: f.item}, err
 	}
@@ -51,6 +57,7 @@ func (s groupProtocol) sendSeen(
 	}
 	whole, _ := together(items) // checkGroup has passed
 	first, _ := together(seen.items)
+	// place is the position of the postcondition, after the statements that were seen.
 	c, place := whole.Fields(), len(first.Fields().Statements)
 	c.Group, c.Nonce = true, randomName()
 	c.Expect = append(slices.Clip(c.Expect), journal.Expectation{Since: at})
@@ -129,6 +136,7 @@ func (s groupProtocol) checkAsRead(
 	return err
 }
 
+// withoutPostcondition returns a copy of statements without the one that postcondition made.
 func withoutPostcondition(all []journal.Statement) []journal.Statement {
 	return slices.DeleteFunc(slices.Clone(all), func(st journal.Statement) bool {
 		return st.Verb == journal.Do && strings.HasSuffix(st.Text, postconditionEnd)

@@ -22,8 +22,8 @@ type moment struct {
 	time juno.Millis
 }
 
-// sight records that buffer.items[:items] have passed a trial at a moment, whose results the
-// application may have seen.
+// sight records what the application may have seen: the results that the first items items of the
+// buffer had in a trial at a moment.
 type sight struct {
 	moment
 	items int
@@ -43,13 +43,16 @@ func (it *item) runsProgram() bool {
 	})
 }
 
+// isProgram reports whether a text that is no journal command is a program. It is one if it is in
+// Hopper, or has none of the fixed verbs that state.Parse knows.
 func isProgram(language juno.Language, text string) bool {
 	_, noVerb := state.Parse(language, text)
 	return language == juno.LanguageHopper || noVerb != nil && noVerb.Code == juno.CodeLanguage
 }
 
-// seenItems returns the items that were tried, if the application has seen a result that depends on
-// a program among them.
+// seenItems returns the items of the buffer's sight if they must be pinned, and otherwise nil. They
+// must be if they include a program, and the application has run a query or has got a value from
+// one of them.
 func (s groupProtocol) seenItems(b *buffer) []*item {
 	items := complete(b.items[:b.seen.items])
 	if slices.ContainsFunc(items, (*item).runsProgram) &&

@@ -19,6 +19,7 @@ type batchProtocol struct{ *Session }
 // versionsAtOnce is how many accounts one query for versions names.
 const versionsAtOnce = 200
 
+// try implements protocol. The trial gets the net changes of the earlier items where it can.
 func (s batchProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
 	return b.tryNext(func(items []*item) ([]finding, juno.Head, error) {
 		return s.trySteps(ctx, query.Report{}, b.stepsBefore(items), items, at)
@@ -31,6 +32,8 @@ func (batchProtocol) see(context.Context, *buffer, juno.Index, int) error { retu
 // learn has nothing to do, because nodes of this version report no keys.
 func (batchProtocol) learn(context.Context, []*item) error { return nil }
 
+// attach implements protocol. It first pins any untried programs, because the query shows their
+// effects.
 func (s batchProtocol) attach(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (juno.Query, error) {
@@ -85,6 +88,7 @@ func showsPayments(text string) bool {
 	return strings.Contains(text, "transfers") || strings.Contains(text, "postings")
 }
 
+// guards implements protocol. A key is guarded if a query may have shown its account.
 func (s batchProtocol) guards(k statekey.Key) bool { return s.observed.has(k) }
 
 // widen implements protocol. A precondition of this version can name only accounts, so a read of
@@ -93,6 +97,7 @@ func (batchProtocol) widen(d *dependence, _ *buffer) {
 	d.whole = d.whole || !statekey.AreAccounts(d.read)
 }
 
+// sender implements protocol.
 func (s batchProtocol) sender(ctx context.Context, b *buffer, items []*item) (sendFunc, error) {
 	return func(expect []journal.Expectation) (verdict, error) {
 		return s.sendItems(ctx, b, items, expect, false)
@@ -123,6 +128,8 @@ func (s batchProtocol) preconditions(
 	return expect, err
 }
 
+// accountsOf returns the sorted accounts of some keys, which must be keys of accounts, balances or
+// settings.
 func accountsOf(keys []statekey.Key) (names []string) {
 	for _, k := range locksOf(keys) {
 		names = append(names, string(k))

@@ -27,8 +27,11 @@ type kept struct {
 	upto int
 }
 
+// try implements protocol. A short block repeats its earlier writes in each trial, and a long one
+// has the nodes keep them.
 func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
 	return b.tryNext(func(items []*item) ([]finding, juno.Head, error) {
+		// The keys of a plain item follow from its text, so only other items need them reported.
 		keys := slices.ContainsFunc(items, func(it *item) bool { return !it.plain })
 		m := b.summarize()
 		// A trial executes the first m.exact items again, or all tried items if a new one is not
@@ -116,6 +119,10 @@ func (p keyProtocol) widen(d *dependence, _ *buffer) {
 	d.whole = d.whole || slices.Contains(d.read, statekey.Everything)
 }
 
+// preconditions implements protocol. It compares the digests of the keys at the snapshot and at the
+// entry at. A changed guarded key fails the commit. A changed key of d.valued fails it only if a
+// value differs too. The preconditions are then the digests of the guarded and the read keys at
+// that entry.
 func (p keyProtocol) preconditions(
 	ctx context.Context, d *dependence, at juno.Index,
 ) (expect []journal.Expectation, err error) {

@@ -32,6 +32,8 @@ func (s *Session) send(
 		}
 		again, err := s.ledger.Submit(ctx, o.Request, []string{text}, juno.Single)
 		if err == nil && again[0].Err == nil {
+			// If the second copy has only repeated the first one, the command is no replay for the
+			// caller.
 			o = again[0]
 			o.Replayed = o.Replayed && !s.isRequest(ctx, o)
 		}
@@ -46,7 +48,7 @@ func (s *Session) isRequest(ctx context.Context, o juno.Outcome) bool {
 	return err != nil || index == 0 || index == o.Index
 }
 
-// submit sends commands that stand alone.
+// submit sends independent commands, each of which is applied or refused by itself.
 func (s *Session) submit(
 	ctx context.Context, first juno.RequestID, texts []string,
 ) ([]juno.Outcome, error) {

@@ -40,7 +40,7 @@ const (
 	Failed       // after an error: statements are refused until ROLLBACK
 )
 
-// savepointsMax is more than any program nests.
+// savepointsMax bounds the savepoints of a block. It is more than any program nests.
 const savepointsMax = 1000
 
 // Session is the transaction state of one connection or shell. It is not safe for concurrent use.
@@ -163,7 +163,8 @@ func (s *Session) Rollback() error {
 	return notUndone(applied)
 }
 
-// Savepoint marks the present state of the block. next is the number of the next write, if any.
+// Savepoint marks the present state of the block. next is the request number that the application
+// has chosen for the next write, or 0.
 func (s *Session) Savepoint(name string, next juno.RequestID) error {
 	switch {
 	case s.state == Idle:
@@ -208,6 +209,7 @@ func (s *Session) RollbackTo(name string) error {
 	if s.buffer.count == 0 && !s.repeated.inBlock { // the earlier write is gone too
 		s.blamed = nil
 	}
+	// The request number was chosen after the savepoint, so it is rolled back too.
 	if s.buffer.request != to.request {
 		s.buffer.request, s.buffer.logged = 0, ""
 	}
@@ -215,6 +217,7 @@ func (s *Session) RollbackTo(name string) error {
 	return nil
 }
 
+// find returns the index of the newest savepoint with a name. statement is for the error.
 func (s *Session) find(statement, name string) (int, error) {
 	if s.state == Idle {
 		return 0, outsideBlock(statement)
@@ -257,6 +260,7 @@ func spanOf(outcomes []juno.Outcome) (p span, ok bool) {
 // spansShown is how many statements an error names.
 const spansShown = 10
 
+// describe names the entries of spans for a message, as in "entry 7, entries 9 to 12".
 func describe(spans []span) string {
 	var names []string
 	for _, p := range spans[:min(len(spans), spansShown)] {
@@ -275,6 +279,8 @@ func describe(spans []span) string {
 	return strings.Join(names, ", ")
 }
 
+// notUndone returns the error of a rollback that leaves some writes committed, or nil if there are
+// none.
 func notUndone(applied []span) error {
 	if len(applied) == 0 {
 		return nil

@@ -9,13 +9,16 @@ const ModeSetting = "juno.transactions"
 type Mode string
 
 const (
-	// Atomic is Strict with two exceptions: a statement that returns status or error_code goes row
-	// by row, and a write that returns a position is sent at once if nothing is buffered. Below
-	// juno.RulesAtomic, all statements outside a block go row by row.
+	// Atomic is the default. It is like Strict, with these exceptions:
+	//
+	//   - A statement whose RETURNING names status or error_code is sent row by row.
+	//   - A write that returns a position in the log is sent at once, if nothing is buffered.
+	//   - Below juno.RulesAtomic, statements outside a block are normally sent row by row.
 	Atomic Mode = "atomic"
 	// Strict buffers every write of a block, and applies a statement whole or not at all.
 	Strict Mode = "strict"
-	// Immediate sends every write at once, row by row. It is the mode of ledgers without groups.
+	// Immediate sends every write at once, normally row by row. It is the mode of ledgers whose
+	// rules have no groups.
 	Immediate Mode = "immediate"
 )
 

@@ -33,7 +33,8 @@ func Split(w *juno.Write) (c Commands, err error) {
 // in memory. textBytes is the size of its Texts.
 func CheckGrowing(w *juno.Write, textBytes int) error {
 	// The rows of one entry each repeat its reference and its memo, and the command has them once.
-	// So the size is a low estimate, and the number of commands is not known yet.
+	// So use a low estimate of the size: a quarter of the text, but at least 16 bytes for each
+	// posting. The number of commands is not known yet.
 	if w.Into == "postings" {
 		return submit.CheckAtomic(0, max(16*len(w.Texts), textBytes/4))
 	}

@@ -18,11 +18,11 @@ type summary struct {
 	// it.
 	exact int
 	used  map[uniqueName]*item // the item that has used each reference and id
-	// changes has the net changes of the items from exact on. opened has the items among them that
-	// open accounts, by lookalike.Skeleton of the name, so that a trial also finds a name that only
-	// looks the same.
-	changes map[string][]query.Change // by account
-	opened  map[string]*item          // by the skeleton of the name
+	// changes has the net changes of the items from exact on, by account.
+	changes map[string][]query.Change
+	// opened has the items among them that open accounts. Its key is the lookalike.Skeleton of the
+	// name, so that a trial also finds a name that only looks the same.
+	opened map[string]*item
 
 	// kept identifies the writes that the nodes hold for the next trial, and amounts is the
 	// corresponding summary for queries.
@@ -138,7 +138,9 @@ func (b *buffer) writesAny(keys []statekey.Key) bool {
 	}
 	m.writtenItems = b.tried
 	return m.written[statekey.Everything] || slices.ContainsFunc(keys, func(k statekey.Key) bool {
-		// Ids are given after the trial, and the transit account has postings but no state.
+		// Two kinds of keys always count as written. Payment ids are given after the trial. The
+		// account journal.Transit, which stands for the other party if several accounts pay several
+		// others, shows payments although it has no state that an item writes.
 		return m.written[k] || k.Kind() == statekey.ID || k == journal.Transit
 	})
 }

@@ -32,6 +32,7 @@ type finding struct {
 	item    *item // nil if a refusal names none
 	earlier bool  // the item has passed a trial before
 	repeats bool  // it has the reference and the content of an entry or a step
+	// moves, changes, keys and sums are as in effect.
 	moves   string
 	changes []query.Change
 	keys    *statekey.Sets
@@ -84,10 +85,11 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 	return replays, nil
 }
 
-// take handles one finding. It stores the results of a successful trial in the item, drops an item
-// that ON CONFLICT skips, or returns the error of a refusal.
+// take handles one finding of a trial after the entry at. It stores the results of a successful
+// trial in the item, drops an item that ON CONFLICT skips, or returns the error of a refusal.
 func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index) error {
 	it := f.item
+	// admit has not accepted this replay, so it is a duplicate key.
 	if f.Replayed && !isRefused(f.Outcome) && it != nil {
 		f.Outcome = duplicate(it, f.Outcome)
 	}
@@ -99,11 +101,14 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 			it.sums, it.triedAt = f.sums, at
 			b.memory += f.memory()
 		}
+	// A write that has passed its trial before is refused now. See block.blamed.
 	case f.earlier:
 		s.blamed = serializationFailure("a statement failed because a concurrent write had made " +
 			"an earlier one invalid")
 		return refusedEarlier(f.Outcome)
 	case !it.skips(f.Outcome, f.repeats):
+		// The trial had only a probe for these postings, so the ledger's message, which compares
+		// contents, does not apply to them.
 		if it != nil && it.incomplete() && f.Result.Code == juno.CodeReference {
 			f.Outcome = refusal(juno.CodeReference, "reference %q is already used",
 				it.entry.Reference)
@@ -227,8 +232,8 @@ func (s *Session) trySteps(
 }
 
 // usedTwice reports whether an item has a reference or an id of an earlier item, and returns its
-// outcome then. That is a replay without a log index if the item may be one, and otherwise a
-// refusal.
+// outcome then. That is a replay without a log index if the items are equal and the buffer allows
+// replays, and otherwise a refusal.
 func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 	used, names := b.summarize().used, it.names()
 	if it.conflict == idColumn { // check the id first, since ON CONFLICT names it

@@ -8,9 +8,11 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// try is like protocol.try, but accepts the nearest node's claim that plain payments apply. Their
-// result comes from their text, and COMMIT executes them anyway. So a false claim only postpones a
-// refusal to COMMIT, as a concurrent write does. Every other finding comes from a quorum.
+// try is like protocol.try, but saves a round trip to distant nodes. Normally several nodes must
+// agree on the result of a trial. Here the nearest node alone may claim that plain payments apply.
+// Their result comes from their text, and COMMIT executes them anyway. So a false claim only
+// postpones a refusal to COMMIT, as a concurrent write does. If that node reports a problem, the
+// trial is repeated with a quorum.
 func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
 	if !s.commitDecides(b) {
 		return s.protocol().try(ctx, b, at)
@@ -24,6 +26,7 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, er
 	if err != nil || slices.ContainsFunc(r.findings, fails) {
 		return s.protocol().try(ctx, b, at)
 	}
+	// The node's answer names no entry, so the snapshot cannot advance to it. See head.
 	s.triedAhead = s.moves(b)
 	return report{upto: r.upto}, nil
 }

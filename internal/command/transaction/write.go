@@ -20,7 +20,8 @@ type Statement struct {
 	// is how many consecutive numbers it has reserved; 0 means any number.
 	Request juno.RequestID
 	Numbers int
-	// Resent is Session.Resent of an earlier transaction that was sent with the statement.
+	// Resent is the result of Session.Resent for an earlier transaction that the driver sent
+	// together with the statement, or 0.
 	Resent juno.Index
 	// Isolation is the level of a statement outside a block.
 	Isolation Isolation
@@ -71,6 +72,8 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	if s.state == Idle {
 		defer s.end()
 	}
+	// An INSERT … SELECT outside a block must still be checked against its query if it is
+	// serializable or locks rows. Run it in a block of its own.
 	if s.state == Idle && st.Rows != nil && (st.Locking || st.Isolation == Serializable) {
 		s.state, s.level = Open, Serializable // so that its query is recorded
 		s.clock = clock{began: wallClock()}
@@ -169,7 +172,9 @@ func (s *Session) Joins(st *Statement) bool {
 		return false
 	case st.Request != 0: // each of several rows has a number of its own
 		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
-	case b.request != 0: // a group quotes its members, which may double their size
+	// The transaction has a request number, so it must stay one command. A group quotes its
+	// members, which may double their size.
+	case b.request != 0:
 		return 2*bytes+16*count <= bytesMax
 	default:
 		return checkBatch(count, bytes) == nil
@@ -185,6 +190,7 @@ func (s *Session) CheckRows(ctx context.Context, w *juno.Write, mode Mode) error
 	if err := s.reserve(ctx, w); err != nil {
 		return err
 	}
+	// There is no limit in a mode that can send the rows one by one, or in several batches.
 	switch {
 	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate, mode == Atomic && s.state == Idle:
 		return nil
@@ -260,6 +266,7 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 		err = cmp.Or(s.checkRepeated(st, b, b.items[before.length:]), s.checkSize(b))
 	}
 	added := liveOf(b.items[before.length:])
+	// The trial has reported the keys of items that are not plain, so they can be locked now.
 	if err == nil && slices.ContainsFunc(added, func(it *item) bool { return it.keys != nil }) {
 		err = s.lockGuarded(ctx, added)
 	}
@@ -300,6 +307,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := s.Number(ctx, st.Request); err != nil {
 		return err
 	}
+	// identifies says that the payments need their ids now: the application asks for them, or a
+	// resend must take them from its first commit.
 	date, identifies := journal.DateOf(s.time), returns(st.Write, idColumn) || b.logged != ""
 	// The commit supplies the date and the id of an awaited row. Generating them here would make a
 	// retry a different command.
@@ -341,7 +350,8 @@ func (s *Session) lockGuarded(ctx context.Context, items []*item) error {
 	return err
 }
 
-// admitStatement tries the statement that was added last, and returns its replays.
+// admitStatement tries the statement that was added last, and returns its replays. At the first
+// replay of the transaction, it checks that none of the buffered items would pay twice.
 func (s *Session) admitStatement(ctx context.Context, st *Statement) ([]finding, error) {
 	b, checked := &s.buffer, s.repeated.entry != 0
 	replays, err := s.admit(ctx, b)
@@ -393,8 +403,10 @@ func (s *Session) noteApplied(outcomes []juno.Outcome) {
 	if ok {
 		s.applied = append(s.applied, p)
 	}
+	// Advance the snapshot beyond the writes. A replay names an earlier entry, which must not
+	// become the first snapshot.
 	for _, o := range outcomes {
-		if o.Err == nil && (!o.Replayed || s.snapshot != 0) { // a replay names an earlier entry
+		if o.Err == nil && (!o.Replayed || s.snapshot != 0) {
 			s.snapshot = max(s.snapshot, o.Index)
 		}
 	}

@@ -26,8 +26,8 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err != nil {
 		return nil, err
 	}
-	// byRows says that the mode lets the rows apply one by one, and checked that the write depends
-	// on what the block has read.
+	// byRows says that the mode lets the rows apply one by one. checked says that the write depends
+	// on what the block has read, and so needs preconditions.
 	byRows := b.count == 1 || st.Mode == Immediate ||
 		st.Mode == Atomic && (!s.batches() || st.returnsStatus)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
@@ -123,8 +123,9 @@ func (s *Session) writeRows(
 	return r.sorted(), nil
 }
 
-// writeWhole sends a statement atomically, under the preconditions of the block. separate is passed
-// to commit.
+// writeWhole sends a statement atomically, under the preconditions of the block. separate says that
+// each item is a command of its own, as for commit. Such a statement is sent in several parts if it
+// is too large for one atomic batch.
 func (s *Session) writeWhole(
 	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
 ) (*Result, error) {
