@@ -9,7 +9,8 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// errTwoReadings is the same for every text, so that it can be the result of a command.
+// errTwoReadings refuses an ambiguous text (see Language). Its message is the same for every text,
+// so that it can be the result of a command.
 var errTwoReadings = &juno.RefusalError{
 	Code: juno.CodeSyntax,
 	Message: "the text has two readings: " + juno.CodeMark + " may end a memo, or be part of a " +
@@ -27,6 +28,8 @@ var errTwoReadings = &juno.RefusalError{
 func Language(text string) (juno.Language, error) {
 	language, err := SignedLanguage(text)
 	memo, rest, marked := strings.Cut(text, juno.CodeMark)
+	// The text before the mark reads as the beginning of a program, so the mark may be inside a
+	// comment of that program.
 	if marked && language == juno.LanguageHoplite && syntax.OpensCode(memo) && !breaksLine(rest) {
 		return language, errTwoReadings // the ledger would run what may be a comment
 	}
@@ -44,6 +47,8 @@ func SignedLanguage(text string) (juno.Language, error) {
 	if language == juno.LanguageHoplite && !strings.Contains(text[first+1:], juno.CodeMark) {
 		return language, nil // its only mark ends the memo
 	}
+	// The ledger does not take the last mark for the end of a memo. If a whole command follows that
+	// mark, the author may have meant everything before it as one.
 	if last := strings.LastIndex(text, juno.CodeMark); isWhole(text[last+len(juno.CodeMark):]) {
 		return language, errTwoReadings // the ledger would run what may be a memo
 	}

@@ -41,6 +41,7 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 		return Parsed{Text: r.Text, Language: juno.LanguageHoplite}, nil, nil
 	}
 	c, err = Read(w.Texts[i])
+	// w.Into is the table of an INSERT, and is empty for a CALL.
 	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
 		return Parsed{}, &c.Journal.Statements[0].Entry, nil
 	}

@@ -1,9 +1,11 @@
 // Package calltag distinguishes a retry from another call that has the same request number and
 // text.
 //
-// Programs that share a key and no directory can pick the same request number. Each of them
-// therefore has a random session id, and signs it into the Expires field of its commands as an
-// index that no log reaches. All tags are below 2^53, so JSON readers keep them exact.
+// A ledger executes at most one command for each request number of a client. Programs that share a
+// client's key, but no directory in which to reserve numbers, can pick the same number. Each of
+// them is therefore a session with a random id, and signs a tag with that id into the Expires field
+// of its commands. Expires is the log index after which a command is refused, and a tag is an index
+// that no log reaches. All tags are below 2^53, so JSON readers keep them exact.
 //
 //	Expires              meaning
 //	2^52 + session       the program picked the number: it repeats only a command of that session
@@ -19,6 +21,7 @@
 // work under every rules version. The package is pure.
 package calltag
 
+// The chosen tags are in [chosen, automatic), and the automatic tags in [automatic, end).
 const (
 	chosen      = 1 << 51
 	automatic   = 1 << 52
@@ -67,6 +70,7 @@ func (a Audience) Includes(session uint64) bool {
 // year 9999.
 const DeadlineMax = 253_402_300_799_999
 
+// deal is the tag of a deal, less its deadline.
 const deal = 5 << 48
 
 // Deal returns the tag of a deal with a deadline.

@@ -1,14 +1,20 @@
 // Package cost defines the unit in which the execution of commands is budgeted, and estimates the
 // cost of commands. Read cost.go first.
 //
-// One unit is one unit of gas, or work that takes about as long. The state machine measures what
-// each command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
+// One unit is one unit of gas, which measures the work of programs, or other work that takes about
+// as long. A batch is several commands under one signature. The state machine measures what each
+// command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
 // cannot measure before it executes, so it schedules by [Estimate]: what one client has in the log
 // and not yet executed stays close to the same budget. Together they bound how long one client can
 // delay another. Clients use the estimates to cut batches that the ledger will not refuse.
 //
-// A guard is the condition that the signers of a command must meet to debit an account. The package
-// is pure. Budget is part of juno.RulesJournal; the estimates are not.
+// A guard is the condition that the signers of a command must meet to debit an account. A cosigner
+// is a signer other than the sender. A journal command consists of statements such as Post, and its
+// statement Do wraps a command of another language. A pending entry reserves money until it is
+// captured, which pays the money, or is voided or expires.
+//
+// The package is pure. Budget is part of juno.RulesJournal, so it must not change; the estimates
+// are part of no rules version.
 package cost
 
 import (
@@ -33,8 +39,8 @@ const (
 	// guardSpeed is how many times faster the gas of guards is spent than the slowest kind of gas.
 	guardSpeed = 4
 	// densePerByte is the cost of a byte of text in a list of statements, postings or accounts.
-	// Estimate counts the first shortBytes of a command at 1 each, because the allowance for its
-	// guards covers them. likelyFirst is the fixed cost of a command in Likely.
+	// Estimate counts the first shortBytes bytes of a command at 1 each, because the allowance for
+	// its guards covers them. likelyFirst is the fixed cost of a command in Likely.
 	densePerByte, shortBytes, likelyFirst = 8, 128, 150
 	// signature is the cost of verifying a cosigner.
 	signature = 1_000
@@ -108,6 +114,8 @@ func nextCandidate(text string, i int) int {
 	return i
 }
 
+// firstBytes and secondBytes map a byte to the words that have it as their first and as their
+// second byte.
 var firstBytes, secondBytes = wordsAt(0), wordsAt(1)
 
 // wordsAt returns a table that maps each byte value to a set of words, as a bit mask. The words are
@@ -157,12 +165,14 @@ func variableDo(text string) bool {
 		text = unquoter.Replace(text)
 	}
 	c := juno.Command{Language: juno.CommandLanguage(text), Text: text}
+	// A nested journal command, or an escape that unquoter does not undo, could hide anything, so
+	// it counts as variable.
 	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
 }
 
-// Amendments returns how many statements of a command have a verb that rules version 4 adds. Except
-// for Assert they are not Variable: nearly all cost as little as a Post, and the largest is
-// bounded.
+// Amendments counts the statements of a command whose verbs rules version 4 added, such as Capture,
+// Adjust, Void and Tag. Except for Assert they are not Variable: nearly all cost as little as a
+// Post, and the largest is bounded.
 func Amendments(c *juno.Command) (n int) {
 	text := syntax.SkipBlanks(c.Text)
 	switch {
@@ -171,6 +181,7 @@ func Amendments(c *juno.Command) (n int) {
 	case syntax.HasLaterVerb(text):
 		return 1
 	}
+	// In a group, a statement begins after a brace or a semicolon that is outside of strings.
 	quoted := false
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -201,10 +212,13 @@ type Estimate struct{ variable, text, guards int64 }
 func (e *Estimate) Add(c *juno.Command) {
 	e.text += int64(len(c.Text) + signature*len(c.Cosigners) + amendMax*Amendments(c))
 	e.guards += int64(GuardsFirst + GuardsPerByte*len(c.Text))
+	// A Hoplite command with several arrows lists several payments, and is as dense as a journal
+	// command.
 	if c.Language == juno.LanguageJournal || strings.Count(c.Text, "->") > 1 {
 		e.text += int64((densePerByte - 1) * max(len(c.Text)-shortBytes, 0))
 	}
 	switch {
+	// A command that is not variable adds no gas, and one whose Gas is 0 has the default limit.
 	case !Variable(c):
 	case c.Gas == 0 || c.Language != juno.LanguageHopper && c.Gas < Program:
 		e.variable += Program // outside Hopper, gas does not limit all work
@@ -225,9 +239,9 @@ func (e Estimate) Total() int64 {
 // It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
 const WindowRequests = 4096
 
-// These constants bound the payload of a batch with its head, which is never split between two
-// appends (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its
-// text.
+// These constants bound the encoded size of an ordinary and of an atomic batch, with the head that
+// precedes its commands. Consensus never splits a batch between two append messages
+// (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its text.
 const (
 	BatchBytesMax  = 4 << 20
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax

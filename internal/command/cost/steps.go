@@ -3,9 +3,12 @@ package cost
 import "time"
 
 // A step is a log entry that expires or captures the pending entries that are due: a noop, or the
-// start of a term (IsStep). Steps are appended in rounds, and commands wait for at most one round.
+// start of a term (IsStep). One step handles a limited number of them, so a backlog needs many
+// steps. The steps that a node appends at once are a round, and commands wait for at most one
+// round.
 const (
-	// StepsMax bounds a round. Cheap steps can be followed by expensive ones at any time.
+	// StepsMax bounds the steps of a round. The duration of earlier rounds is no bound, because
+	// cheap steps can be followed by expensive ones at any time.
 	StepsMax = 64
 	// roundTime is how long the execution of a round should take.
 	roundTime = 20 * time.Millisecond

@@ -1,5 +1,7 @@
-// Package deal encodes cosigned commands that can wait, because their cosignatures cover a deadline
-// and no request number.
+// Package deal encodes deals: commands that several clients sign, with any amount of time between
+// their signatures. The sender submits the command, and the other signers are its cosigners. An
+// ordinary cosignature covers the sender's request number, which soon becomes too old to use. The
+// cosignatures of a deal cover a deadline instead.
 //
 // For example, north makes a [Proposal] and signs it, south cosigns it on the next day, and north
 // submits its [Proposal.Numbered] command. docs/FORMATS.md has the bytes, and

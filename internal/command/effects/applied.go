@@ -46,13 +46,15 @@ const (
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // the operations of Entry.Program, or of a Do
-	// Refunded has the stored name of the entry that a Reverse has found, since juno.RulesHold.
+	// Refunded is the stored name of the entry that a Reverse has reversed. Results have it since
+	// juno.RulesHold.
 	Refunded journal.Name
 	Resolved
 }
 
-// Resolved has the facts about a statement that only its execution reveals, since
-// juno.RulesParties. For example, Void "order-1" index 128 has found the client "ann".
+// Resolved has the facts about a statement that only its execution reveals. Results have them since
+// juno.RulesParties. For example, Void "order-1" index 128 does not say whose entry it voids, and
+// Found is then that client.
 type Resolved struct {
 	Found   string // Reverse, Void: the client of the reference, unless the text names it
 	Stored  string // Capture without a reference: its journal.CaptureName
@@ -108,6 +110,7 @@ type parser struct {
 	statements []Applied
 }
 
+// executed implements Executed. The statements are valid until the next call.
 func (p *parser) executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
 	if _, replayed := journal.Replayed(r); replayed || r.Status != juno.StatusOK {
 		return nil, nil
@@ -136,7 +139,8 @@ func (p *parser) executed(text string, r *juno.Result, read VerbReader) ([]Appli
 }
 
 // distribute gives the operations in the effects of a result to their statements. The Ops of a Do
-// that is a program are not nil afterwards.
+// that is a program are not nil afterwards, even if it did nothing. The caller tells it from a
+// plain transfer by that.
 func distribute(all []Applied, effects string) error {
 	did, err := hopper.ParseEffects([]byte(effects))
 	if err != nil {
@@ -152,6 +156,7 @@ func distribute(all []Applied, effects string) error {
 			} else {
 				current.Entry.Postings = nil // the text may give a part, in another order
 			}
+			// The effects of a Capture have its tags as well as its postings (takeCaptured).
 			if current.Verb == journal.Capture {
 				current.Entry.Tags, current.Stored = nil, o.Name
 				continue
@@ -169,6 +174,7 @@ func distribute(all []Applied, effects string) error {
 		case current.Verb == journal.Capture:
 			current.takeCaptured(&o)
 		default:
+			// A Reverse, or a Post with a program: the operations give the postings.
 			if current.Entry.Program != "" {
 				current.Ops = append(current.Ops, o)
 			}
@@ -218,6 +224,7 @@ func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 	p := journal.Posting{Account: o.Account, Currency: o.Currency}
 	p.Amount, _ = o.Amount.Amount() // it moved, so a balance could hold it
 	switch {
+	// A transfer is a debit and a credit. Any other operation is a single posting.
 	case o.Target != "":
 		debit := p
 		debit.Debit, p.Account = true, o.Target
@@ -230,7 +237,8 @@ func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 	return append(all, p)
 }
 
-// Operations returns what the statement did, as the operations of a program.
+// Operations returns what the statement did, as the operations of a program. A statement that moves
+// no money, such as SetAccount, gets one operation that describes it.
 func (a *Applied) Operations() []hopper.Op {
 	switch {
 	case a.Existed:

@@ -11,9 +11,10 @@ import (
 // part balance. ok is false if the part exceeds the entry on some side, or if a difference is not
 // representable as an amount.
 //
-// Where an account has several lines on one side, each payment of the part comes off the lines of
-// a payment between the same accounts. So the rest still says who pays whom. Any other amount comes
-// off the first lines of its side. This is part of juno.RulesHold.
+// An account can have several lines on one side. Each payment of the part is then subtracted from
+// the lines of a payment between the same accounts, so that the rest still says who pays whom. Any
+// other amount is subtracted from the first lines of its side. This order is part of
+// juno.RulesHold.
 func Deduct(whole, part []journal.Posting) (left []journal.Posting, ok bool) {
 	d := deduction{left: slices.Clone(whole), part: slices.Clone(part)}
 	places := make(map[journal.Side][]int, len(whole))
@@ -24,6 +25,7 @@ func Deduct(whole, part []journal.Posting) (left []journal.Posting, ok bool) {
 	if len(places) < len(whole) {
 		d.takePayments()
 	}
+	// Subtract what remains of the part from the lines of each side, in their order.
 	for i := range d.part {
 		p := &d.part[i]
 		rest := places[p.Side()]

@@ -9,9 +9,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Entry is a journal entry with the money that it moved: a Post that is not pending, a Reverse, a
-// Capture, or a command or a Do of another language that moved money. Its payments and postings are
-// numbered by the operations of the command (Applied.Operations), and ascend by that number.
+// Entry is a journal entry with the money that it moved. It comes from a Post that is not pending,
+// a Reverse or a Capture, or from a command or a Do of another language that moved money.
+//
+// The operations of a command (Applied.Operations) are numbered from 0 across all its statements.
+// Each payment and posting has such a number in its field Op, and they ascend by it.
 type Entry struct {
 	Place           int          // the index of its statement in the command
 	Date            journal.Date // 0 stands for the commit day
@@ -27,14 +29,15 @@ type Entry struct {
 }
 
 // Mark is a set of rare properties of an entry. The numbers are part of the format of column
-// blocks, and no name begins with one.
+// blocks, in which the tables are stored. They must remain bytes with which no name can begin.
 type Mark uint8
 
 // The marks.
 const (
 	Forced Mark = 1 << iota
-	// ReversesOther marks a Reverse whose original entry may not be stored under the reference
-	// Reverses and the sender, such as a Reverse with "of" or by id.
+	// ReversesOther marks a Reverse whose original entry may be stored under another name than the
+	// reference Reverses and the sender. An example is a Reverse of another client's entry, or one
+	// by payment id.
 	ReversesOther
 )
 
@@ -60,6 +63,8 @@ func (e *Entry) PostingCount() int {
 	return 2 * len(e.Payments)
 }
 
+// posting returns posting i. Without Lines, the even postings are the debits of the payments, and
+// the odd ones their credits.
 func (e *Entry) posting(i int) Line {
 	if len(e.Lines) > 0 {
 		return e.Lines[i]
@@ -120,10 +125,12 @@ func kindOf(source, target string) uint8 {
 	return 0
 }
 
-// AsPayment returns a posting as one payment without a counterparty. The payment is an issue or a
-// redemption if the account is hopper.Issuance, or if all payments on that side of the account in
-// the entry are of such kinds and none is Matched. The kind of a Matched payment would reveal the
-// order and the amounts of other postings.
+// AsPayment returns a posting as one payment without a counterparty, for a reader who may see only
+// the posting's account.
+//
+// The payment is an issue or a redemption if the account is hopper.Issuance. It is one too if all
+// of the entry's payments on the posting's side are of such kinds, and none is Matched. The kind of
+// a Matched payment would reveal the order and the amounts of other postings.
 func (e *Entry) AsPayment(l *Line) Payment {
 	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
 	if l.Debit {

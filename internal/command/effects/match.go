@@ -34,11 +34,14 @@ func (m *Movements) match(places []int) {
 	}
 	for _, s := range m.shares(debits, credits) {
 		debit, credit, op := &m.lines[s.debit], &m.lines[s.credit], m.lines[s.completes].Op
+		// Remove the two payments with journal.Transit, and store the new payment at the posting
+		// that it uses up.
 		m.made[s.debit], m.made[s.credit] = Payment{}, Payment{}
 		m.made[s.completes] = Payment{
 			Op: op, Source: debit.Account, Target: credit.Account, Amount: s.amount,
 			Currency: debit.Currency, Matched: true,
 		}
+		// A posting belongs to the payment only if the payment has its whole amount.
 		for _, l := range [...]*Line{debit, credit} {
 			l.Payment = NoPayment
 			if l.Amount.Equal(s.amount) {

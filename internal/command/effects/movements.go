@@ -26,7 +26,8 @@ type Movements struct {
 	postings  []journal.Posting // that are being paired
 	places    []int             // the index of each of them in lines
 	transfers []journal.Transfer
-	made      []Payment // the payment of each line; Source is empty if it has none
+	// made has one element for each line. Source is empty unless a payment has that line's number.
+	made []Payment // the payment of each line; Source is empty if it has none
 }
 
 // AppliedBy is like Executed, but also accepts a program, whose result records its operations.
@@ -70,6 +71,7 @@ func (m *Movements) OfCommand(c *juno.Command, r *juno.Result, read VerbReader) 
 // call.
 func (m *Movements) Of(statements []Applied) []Entry {
 	m.entries, m.lines, m.payments, m.made = m.entries[:0], m.lines[:0], m.payments[:0], m.made[:0]
+	// op is the number of the next operation. A statement that moves no money has one operation.
 	op := 0
 	for i := range statements {
 		a, lines, payments := &statements[i], len(m.lines), len(m.payments)
@@ -98,6 +100,7 @@ func (m *Movements) Of(statements []Applied) []Entry {
 			}
 			m.payments = append(m.payments, p)
 		}
+		// A Do that moved no money is no journal entry.
 		if a.Verb != journal.Do || len(m.lines) > lines {
 			m.entries = append(m.entries, Entry{
 				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
@@ -110,6 +113,7 @@ func (m *Movements) Of(statements []Applied) []Entry {
 	return m.entries
 }
 
+// mark returns the marks of the statement's entry.
 func (a *Applied) mark() (m Mark) {
 	if a.Entry.Force {
 		m |= Forced
@@ -121,6 +125,7 @@ func (a *Applied) mark() (m Mark) {
 	return m
 }
 
+// captures returns the reference of the pending entry that the statement captures, or "".
 func (a *Applied) captures() string {
 	if a.Verb != journal.Capture {
 		return ""
@@ -135,8 +140,9 @@ func (m *Movements) add(p journal.Posting, op int) int {
 	return len(m.lines) - 1
 }
 
-// held is the money of one currency that a program has debited and not credited yet, with the lines
-// that are not paired yet.
+// held is the money of one currency that a program has debited and not credited yet. places has the
+// lines that are not paired yet, and debit and credit say whether a line of that kind is among
+// them.
 type held struct {
 	sum           juno.Amount
 	places        []int
@@ -207,11 +213,14 @@ func (m *Movements) gather(places []int) []journal.Posting {
 
 // pair makes the payments of the balanced lines at some places, and numbers them. If a currency has
 // only one payment, that gets the number of its first posting, and all its postings belong to it.
-// Any other payment has the number of the posting whose amount it has; but see match.
+// Any other payment has the number of the posting whose amount it has. Unless m.Transit is set,
+// match then replaces the payments to and from journal.Transit.
 func (m *Movements) pair(places []int) {
 	m.transfers = journal.AppendTransfers(m.transfers[:0], m.gather(places))
 	for i, t := range m.transfers {
 		at := places[t.Posting]
+		// The only payment of a currency gets the number of its first posting. Comparing the signs
+		// keeps postings of zero out of a payment that moves money.
 		if m.alone(i) {
 			first := -1
 			for _, place := range places {

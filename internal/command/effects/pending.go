@@ -14,8 +14,9 @@ const (
 	// entry. Name is the memo or the tag's key, and Value is the tag's value.
 	opMemo hopper.OpKind = "memo"
 	opTag  hopper.OpKind = "tag"
-	// opExpire and opDue name a pending entry that ended at its deadline: Name is its reference,
-	// and Value its client. The operations of a Capture follow opDue. If that is dated before its
+	// opExpire and opDue name a pending entry that the ledger has ended at its deadline: Name is
+	// its reference, and Value its client. opExpire means that it was released. opDue means that it
+	// was captured, and the operations of that Capture follow. If the capture is dated before its
 	// commit day, the Version of opDue is the date.
 	opExpire hopper.OpKind = "expire"
 	opDue    hopper.OpKind = "due"
@@ -88,8 +89,9 @@ func (a *Applied) targetOp() hopper.Op {
 	return o
 }
 
-// Ended returns the statement of the ledger itself that ends a pending entry at its deadline: an
-// Expire, or a Capture, whose Entry the caller completes.
+// Ended returns the statement with which the ledger itself ends the pending entry q at its
+// deadline. verb is journal.Expire or journal.Capture. For a Capture, the caller completes the
+// Entry.
 func Ended(verb journal.Verb, q journal.Name) Applied {
 	a := Applied{Statement: journal.Statement{
 		Verb: verb, Target: &journal.Target{Reference: q.Reference, Client: q.Client},
@@ -116,9 +118,11 @@ func RecordDue(all []Applied) (ops []hopper.Op) {
 	return ops
 }
 
-// Due returns what a step (cost.IsStep) did, given its result: nothing, one Capture,
-// or some Expires.
+// Due returns what a step did, given its result: nothing, one Capture, or some Expires. A step is a
+// log entry without a command, in which the ledger ends pending entries at their deadlines
+// (cost.IsStep).
 func Due(r *juno.Result) (all []Applied, _ error) {
+	// Only a result with gas has effects.
 	if r.Gas == 0 {
 		return nil, nil
 	}

@@ -1,8 +1,9 @@
 // Package form says where the signature of an encoded command is, without decoding it.
 //
-// The form is the second byte of the encoding, which the comment of juno.Command has in full. Code
-// that looks at every entry of a log uses it to find the few commands that may have cosigners.
-// The package is pure. It does not check that a payload is a valid command.
+// The form is the second byte of the encoding, which the comment of juno.Command describes in full.
+// Code that looks at every entry of a log uses it to find the few commands that may have cosigners,
+// which are signers other than the sender. The package is pure. It does not check that a payload is
+// a valid command.
 package form
 
 // The forms.

@@ -8,15 +8,16 @@ import (
 	"juno"
 )
 
-// These are the state's keys about entries that are dated after their commit day, since
-// juno.RulesAtomic.
+// These are the keys of the state that concern entries whose accounting date is after the day of
+// their commit. They exist since juno.RulesAtomic.
 const (
 	// AheadKey is the key of the limit on how many days ahead an entry may be dated. The value is a
 	// Quota whose Used is 0.
 	AheadKey = string(BooksKind) + "a"
 	// FuturePrefix begins the keys of the sums of such entries' postings. YYYY-MM-DD, the account,
-	// a zero byte and the currency follow. The value is a Held. A ledger that lacks the entries
-	// corrects its reports with these sums.
+	// a zero byte and the currency follow. The value is a Held. A ledger that begins with a
+	// snapshot lacks the earlier entries, and uses these sums to leave them out of reports for the
+	// days before their dates.
 	FuturePrefix = string(BooksKind) + "f"
 )
 
@@ -33,10 +34,12 @@ func AppendFutureKey(b []byte, of BalanceDay) []byte { return of.appendKey(b, Fu
 // ParseFutureKey reads what AppendFutureKey wrote.
 func ParseFutureKey(key []byte) (BalanceDay, error) { return parseDayKey(key, FuturePrefix) }
 
+// appendKey appends a prefix, YYYY-MM-DD, the account, a zero byte and the currency.
 func (of BalanceDay) appendKey(b []byte, prefix string) []byte {
 	return AppendPairKey(of.Date.appendText(append(b, prefix...)), "", of.Account, of.Currency)
 }
 
+// parseDayKey reads what appendKey wrote.
 func parseDayKey(key []byte, prefix string) (BalanceDay, error) {
 	rest, found := bytes.CutPrefix(key, []byte(prefix))
 	if found && len(rest) > len(time.DateOnly) {
@@ -55,7 +58,8 @@ func (d Date) DaysAfter(earlier Date) int64 {
 	return (d.Time().Unix() - earlier.Time().Unix()) / daySeconds
 }
 
-// period takes what follows CloseBooks.
+// period takes what follows CloseBooks: the last closed day, or "ahead" and the limit on how many
+// days ahead an entry may be dated.
 func (s *scanner) period(st *Statement) {
 	if !s.takeWord("ahead") {
 		st.Through = s.date()

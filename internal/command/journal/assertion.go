@@ -8,9 +8,10 @@ const (
 	CodeUndated juno.Code = "E-UNDATED" // the state cannot determine the balance on that day
 )
 
-// AssertionPrefix begins the keys of assertions: YYYY-MM-DD, account, 0 and currency follow. The
-// value is a Signed with the stored balance. So a later change of the account's kind, which may
-// flip the sign of the book balance, does not change what was asserted.
+// AssertionPrefix begins the keys of assertions: YYYY-MM-DD, the account, a zero byte and the
+// currency follow. The value is a Signed with the stored balance, and not with the book balance
+// that the statement gives. A later change of the account's kind can flip the sign of the book
+// balance, and must not change what was asserted.
 const AssertionPrefix = string(BooksKind) + "e"
 
 // Assertion says what an account holds in one currency at the end of an accounting date.
@@ -37,6 +38,7 @@ func (s *scanner) assertion(st *Statement) {
 	s.remarks(st)
 }
 
+// cleared takes the optional word cleared, which may stand before or after the date.
 func (s *scanner) cleared(a *Assertion) {
 	if s.takeWord("cleared") {
 		s.uses(clearedBalance)

@@ -2,8 +2,9 @@ package journal
 
 import "juno"
 
-// Imbalance returns the first currency in which postings do not sum to zero, with the debits less
-// the credits in it; "" if they balance. The error is a sum beyond juno.AmountBitsMax.
+// Imbalance returns the first currency in which postings do not sum to zero, and the debits less
+// the credits in it. The currency is "" if they balance. The error reports a sum beyond
+// juno.AmountBitsMax.
 func Imbalance(postings []Posting) (currency string, excess juno.Amount, err error) {
 	if p := postings; len(p) == 2 && p[0].Debit != p[1].Debit && p[0].Currency == p[1].Currency &&
 		p[0].Amount.Equal(p[1].Amount) { // the usual case

@@ -7,9 +7,10 @@ import (
 	"juno"
 )
 
-// juno import, which posts the rows of a bank's file, also writes records about each of its runs
-// into the ledger, each under a reference of its own. These are the names by which the state
-// machine finds them (ADR 0057, ADR 0090).
+// The subcommand juno import posts the rows of a bank's file. It also writes records about each of
+// its runs into the ledger, each under a reference of its own. A record is the string that such a
+// command returns, and package imports defines it. The state machine needs only the bank statements
+// in a record, and finds them by these names (ADR 0057, ADR 0090).
 const (
 	// ImportPrefix begins the reference of a record. The import's id, a colon and a part follow.
 	ImportPrefix = "import:run:"
@@ -49,16 +50,19 @@ type BankStatement struct {
 	Cleared          []ClearedBalance
 }
 
-// ClearedBalance is the cleared balance and the book balance at the end of a day, after an import.
+// ClearedBalance has two balances at the end of a day, as they were after an import. Book includes
+// all postings, and Cleared only the ones that the bank is known to have.
 type ClearedBalance struct {
 	Date          Date
 	Cleared, Book juno.Amount
 }
 
+// texts returns the text fields after Account, in the order of the encoding.
 func (s *BankStatement) texts() []*string {
 	return []*string{&s.Currency, &s.BankAccount, &s.FirstNumber, &s.LastNumber}
 }
 
+// flags returns the boolean fields, in the order of the encoding.
 func (s *BankStatement) flags() []*bool {
 	return []*bool{&s.HasBalance, &s.Assumed, &s.NewReviewed, &s.AllReviewed, &s.UnmarkedOut}
 }
@@ -129,7 +133,8 @@ func ParseBankStatements(text string) (all []BankStatement) {
 	return all
 }
 
-// BankStatementsIn returns the statements in the value of a record. They are its last field.
+// BankStatementsIn returns the statements in the value of a record. They must be its last field,
+// with no links after it.
 func BankStatementsIn(value string) []BankStatement {
 	_, text, _ := strings.Cut(value, "&"+ImportStatements+"=")
 	return ParseBankStatements(strings.TrimSuffix(text, `"`))

@@ -52,6 +52,7 @@ func (t Template) Uses() (map[int]Use, *Error) {
 	return b.uses, err
 }
 
+// parse reads the template under the newest rules. b supplies the values, or collects their uses.
 func (t Template) parse(b *binding) (*Command, *Error) {
 	b.source = t.Source
 	c, s := new(Command), scanner{text: t.Text, rules: juno.RulesVersion(), binding: b}
@@ -61,7 +62,8 @@ func (t Template) parse(b *binding) (*Command, *Error) {
 	return c, nil
 }
 
-// binding has either the values of a Template, or collects their uses.
+// binding is the scanner's access to the placeholders of a Template. Either values is set and
+// supplies their values, or uses is set and collects how each is used.
 type binding struct {
 	source string
 	values Arguments
@@ -113,10 +115,13 @@ func (s *scanner) takeLimit(w string, as Use) bool {
 	if !s.atValue() {
 		return s.takeWord(w)
 	}
+	// In "floor $ USD", the value is an amount.
 	ahead := *s
 	if ahead.at++; ahead.atCurrency() {
 		return false
 	}
+	// When only uses are collected, a count must not be mistaken for the word: the scanner has to
+	// go on to the unit that may follow it.
 	sample := w
 	if as == AsCount {
 		sample = "1"

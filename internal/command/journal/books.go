@@ -14,16 +14,17 @@ const BooksKind = 'l'
 const (
 	// ClosedKey is the key of the day through which the books are closed.
 	ClosedKey = string(BooksKind)
-	// LatestKey is the key of the latest date that any entry has named. Since juno.RulesAtomic a
-	// date after the commit day counts as the commit day (see FuturePrefix). It tells a ledger that
-	// begins with a snapshot from which day on its reports need no earlier entry.
+	// LatestKey is the key of the latest date that any entry has named. Since juno.RulesAtomic, a
+	// date after the commit day counts as the commit day (see FuturePrefix). A ledger that begins
+	// with a snapshot lacks the entries before it. This date tells it from which day on its reports
+	// do not depend on them.
 	LatestKey = string(BooksKind) + "d"
 )
 
 const booksVersion = 1
 
-// AppendBooks appends the canonical bytes of such an element: version (1), and the day (uvarint,
-// YYYYMMDD).
+// AppendBooks appends the canonical bytes of an element that holds one date: version (1), and the
+// day (uvarint, YYYYMMDD).
 func AppendBooks(b []byte, day Date) []byte {
 	return juno.AppendUvarint(append(b, booksVersion), uint64(day))
 }

@@ -2,8 +2,9 @@ package journal
 
 import "juno"
 
-// clause is a part of a statement that came after juno.RulesAtomic, such as "if not exists". Its
-// name must not change: it is in the ledger's refusals, which must replay to the same bytes.
+// clause is a part of a statement that a rules version after juno.RulesAtomic has added, such as
+// "if not exists". rules is that version. The name must not change: it is in the ledger's refusals,
+// which must replay to the same bytes.
 type clause struct {
 	rules uint8
 	name  string
@@ -26,6 +27,7 @@ func (s *scanner) uses(c clause) { s.needs(c.rules, c.name) }
 // of those added after juno.RulesAtomic. The version is 0 if it uses none.
 func (st *Statement) NewestClause() (rules uint8, name string) {
 	var c clause
+	// The cases are ordered from the newest rules version to the oldest.
 	switch e := &st.Entry; {
 	case e.Force && st.Verb == Reverse:
 		c = forcedReversal

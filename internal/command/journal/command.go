@@ -24,16 +24,18 @@ type Command struct {
 	Group      bool
 	Reference  string // of a group; optional
 	Nonce      string // of a group; see Entry.Nonce
-	// Key is the idempotency key of a group; optional. It differs from a reference in that no table
-	// shows it, and that a refusal uses it too.
+	// Key is the idempotency key of a group; optional. Unlike a reference, no table shows it, and
+	// it is used up even if the group is refused.
 	Key string
 	// Digest, which needs a Key, identifies the request that the statements were computed from. A
 	// later use of the key then repeats the first one if it has the same digest, whatever its
 	// statements.
 	Digest string
+	// Expect has the preconditions of a group other than Moves.
 	Expect []Expectation
-	// Moves is the precondition that the payments of the group have this digest, which a trial
-	// gives; optional. Like a nonce, it is not part of the group's content.
+	// Moves is the precondition that the payments of the group have this digest; optional. A client
+	// gets the digest by trying the group without logging it. Like a nonce, Moves is not part of
+	// the group's content.
 	Moves string
 }
 

@@ -8,8 +8,9 @@ import (
 	"juno"
 )
 
-// Since juno.RulesAtomic the state has the net change of some balances on each accounting date, so
-// that it can tell what they were on a day (ADR 0056).
+// Since juno.RulesAtomic the state keeps daily sums for some accounts. A daily sum is the net
+// change of one balance on one accounting date. With them, an Assert can determine the balance at
+// the end of a past day without reading the log (ADR 0056).
 const (
 	// DailyPrefix begins the keys of those daily sums. The account, a zero byte, the currency, a
 	// zero byte and YYYY-MM-DD follow. The key without a date holds the balance's Undated.
@@ -62,14 +63,16 @@ func ParseDaily(value []byte) (juno.Amount, error) {
 	return sum, named(d.Done(), "daily sum")
 }
 
-// Undated sums up the postings to a balance that are in no daily sum, such as those from before the
-// account had daily sums. The zero value means that there are none.
+// Undated summarizes the postings to a balance that are in no daily sum, such as the ones from
+// before the account had daily sums. The state knows only their total and the range of their dates.
+// The zero value means that there are none.
 type Undated struct {
 	First, Last Date // bounds of their dates; First is 0 if nothing bounds it
 	Sum         juno.Amount
 }
 
-// Hides reports whether the balance at the end of a day depends on the dates of these postings.
+// Hides reports whether the balance at the end of a day is unknown, because some of these postings
+// may be dated up to that day and others after it.
 func (u *Undated) Hides(day Date) bool { return u.First <= day && day < u.Last }
 
 // AppendUndated appends the canonical bytes of u: version (1), first, last (uvarint each), sum.
@@ -86,6 +89,7 @@ func ParseUndated(value []byte) (Undated, error) {
 	return u, named(d.Done(), "undated postings")
 }
 
+// optionalDate decodes a date that may be 0.
 func optionalDate(d *juno.Decoder) Date {
 	day := Date(d.Count(9999_12_31))
 	if day != 0 && !day.Valid() {
@@ -111,6 +115,7 @@ func (u *Undated) BalanceOn(
 		}
 	}
 	prefix := AppendDailyKey(nil, BalanceDay{Account: of.Account, Currency: of.Currency})
+	// The appended zero byte makes the scan begin after the key of the day itself.
 	err := scan(prefix, append(AppendDailyKey(nil, of), 0), func(_, value []byte) bool {
 		sum, err := ParseDaily(value)
 		if failed = cmp.Or(err, read()); failed == nil {
@@ -130,7 +135,8 @@ type Raised struct {
 	Latest Date
 }
 
-// HidesDates reports whether the entries up to an index may have dates that the state lacks.
+// HidesDates reports whether the entries up to the log index at may have dates that the state
+// lacks. That is so if the index is not after the upgrade, and some entry had named a date by then.
 func (r *Raised) HidesDates(at juno.Index) bool { return r.Latest != 0 && at <= r.Index }
 
 // AppendRaised appends the canonical bytes of r: version (1), index, day, latest (uvarint each).

@@ -42,6 +42,7 @@ func (s *scanner) deadline(word string, d *Deadline) {
 	}
 	n := juno.Millis(s.count("a whole number and a unit, such as 7 days"))
 	number := s.token
+	// The unit may be singular or plural.
 	unit := slices.Index(unitNames, strings.TrimSuffix(s.word(), "s")+"s")
 	if unit < 0 {
 		s.want("seconds, minutes, hours or days")
@@ -68,6 +69,7 @@ func ParseDuration(text string) (juno.Millis, error) {
 	return d.For, nil
 }
 
+// time takes a time in quotes, or a placeholder for one.
 func (s *scanner) time() juno.Millis {
 	var text string
 	if s.atValue() {
@@ -82,6 +84,8 @@ func (s *scanner) time() juno.Millis {
 	return t
 }
 
+// appendText appends the clause until or for, if there is a deadline. A duration is written in the
+// largest unit that divides it.
 func (d Deadline) appendText(b []byte) []byte {
 	if d.Until != 0 {
 		return appendClause(b, " until ", FormatTime(d.Until))
@@ -121,6 +125,8 @@ func ParseTime(text string) (juno.Millis, error) {
 		n, _ := strconv.ParseInt(digits, 10, 64) // 0 for a part that is absent
 		return n
 	}
+	// The groups of timeForm are the date (1), hour, minute and second (2 to 4), the fraction (5),
+	// and the sign, hours and minutes of the offset (6 to 8).
 	offset := number(m[7])*60 + number(m[8])
 	if m[6] == "-" {
 		offset = -offset

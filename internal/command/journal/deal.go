@@ -5,12 +5,14 @@ import (
 	"fmt"
 )
 
-// DealNeedsReference explains the refusal of a deal (see package deal) that has no reference, and
-// so could be executed more than once.
+// DealNeedsReference explains the refusal of a deal that has no reference. A deal is a command that
+// several clients sign (package deal). Their signatures cover no request number, so without a
+// reference the sender could have it executed more than once.
 const DealNeedsReference = `a deal needs a reference: write Post ref "NAME" …, or ` +
 	`Group ref "NAME" { … } around other commands`
 
-// Lead returns the first reference of the command, which decides whether it is a replay.
+// Lead returns the first reference of the command, or "". If that reference is used already, the
+// ledger does not execute the command again.
 func (c *Command) Lead() string {
 	lead := c.Reference
 	for i := range c.Statements {

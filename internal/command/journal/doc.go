@@ -13,6 +13,14 @@
 // reference, or else a name made from its id (id.go). The rules versions 3 to 6 are named
 // juno.RulesJournal, juno.RulesAtomic, juno.RulesHold and juno.RulesParties.
 //
+// A reference is a name that a client gives to a statement or a group. The ledger applies at most
+// one command for each client and reference, and answers a retry with the first result, which is
+// called a replay. The accounting date of an entry is the day to which it belongs in the books, and
+// can differ from the day of its commit. The book balance is the stored balance with the sign that
+// an accountant expects. A floor and a ceiling are the lowest and the highest balance that an
+// account may have. A refund is a reversal. An operator is a client that may also issue money and
+// manage the ledger.
+//
 // A method of scanner "takes" a piece of syntax: it parses it and advances. Besides the syntax
 // below, the scanner has two modes that the ledger never uses. In a [Template], placeholders stand
 // for values, and an optional clause whose value is null is skipped (bind.go). The relaxed spelling

@@ -26,7 +26,8 @@ func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false)
 // without id and nonce.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
-// appendText appends the canonical text of the command, or only its content if nonces is false.
+// appendText appends the canonical text of the command. If nonces is false, it appends only the
+// content, which omits the key, the digest, the ids, the nonces and "expect moves".
 func (c *Command) appendText(b []byte, nonces bool) []byte {
 	if !c.Group {
 		return c.Statements[0].appendText(b, nonces)
@@ -57,6 +58,7 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 	return append(b, " }"...)
 }
 
+// appendText appends the canonical text of the statement, or only its content if nonces is false.
 func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	b = append(b, st.Verb.String()...)
 	switch st.Verb {
@@ -92,6 +94,7 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	tags := e.Tags
 	if t := st.Target; t != nil {
 		b = appendClause(b, " ", t.Reference)
+		// The key and the value of the verb Tag are operands, and not a clause "tag".
 		if st.Verb == Annotate {
 			b, tags = appendTag(append(b, ' '), tags[0]), nil
 		}
@@ -110,6 +113,7 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	if b = appendTags(appendClause(b, " memo ", e.Memo), tags); nonces {
 		b = appendClause(b, " nonce ", e.Nonce)
 	}
+	// A Post has the word force before its postings, and other statements have it at the end.
 	if e.Force && st.Verb == Post {
 		b = append(b, " force"...)
 	}

@@ -65,6 +65,7 @@ func (s *scanner) checkHold(e *Entry, pending int) {
 	}
 }
 
+// force records the word force, which the caller has taken.
 func (s *scanner) force(e *Entry) {
 	s.uses(forcedPayment)
 	s.once("force", e.Force)
@@ -95,6 +96,7 @@ func (s *scanner) holdClause(h *Hold) bool {
 	return s.err == nil
 }
 
+// targetClauses lists the clauses of each verb, for error messages.
 var targetClauses = map[Verb]string{
 	Capture:  "of, ref, date, memo, tag, amount, debit, credit, keep or force",
 	Adjust:   "of, ref, memo, amount, debit, credit, until or for",
@@ -108,6 +110,8 @@ func (s *scanner) target(st *Statement) {
 	verb, e := s.token, &st.Entry
 	t := &Target{Reference: s.name("the reference of an entry")}
 	st.Target = t
+	// The tag of the verb Tag is kept apart at first, so that the check below can refuse a clause
+	// "tag" in the header.
 	var annotation []Tag
 	if st.Verb == Annotate {
 		annotation = s.tag(nil)
@@ -128,7 +132,8 @@ func (s *scanner) target(st *Statement) {
 // HasPart reports whether a Reverse, a Capture or an Adjust gives an amount or postings.
 func (e *Entry) HasPart() bool { return e.Amount != nil || len(e.Postings) > 0 }
 
-// clauses takes the rest of a Reverse or of a statement with a Target.
+// clauses takes the rest of a Reverse or of a statement with a Target. wanted lists the allowed
+// clauses, for the error.
 func (s *scanner) clauses(st *Statement, wanted string) {
 	e, parts := &st.Entry, st.Verb != Void && st.Verb != Annotate
 	for s.header(e); !s.ended(); s.header(e) {
@@ -160,6 +165,7 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 	}
 }
 
+// ofIndex takes the number after the word index.
 func (s *scanner) ofIndex(e *Entry) {
 	s.uses(entryByIndex)
 	s.once("index", e.OfIndex != 0)
@@ -172,7 +178,7 @@ func (s *scanner) ofIndex(e *Entry) {
 	}
 }
 
-// part takes the amount or the postings that begin with a word.
+// part takes an amount or postings. word is their first word, which the caller has taken.
 func (s *scanner) part(word string, e *Entry) {
 	s.later(word)
 	if e.HasPart() {
@@ -183,6 +189,7 @@ func (s *scanner) part(word string, e *Entry) {
 	case word == "amount":
 		e.Amount = new(Limit)
 		e.Amount.Amount, e.Amount.Currency = s.unsigned("the amount has no sign")
+	// Go back, because postings takes the word debit or credit itself.
 	default:
 		s.at = s.token
 		s.postings(e)

@@ -29,6 +29,7 @@ func (s *scanner) reversed(e *Entry) {
 		return
 	}
 	s.uses(reversalByID)
+	// An id that consists of digits needs no quotes. For any other, go back and take a name.
 	e.ReversesID = s.word()
 	if e.ReversesID == "" || strings.Trim(e.ReversesID, "0123456789") != "" {
 		s.at = s.token
@@ -53,19 +54,22 @@ func (e *Entry) StoredName() string {
 	return IDMark + e.ID
 }
 
-// CapturesPrefix begins the stored names of the captures of a pending entry that have no reference,
-// since juno.RulesParties.
+// CapturesPrefix returns the common prefix of the stored names of a pending entry's captures. Since
+// juno.RulesParties, a capture without a reference of its own is stored under such a name.
 func CapturesPrefix(pending Name) string {
 	digest := DigestOf(AppendName(nil, pending))
 	return IDMark + base64.RawURLEncoding.EncodeToString(digest[:]) + "#"
 }
 
-// CaptureName returns the stored name of such a capture. No id ends as it does; see CheckID.
+// CaptureName returns the stored name of a capture without a reference, given its log index and its
+// place in the command. The name ends in # and a number, which CheckID forbids, so it cannot equal
+// the stored name of an id.
 func CaptureName(pending Name, index juno.Index, statement int) string {
 	return fmt.Sprintf("%s%d#%d", CapturesPrefix(pending), uint64(index), statement)
 }
 
-// VisibleName returns the reference that a stored name is, or "" if it stands for an id.
+// VisibleName returns a stored name if it is a reference, and "" if it was made from an id or is a
+// CaptureName.
 func VisibleName(stored string) string {
 	if strings.HasPrefix(stored, IDMark) {
 		return ""
@@ -92,8 +96,9 @@ func AppendIDKey(b []byte, id string) []byte { return append(append(b, IDPrefix.
 type IDUse struct {
 	Index     juno.Index
 	Statement int // place in the command, from 0
-	// Name has the client of the statement since juno.RulesHold, and its reference if it has one.
-	// A capture without one has its CaptureName since juno.RulesParties.
+	// Name has the statement's client, and its reference if it has one. It is set since
+	// juno.RulesHold. For a capture without a reference, it has the CaptureName since
+	// juno.RulesParties.
 	Name
 }
 

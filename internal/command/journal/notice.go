@@ -6,15 +6,17 @@ import (
 	"juno"
 )
 
-// Unclaimed begins the notice of a program that paid into a contract's vault instead of an account.
-// A notice is a line in the result of an applied command that is meant for the user. A colon and
-// the shares follow, unless the result has no space for them.
+// Unclaimed begins a notice, which is a line for the user in the result of an applied command. It
+// says that a program could not pay some accounts, and has put their money into the contract's own
+// account, its vault, instead. A colon and the amounts follow, unless the result has no space for
+// them.
 const Unclaimed = "unclaimed"
 
 // Warning and a colon begin a notice about something that was applied, but is likely a mistake.
 const Warning = "warning"
 
-// Suspense is the account of postings that wait for their real account. CloseBooks warns of it.
+// Suspense is the name of the account for postings whose real account is not known yet. CloseBooks
+// warns if it, or an account below it, has a balance.
 const Suspense = "suspense"
 
 // Notices returns the notices in the value and the message of an applied command.

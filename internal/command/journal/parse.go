@@ -47,6 +47,7 @@ func (s *scanner) command(c *Command, postings []Posting) {
 	}
 }
 
+// group takes what follows the word Group: its clauses, and its statements in braces.
 func (s *scanner) group(c *Command) {
 	for s.err == nil && !s.take('{') {
 		if s.omits() {
@@ -73,6 +74,7 @@ func (s *scanner) group(c *Command) {
 			s.want("ref, expect, or { and the statements of the group")
 		}
 	}
+	// A group may be empty if it only checks a precondition, or only uses up a reference.
 	if s.atomic() && c.Conditional() && s.take('}') {
 		return
 	}
@@ -93,6 +95,7 @@ func (s *scanner) group(c *Command) {
 	}
 }
 
+// precondition takes what follows the word expect.
 func (s *scanner) precondition(c *Command) {
 	if s.atomic() && s.takeWord("moves") {
 		s.once("expect moves", c.Moves != "")
@@ -102,6 +105,7 @@ func (s *scanner) precondition(c *Command) {
 	c.Expect = append(c.Expect, s.expectation())
 }
 
+// expectation takes one of the three forms of an Expectation.
 func (s *scanner) expectation() (e Expectation) {
 	if s.takeWord("unchanged") {
 		if !s.takeWord("since") {
@@ -123,15 +127,16 @@ func (s *scanner) expectation() (e Expectation) {
 	return e
 }
 
+// statement takes one statement. inGroup says that it is a member of a group.
 func (s *scanner) statement(st *Statement, inGroup bool) {
 	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, Price, Assert, " +
 		"SetAccount, CloseBooks, SetQuota or SetScope"
-	// A lone statement has a verb before Do in verbNames. A group also allows Do, and no command
-	// allows Expire.
+	// verbNames ends with Do and Expire. Do is allowed only in a group, and Expire in no command.
 	verbs, what := verbNames[:Do], alone
 	if inGroup {
 		verbs, what = verbNames[:Expire], "Do, "+alone
 	}
+	// A placeholder must not stand for the verb, although oneOf would accept one.
 	if s.atValue() {
 		s.want(what)
 	}
@@ -167,7 +172,8 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	}
 }
 
-// oneOf takes one of names[1:], and returns its index. what describes the choice for the error.
+// oneOf takes one of names[1:], and returns its index, or 0 after a failure. what describes the
+// choice for the error.
 func (s *scanner) oneOf(names []string, what string) int {
 	word := s.wordOrValue(AsWord, names[1])
 	i := slices.IndexFunc(names, func(name string) bool { return s.spells(word, name) })
@@ -235,6 +241,7 @@ func (s *scanner) header(e *Entry) {
 	}
 }
 
+// post takes what follows the verb Post.
 func (s *scanner) post(e *Entry) {
 	if s.relaxed() {
 		s.postInAnyOrder(e)
@@ -248,6 +255,7 @@ func (s *scanner) post(e *Entry) {
 	}
 }
 
+// body takes the postings of a Post, or its program. A pending entry cannot have a program.
 func (s *scanner) body(e *Entry) {
 	if e.Hold == nil && s.takeWord("run") {
 		if e.Force {
@@ -259,6 +267,7 @@ func (s *scanner) body(e *Entry) {
 	s.postings(e)
 }
 
+// postings takes one or more postings, with commas between them.
 func (s *scanner) postings(e *Entry) {
 	for more := true; more && s.err == nil; more = s.take(',') {
 		side := s.word()
@@ -310,6 +319,7 @@ func compareTags(a, b Tag) int { return cmp.Compare(a.Key, b.Key) }
 
 func compareLimits(a, b Limit) int { return cmp.Compare(a.Currency, b.Currency) }
 
+// settings takes what follows the verb Open or SetAccount.
 func (s *scanner) settings(verb Verb, a *Settings) {
 	a.Name = s.name("an account")
 	clauses := "kind, owner, floor, ceiling, currencies, tag or if not exists"
@@ -364,6 +374,7 @@ func (s *scanner) ifNotExists(a *Settings) {
 	}
 }
 
+// currencies takes what follows the word currencies, and keeps the codes sorted.
 func (s *scanner) currencies(a *Settings) {
 	s.once("currencies", a.AnyCurrency || a.Currencies != nil)
 	ahead := *s

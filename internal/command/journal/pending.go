@@ -12,8 +12,8 @@ import (
 // the annotations of entries.
 const PendingKind = 'o'
 
-// These are the prefixes of those keys. The comments give the rest of the key, and the type of the
-// value.
+// These are the prefixes of those keys. Each comment gives the rest of the key, with a bar between
+// its parts and 0 for a zero byte. The type of the value follows the colon.
 const (
 	PendingPrefix     = string(PendingKind) + "e" // reference | 0 | client: Pending
 	QueuePrefix       = string(PendingKind) + "q" // Place: Name
@@ -50,6 +50,7 @@ const PendingPostingsMax = 256
 type State uint8
 
 // The states. All but the first are final, except that a forced capture can follow an expiry.
+// Forcing is for a payment that has already happened outside the ledger.
 const (
 	StatePending State = iota + 1
 	StateCaptured
@@ -82,12 +83,15 @@ type Pending struct {
 	// Lines are the pending postings as they were written, if they differ from Postings without its
 	// zeros. Like Unfunded, it is set since juno.RulesHold.
 	Lines []Posting
-	// Unfunded are the places in Postings of the debits that only the entry's own credits cover.
+	// Unfunded has the indexes in Postings of the debits for which the account had no funds, and
+	// which only the entry's own credits to that account cover. Capturing such a debit checks the
+	// funds again.
 	Unfunded []int
 }
 
 const pendingVersion, pendingLinesVersion = 1, 2
 
+// version returns the lowest version that has all fields of p.
 func (p *Pending) version() uint8 {
 	if len(p.Lines)+len(p.Unfunded) > 0 {
 		return pendingLinesVersion
@@ -158,6 +162,7 @@ func (p *Pending) readHead(d *juno.Decoder, value []byte) (version uint8) {
 	return version
 }
 
+// named prefixes an error with the name of the value that was decoded. It returns nil for nil.
 func named(err error, what string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", what, err)
@@ -165,7 +170,9 @@ func named(err error, what string) error {
 	return nil
 }
 
-// Held is the sums of the postings of all open pending entries to one account in one currency.
+// Held has the sums of the debits and of the credits of one account in one currency. Under
+// HeldPrefix they are summed over the open pending entries, and under FuturePrefix over the entries
+// that are dated ahead.
 type Held struct{ Debits, Credits juno.Amount }
 
 // Of returns the sum of one side.

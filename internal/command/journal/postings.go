@@ -14,17 +14,17 @@ func Compare(a, b Posting) int {
 		a.Change().Cmp(b.Change()))
 }
 
-// Side is one side of an account in one currency.
+// Side is the debit side or the credit side of an account in one currency.
 type Side struct {
 	Account, Currency string
 	Debit             bool
 }
 
-// Side returns what the posting adds to.
+// Side returns the side that the posting is on.
 func (p *Posting) Side() Side { return Side{p.Account, p.Currency, p.Debit} }
 
-// Summed returns one posting for each side, in the order of their first postings. The error is a
-// sum beyond juno.AmountBitsMax.
+// Summed returns one posting for each side, in the order of their first postings. The error reports
+// a sum beyond juno.AmountBitsMax.
 func Summed(all []Posting) (sums []Posting, err error) {
 	places := make(map[Side]int, len(all))
 	sums = slices.Grow(sums, len(all))

@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// PricePrefix begins the keys of prices: currency, 0, quote currency, 0 and YYYY-MM-DD follow. The
-// value is a Signed.
+// PricePrefix begins the keys of prices. The currency, a zero byte, the quote currency, a zero byte
+// and YYYY-MM-DD follow. The value is a Signed.
 const PricePrefix = string(BooksKind) + "p"
 
 // Price is what one unit of a currency is worth in another one, from a day on.
@@ -35,7 +35,8 @@ func (s *scanner) price(st *Statement) {
 	s.remarks(st)
 }
 
-// remarks takes the header of a statement that is no entry and is about none.
+// remarks takes the header clauses of a Price or an Assert. These move no money, so they may have a
+// reference, a memo and a nonce, but no id, date or tag.
 func (s *scanner) remarks(st *Statement) {
 	s.peek()
 	first, e := s.token, &st.Entry

@@ -7,7 +7,8 @@ import (
 	"juno"
 )
 
-// Place is the position of a deadline in the queue of all deadlines: its time, and the statement
+// Place is the position of a pending entry in the queue of deadlines, which the state keeps under
+// QueuePrefix. It consists of the deadline, and of the log index and the place of the statement
 // that set it. The zero value is none.
 type Place struct {
 	Time      juno.Millis
@@ -46,8 +47,10 @@ func ParseQueueKey(key []byte) (Place, error) {
 	return p, named(d.Done(), "key of a deadline")
 }
 
-// Name is a reference with its client. As a value in the queue of deadlines, it is not removed when
-// its entry ends or gets another deadline; it is skipped then.
+// Name identifies an entry by its reference and its client.
+//
+// It is also the value of an element in the queue of deadlines. That element is not removed when
+// its entry ends early or gets another deadline. It is skipped when its time comes.
 type Name struct{ Reference, Client string }
 
 // AppendName appends the canonical bytes of q: version (1), reference and client (texts).

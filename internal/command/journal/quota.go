@@ -53,7 +53,8 @@ func FormatLimit(limit uint64) string {
 	return strconv.FormatUint(limit, 10)
 }
 
-// limitOfQuota takes "none", a number of commands, or a number of bytes with an optional unit.
+// limitOfQuota takes "none", or else a number of commands if batch is set, and a number of bytes
+// with an optional unit if it is not.
 func (s *scanner) limitOfQuota(batch bool) uint64 {
 	if s.takeLimit("none", AsCount) {
 		return NoQuota

@@ -20,7 +20,9 @@ func DigestOf(content []byte) Digest {
 // Digest returns what the ledger compares when the reference of the entry is used again.
 func (st *Statement) Digest() Digest { return DigestOf(st.AppendContent(nil)) }
 
-// Reference is the record that the state keeps under a client's reference.
+// Reference is the record that the state keeps under a client's reference. It serves to answer a
+// retry with the first result, and to reverse the entry later. A group, an idempotency key and an
+// entry with only an id have such a record too.
 type Reference struct {
 	Index      juno.Index // the command that used the reference
 	Time       juno.Millis
@@ -37,16 +39,19 @@ type Reference struct {
 	// Posted is the log entry that has the postings, if that is later than Index, as for the
 	// capture of a scheduled payment.
 	Posted juno.Index
-	// Left is what Reverse can still take back, if that differs from Postings. It is set after a
-	// partial reversal. It is also set for a group, where it covers the statements that have no
-	// reference of their own. Since juno.RulesHold, a reversal leaves one element for each of
-	// Lines; under earlier rules it leaves a sum for each side.
+	// Left is what Reverse can still take back, if that differs from Postings. It is set in two
+	// cases:
+	//
+	//   - After a partial reversal. Since juno.RulesHold it then has one posting for each of Lines.
+	//     Under earlier rules it has one sum for each side.
+	//   - For a group. It then covers the statements that are not in Members.
 	Left []Posting
 	// Members are the stored names of the statements of a group that moved money.
 	Members []string
 	// Notice is the message of the command's result, if it was applied.
 	Notice string
-	// Contracted says that a contract keeps count of the refunds, so Reverse makes none.
+	// Contracted says that the payment was made through a contract that counts its refunds. Reverse
+	// refuses such an entry, because that count would miss the reversal.
 	Contracted bool
 	// Date is the accounting date, if that is not the day of Time. For a group it is the latest
 	// date.
@@ -55,8 +60,9 @@ type Reference struct {
 	// Refunds name the earlier entries from which this entry's postings took money back, since
 	// juno.RulesHold.
 	Refunds []Refund
-	// Unnamed has the original postings of a group's statements that are not in Members. It is
-	// copied from Left at the group's first reversal since juno.RulesHold.
+	// Unnamed has the original postings of a group's statements that are not in Members. Until the
+	// group's first reversal they are in Left. Since juno.RulesHold, that reversal copies them here
+	// before it changes Left.
 	Unnamed []Posting
 }
 
@@ -93,6 +99,7 @@ func (r *Reference) Reversible() []Posting {
 	return r.Postings
 }
 
+// extended reports whether r has any of the fields that version 2 adds.
 func (r *Reference) extended() bool {
 	return r.Posted != 0 || r.Contracted || r.Date != 0 ||
 		len(r.Left)+len(r.Members)+len(r.Notice) > 0
@@ -120,7 +127,8 @@ func (r *Reference) version() uint8 {
 	return referenceVersion
 }
 
-// takeVersion takes the first byte of a value, which is a version from 1 to newest.
+// takeVersion reads the first byte of a value from d, and returns it. d fails unless it is a
+// version from 1 to newest. what names the value for the error.
 func takeVersion(d *juno.Decoder, value []byte, newest uint8, what string) uint8 {
 	version := newest
 	if len(value) > 0 {
@@ -133,13 +141,16 @@ func takeVersion(d *juno.Decoder, value []byte, newest uint8, what string) uint8
 // codeBytesMax bounds the code of a refusal.
 const codeBytesMax = 32
 
-// AppendReference appends the canonical bytes of r: version (1), index, time, statement, reversed
-// by (uvarint each), content (20), in a group (1; if set, its digest (20)), value (text), postings
-// (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
-// (text). Version 2, of a reference that has any of these, has after the version: posted (uvarint),
-// left (as the postings), members (count, then texts), notice (text), contracted (1) and date
-// (uvarint). Version 3 has before those: unnamed (as the postings) and refunds (count, then
-// reference and client (texts), from and to (uvarint each)).
+// AppendReference appends the canonical bytes of r. They begin with the version (1), which is the
+// lowest one that has all fields of r. Up to three sections follow:
+//
+//   - From version 3 on: unnamed (as the postings) and refunds (count, then reference and client
+//     (texts), from and to (uvarint each)).
+//   - From version 2 on: posted (uvarint), left (as the postings), members (count, then texts),
+//     notice (text), contracted (1) and date (uvarint).
+//   - Always: index, time, statement, reversed by (uvarint each), content (20), in a group (1; if
+//     set, its digest (20)), value (text), postings (count, then account (text), debit (1), amount,
+//     currency (text)), and for a refusal its code (text).
 func AppendReference(b []byte, r *Reference) []byte {
 	version := r.version()
 	b = append(b, version)
@@ -222,6 +233,7 @@ func ParseReferenceHead(value []byte) (r Reference, err error) {
 	return r, named(d.Err(), "reference")
 }
 
+// readHead decodes the fields up to ReversedBy. value is the whole input of d.
 func (r *Reference) readHead(d *juno.Decoder, value []byte) {
 	version := takeVersion(d, value, referenceRefundsVersion, "reference")
 	if version >= referenceRefundsVersion {

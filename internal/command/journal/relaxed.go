@@ -43,11 +43,15 @@ func Respell(source string) (string, *Error) {
 	return c.String(), nil
 }
 
-// BeginsRelaxed reports whether a line begins a command in the relaxed spelling. The difficult case
-// is a line with a juno.CodeMark. It is such a command if the mark is inside one of its strings or
-// comments. It is not if the mark ends a memo, as in
+// BeginsRelaxed reports whether a line begins a command in the relaxed spelling.
+//
+// The difficult case is a line with a juno.CodeMark. In another language, that mark separates a
+// memo of arbitrary text from the code, and the memo may begin with a verb:
 //
 //	post office##CODEtransfer(a->b, 1 USD)
+//
+// Such a line is no journal command. A line with the mark is one only if the mark is inside one of
+// its strings or comments.
 func BeginsRelaxed(line string) bool {
 	before, _, marked := strings.Cut(line, juno.CodeMark)
 	verb := syntax.RelaxedVerb(line)
@@ -57,8 +61,9 @@ func BeginsRelaxed(line string) bool {
 	if quoted, _ := syntax.MarkIsText(line); quoted {
 		return true
 	}
-	// The mark is text if it is inside a program's comment, or inside a string that touches a bare
-	// name. The part before the mark then fails to parse at the opening of that program or string.
+	// syntax.MarkIsText misses a mark inside a program's comment, or inside a string that touches a
+	// bare name. In those cases, the part before the mark fails to parse, and the error points at
+	// the opening of that program or string.
 	_, unclosed := Respell(before)
 	if unclosed == nil {
 		// A complete command before a comment counts only if it has a keyword. Otherwise it may be
@@ -66,16 +71,18 @@ func BeginsRelaxed(line string) bool {
 		command, _, commented := strings.Cut(before, "--")
 		return commented && slices.ContainsFunc(strings.Fields(command[len(verb):]), isKeyword)
 	}
+	// The part before the mark merely ends too early; no string or program is open.
 	if unclosed.Offset >= len(before) {
 		return false
 	}
-	// The error is at a quote or a parenthesis if that is what the mark interrupts. closer is a
-	// text that would close it.
+	// If the mark interrupts a string or a program, the error points at its quote or parenthesis.
+	// closer is a text that would close it. The line is then a command if it parses as a whole.
 	closer, opens := map[byte]string{'"': `x"`, '(': "\n)"}[before[unclosed.Offset]]
 	if _, err := Respell(line); !opens || err == nil {
 		return opens
 	}
-	// After a clause, a string with the mark stays text even if the command has a mistake.
+	// The line has a mistake. It still counts as a command if closing the string or the program
+	// removes that error, and a keyword precedes it, as in: post memo"a##CODE.
 	_, err := Respell(before + closer)
 	return (err == nil || err.Offset != unclosed.Offset) &&
 		slices.ContainsFunc(strings.Fields(before[len(verb):unclosed.Offset]), isKeyword)
@@ -94,6 +101,8 @@ func Continues(command, line string) bool {
 		return joined == nil && alone != nil && alone.Offset < len(cut.Text)
 	case joined == nil:
 		return true
+	// The word tag begins both a clause and a command. If the line is no valid command either, it
+	// counts as a mistyped clause.
 	case syntax.RelaxedVerb(line) == Annotate.String():
 		_, alone := Respell(line)
 		return alone != nil // a mistake in a clause must keep the command from being sent
@@ -102,6 +111,7 @@ func Continues(command, line string) bool {
 	return joined.Offset > len(command)+1
 }
 
+// relaxed reports whether the scanner reads the relaxed spelling.
 func (s *scanner) relaxed() bool { return s.relaxedSource != "" }
 
 // atString reports whether a text in single quotes comes next, and is allowed.
@@ -137,6 +147,8 @@ func (s *scanner) quotedOrBare(what string) string {
 	return name
 }
 
+// isBareName reports whether a word can be a name without quotes. It may have letters, digits and
+// underscores, and after its first character also combining marks and any of : . - / @.
 func isBareName(word string) bool {
 	for i, r := range word {
 		inner := unicode.IsMark(r) || strings.ContainsRune(":.-/@", r)
@@ -149,6 +161,7 @@ func isBareName(word string) bool {
 
 // postInAnyOrder takes the clauses of a Post, both before and after its postings or program.
 func (s *scanner) postInAnyOrder(e *Entry) {
+	// pending is the offset of the word pending, for errors.
 	pending, hasBody := 0, false
 	for s.header(e); !s.ended() || !hasBody; s.header(e) {
 		switch {

@@ -7,7 +7,8 @@ import (
 	"juno/internal/command/replay"
 )
 
-// ValueBytesMax bounds the value of a program in a journal command, so that a replay can repeat it.
+// ValueBytesMax bounds the value of a program in a journal command. It leaves space in a result for
+// the line "replay of entry …", which precedes the value when a retry repeats it.
 const ValueBytesMax = juno.ResultTextBytesMax - 128
 
 // Replay returns the result of a command that repeats the one that used the reference.

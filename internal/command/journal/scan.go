@@ -36,7 +36,8 @@ type scanner struct {
 	rules uint8
 	// binding is set for the text of a Template.
 	binding *binding
-	// relaxedSource is the text with its comments. Only Respell sets it.
+	// relaxedSource is the user's text, in which the comments have not been replaced by blanks. It
+	// is not empty if the scanner reads the relaxed spelling. Only Respell sets it.
 	relaxedSource string
 	// lastAmount and lastNumber cache the amount that was read last, and its text. Most entries
 	// have the same amount twice.
@@ -141,7 +142,9 @@ func (s *scanner) takeWord(w string) bool {
 	return false
 }
 
-// quoted takes a text in double quotes.
+// quoted takes a text in double quotes, and returns it without its escapes. In the scanner's other
+// modes it also takes a placeholder, or a text in single quotes. Here and in the methods below,
+// what describes the expected token for an error, as in "a memo".
 func (s *scanner) quoted(what string) string {
 	if s.atValue() && !s.anyByte { // a Do takes no placeholder: its value would be read as syntax
 		return s.distinctValue(AsText)
@@ -217,6 +220,7 @@ func (s *scanner) date() Date {
 	return d
 }
 
+// count takes a whole number below 2^63.
 func (s *scanner) count(what string) uint64 {
 	n, err := strconv.ParseUint(s.wordOrValue(AsCount, "1"), 10, 63)
 	if err != nil {
@@ -246,6 +250,7 @@ func (s *scanner) amount() (juno.Amount, string) {
 	return a, ""
 }
 
+// currency takes a currency code.
 func (s *scanner) currency() string {
 	var code string
 	switch {
@@ -262,6 +267,7 @@ func (s *scanner) currency() string {
 	}
 	switch {
 	case juno.ValidCurrency(code):
+	// The number was cut off at a comma that a digit follows, as in 1,200.
 	case code == "" && s.at+1 < len(s.text) && s.text[s.at] == ',' &&
 		s.text[s.at+1] >= '0' && s.text[s.at+1] <= '9':
 		s.fail(juno.CodeSyntax, "a comma in an amount: write 1200.50 USD, with a decimal point "+

@@ -7,7 +7,8 @@ import (
 	"juno/internal/access/scope"
 )
 
-// ScopePrefix begins the key of a client's scope; the client's name follows.
+// ScopePrefix begins the key of a client's scope; the client's name follows. A scope is a list of
+// account prefixes to which the client is restricted.
 const ScopePrefix = string(BooksKind) + "s"
 
 const (
@@ -27,6 +28,7 @@ func ParseScope(value []byte) (scope.Scope, error) {
 	d.Version(scopeVersion, "scope")
 	text := d.Text(scopeBytesMax)
 	s, err := scope.Decode(text)
+	// The encoding must be canonical, and must name no client, which For("") would remove.
 	if err != nil || s.For("").Encode() != text {
 		d.Fail("scope %.80q", text)
 	}

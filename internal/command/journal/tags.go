@@ -19,8 +19,9 @@ func AppendTagsJSON(b []byte, tags []Tag) []byte {
 	return append(b, '}')
 }
 
-// CutTagJSON returns the first tag of what AppendTagsJSON wrote, and the rest, which it takes
-// likewise. ok is false at the end. Key and value are parts of b unless they have an escape.
+// CutTagJSON returns the first tag of what AppendTagsJSON wrote, and the rest, which can be passed
+// to CutTagJSON again. ok is false at the end. Key and value are parts of b unless they have an
+// escape.
 func CutTagJSON(b []byte) (key, value, rest []byte, ok bool) {
 	if key, rest, ok = cutJSONText(b); ok {
 		value, rest, ok = cutJSONText(rest)
@@ -28,9 +29,12 @@ func CutTagJSON(b []byte) (key, value, rest []byte, ok bool) {
 	return key, value, rest, ok
 }
 
-// cutJSONText reads a punctuation mark and what appendJSONText wrote.
+// cutJSONText skips one byte, which is a brace, a colon or a comma, and reads the string that
+// appendJSONText wrote after it.
 func cutJSONText(b []byte) (text, rest []byte, ok bool) {
 	const unicodeEscape = len(`\u0000`)
+	// start is the first byte that is not copied to text yet. text stays nil until an escape makes
+	// a copy necessary.
 	start := len(`{"`)
 	for i := start; i < len(b); i++ {
 		switch {

@@ -14,10 +14,14 @@ type Transfer struct {
 	Currency       string
 }
 
-// AppendTransfers appends the payments of balanced postings, in their order. In each currency, if
-// one account is debited, it pays each credit; otherwise, if one account is credited, each debit
-// pays it; otherwise every posting is a payment to or from Transit. Postings of zero are left out
-// in a currency that has others.
+// AppendTransfers appends the payments of balanced postings, in their order. Each currency is
+// treated by itself:
+//
+//   - If only one account is debited, it pays each credit.
+//   - Otherwise, if only one account is credited, each debit pays it.
+//   - Otherwise every posting is a payment to or from Transit.
+//
+// Postings of zero are left out in a currency that has others.
 func AppendTransfers(all []Transfer, postings []Posting) []Transfer {
 	var few [4]parties
 	currencies := few[:0]

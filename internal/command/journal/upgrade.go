@@ -3,8 +3,9 @@ package journal
 import "juno"
 
 // UpgradeKey is the key of the element that records how far an upgrade of the rules has scanned the
-// state. The element exists only if the scan takes several steps. The key sorts among the elements
-// that package db/state calls claims.
+// state. A large state is scanned in several steps, each as part of a later log entry, and the
+// element exists only in that case. Its first byte is shared with other elements of package
+// db/state, which reserves the second byte for it.
 const UpgradeKey = "su"
 
 const upgradeVersion = 1

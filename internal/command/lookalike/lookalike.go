@@ -55,6 +55,8 @@ var hidden = [...][2]rune{
 	{0xe0000, 0x10ffff},
 }
 
+// invisible reports whether a character is in hidden, or is unassigned. It is false for all of
+// ASCII.
 func invisible(r rune) bool {
 	if r < utf8.RuneSelf {
 		return false
@@ -98,8 +100,9 @@ func Skeleton(name string) string {
 	return strings.Join(strings.FieldsFunc(prototypes(visible), isSpace), " ")
 }
 
-// prototypes returns the same as confusables.Skeleton. No ASCII character combines with another, so
-// the characters of an ASCII name are looked up one by one.
+// prototypes replaces each character by the one that UTS 39 chooses for all characters that look
+// like it. It returns the same as confusables.Skeleton, but is faster for an ASCII name: no ASCII
+// character combines with another, so they can be looked up one by one.
 func prototypes(name string) string {
 	if !ASCII(name) {
 		return confusables.Skeleton(name)

@@ -1,7 +1,8 @@
 // Package outcome classifies what became of a write, for the caller.
 //
-// An error that does not wrap [ErrUnknown] is a promise that no copy of the request is executed,
-// now or later. So any code that has passed a copy on, and cannot account for it, wraps its error
+// A request may be sent several times, or to several nodes, and each of those is a copy. An error
+// that does not wrap [ErrUnknown] is a promise that no copy of the request is executed, now or
+// later. So any code that has sent a copy, and does not know what became of it, wraps its error
 // with [InDoubt]. Every front end calls [Of] before it looks for any other cause.
 package outcome
 

@@ -1,14 +1,20 @@
-// Package payment has the refusals of a payment under juno.RulesAtomic. The state machine and the
-// interpreter both return these, so a refusal has the same code and message however the payment was
-// written. Both check in the same order. For the payer and then the payee:
+// Package payment has the refusals of a payment under juno.RulesAtomic. The state machine (package
+// db/state) and the interpreter of programs both return these, so a refusal has the same code and
+// message however the payment was written. Both check in the same order. For the payer and then the
+// payee:
 //
 //  1. the name ([CheckAccount]), and the scope of a payer
 //  2. the currency and the amount
-//  3. that the account exists; an open ledger creates it
+//  3. that the account exists; an open ledger, which needs no Open, creates it
 //  4. the authority to debit a payer
 //
-// Then they check, again for each: its status, the funds of a payer, its floor and its ceiling.
-// Only package db/state makes these checks.
+// The remaining checks are made by package db/state alone, again for the payer and then the payee:
+// the account's status, the funds of a payer, its floor and its ceiling.
+//
+// A scope is the set of accounts to which a client is restricted, and such a client is limited. A
+// guard is the condition that the signers of a command must meet to debit an account. A module is
+// the code of a contract, and a vault is an account that only its module can use. A principal is an
+// account that is named after a key, with the prefix "k:", and belongs to that key.
 //
 // The package is pure.
 package payment
@@ -28,23 +34,24 @@ func refuse(code juno.Code, format string, args ...any) *Refusal {
 	return &Refusal{Code: code, Message: fmt.Sprintf(format, args...)}
 }
 
-// IsReserved reports whether an account name belongs to the system: its own accounts, the vaults of
-// contracts, and the principals that a key owns by itself.
+// IsReserved reports whether an account name belongs to the system: it is one of the system's own
+// accounts, a vault or a principal.
 func IsReserved(name string) bool {
 	return strings.HasPrefix(name, "sys:") || strings.HasPrefix(name, "v:") || isPrincipal(name)
 }
 
 func isPrincipal(name string) bool { return strings.HasPrefix(name, "k:") }
 
-// VaultOf returns the module whose vault a name is.
+// VaultOf returns the module that a vault belongs to. The vaults of the module a/b have names that
+// begin with "v:a.b/".
 func VaultOf(name string) (module string, ok bool) {
 	rest, ok := strings.CutPrefix(name, "v:")
 	module, _, found := strings.Cut(rest, "/")
 	return strings.ReplaceAll(module, ".", "/"), ok && found
 }
 
-// CheckAccount refuses an account that the code of a module can neither debit nor credit. module is
-// "" for a command outside any module.
+// CheckAccount refuses an account that the code of a module may neither debit nor credit: an
+// account of the system, or another module's vault. module is "" for a command outside any module.
 func CheckAccount(name, module string) *Refusal {
 	if !IsReserved(name) || isPrincipal(name) {
 		return nil

@@ -37,6 +37,7 @@ func (c cosigning) Submit(
 	return outcomes, nil
 }
 
+// cosign names the keys as the cosigners of a numbered command, and adds their signatures.
 func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 	ids := make([]juno.KeyID, len(c.keys))
 	for i, key := range c.keys {
@@ -45,7 +46,8 @@ func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 	if err := command.NameCosigners(c.Key.Public().ID(), ids...); err != nil {
 		return err
 	}
-	// The tag keeps an equal command of another program from counting as a retry of this one.
+	// Give the command the tag of a new random session (package calltag). An equal command of
+	// another program with the same number then does not count as a retry of this one.
 	command.Expires = juno.Index(calltag.Automatic(rand.Uint64()))
 	for _, key := range c.keys {
 		if err := AddCosignature(ctx, command, key, c.Cluster); err != nil {
@@ -70,10 +72,12 @@ func (c Client) sendCosigned(ctx context.Context, number numbering) juno.Outcome
 		o.Err = cmp.Or(o.Err, err)
 		return []juno.Outcome{o}
 	}
+	// Renumbering needs a submission with one command. run ignores it, and builds its own.
 	one := &submit.Submission{Commands: make([]juno.Command, 1)}
 	return submit.Renumbering(ctx, run, c.Skip)(one, nil)[0]
 }
 
+// signNext reserves a request number, builds the command for it, and returns its signed payload.
 func (c Client) signNext(ctx context.Context, number numbering) ([]byte, error) {
 	request, err := c.Sender.Reserve(ctx, 1)
 	if err != nil {

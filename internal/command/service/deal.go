@@ -18,7 +18,8 @@ import (
 	"juno/internal/keys/signing"
 )
 
-// parseDeal returns the command of a deal's text, or a *juno.RefusalError.
+// parseDeal parses the text of a deal. It returns a *juno.RefusalError unless the text is a valid
+// journal command with a reference.
 func parseDeal(text string) (*journal.Command, error) {
 	if juno.CommandLanguage(text) == juno.LanguageJournal {
 		parsed, err := journal.Parse(text)
@@ -85,6 +86,8 @@ func (c Client) ReadDeal(ctx context.Context, file []byte) (api.Deal, error) {
 	return terms, err
 }
 
+// readDeal is ReadDeal without the state. A key that this client cannot see has no name, and its
+// signature is not verified.
 func (c Client) readDeal(ctx context.Context, file []byte) (*deal.Proposal, api.Deal, error) {
 	p, err := deal.Parse(file)
 	if err != nil {
@@ -161,6 +164,8 @@ func (c Client) ownDeal(ctx context.Context, file []byte) (*deal.Proposal, error
 		return nil, err
 	}
 	err = p.CheckProposed(c.Key.Public(), c.Cluster)
+	// Another key has proposed the deal, for example the client's key before a rotation. Its state
+	// tells the caller what has become of it.
 	if err != nil && c.Query != nil {
 		if terms, unread := c.ReadDeal(ctx, file); unread == nil {
 			err = fmt.Errorf("%w; the deal's state is %s", err, terms.State)
@@ -184,10 +189,11 @@ func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, erro
 	}))
 }
 
-// Withdrawal returns the command by which the client withdraws a deal. For a cosigner, or a sender
-// who sets cancel, it uses up the deal's payment id, which ends every proposal with that id. For
-// any other sender it uses up only the reference, because applications written for earlier releases
-// may propose the same id again.
+// Withdrawal returns the command by which the client withdraws a deal.
+//
+// For a cosigner, or for a sender who sets cancel, the command uses up the deal's payment id. That
+// ends every proposal with this id. For a sender who does not set cancel, it uses up only the
+// reference, because applications written for earlier releases may propose the same id again.
 func (c Client) Withdrawal(ctx context.Context, file []byte, cancel bool) (string, error) {
 	_, terms, err := c.readDeal(ctx, file)
 	isOwn := func(p api.Party) bool { return p.Key == c.Key.Public().ID() }

@@ -63,8 +63,9 @@ func idWarning(d *api.Deal, idState string) []string {
 	return []string{fmt.Sprintf("deal %s: %s", journal.Quote(d.Reference), idWarnings[idState])}
 }
 
-// WithdrawalWarnings returns warnings about what the client's applied withdrawal has not ended. A
-// failed read gives a warning too, because an error would hide that the withdrawal was applied.
+// WithdrawalWarnings returns warnings about other proposals with the deal's payment id, for a
+// sender whose withdrawal has been applied. A failed read gives a warning too, because an error
+// would hide that the withdrawal was applied.
 func (c Client) WithdrawalWarnings(ctx context.Context, file []byte) []string {
 	offline := Client{Genesis: c.Genesis, Cluster: c.Cluster}
 	_, d, err := offline.readDeal(ctx, file)
@@ -90,6 +91,7 @@ func (c Client) readState(ctx context.Context, d *api.Deal) (err error) {
 		return nil
 	}
 	d.State = state
+	// The deal has ended without paying, which says nothing about other proposals with its id.
 	if state != "open" && state != "executed" && state != "paid" {
 		d.Warnings = append(d.Warnings, idWarning(d, idState)...)
 	}
@@ -123,11 +125,14 @@ const (
 	refusalSQL = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
 )
 
-// stateOfID returns the state that a payment id alone gives to every deal with it. It finds out
-// whether the id is used by trying, as any client, a command that only uses the id.
+// stateOfID returns the state that a payment id alone gives to every deal with it. The state is
+// "open" if the id is unused or empty. It is "paid" if a payment has the id, "withdrawn" if a
+// withdrawal has used it, and "superseded" if any other command has.
 func stateOfID(id string, cell cellReader) string {
 	const anybody = "min(subject) FROM keys " +
 		"WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"
+	// No table lists all used ids. So make a trial of a command that only uses the id, in the name
+	// of any client. It is refused with juno.CodeID if the id is used.
 	w := journal.IDWithdrawal(id)
 	probe := journal.Command{Group: true, Statements: w.Statements}
 	switch {
@@ -149,6 +154,7 @@ func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 		held = "1 FROM settings WHERE name = 'deadlines_held_at'"
 	)
 	state, sender := "open", cell(key, d.Sender.Key.String()) // hidden from a limited cosigner
+	// Without the sender's name the reference cannot be looked up, so only an id could tell.
 	switch {
 	case sender == "" && d.ID == "":
 		return "unknown", "unknown"
@@ -160,6 +166,7 @@ func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 		state = "expired"
 	}
 	idState = stateOfID(d.ID, cell)
+	// The deal itself may have used the id, without making a payment that this reader can see.
 	if idState == "superseded" && sender == "" {
 		return "unknown", "unknown"
 	} else if idState != "open" {

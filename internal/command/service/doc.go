@@ -2,11 +2,16 @@
 // for the clients of packages client and embedded: batches of any commands, cosigned commands,
 // deals, dry runs, and the lists of an account.
 //
+// Every command has a request number, under which the ledger executes at most one command of its
+// sender. A cosigner is a signer other than the sender. A trial executes a command on the newest
+// state without logging it; it is a query of the table function trial. A limited client is one
+// whose scope hides some accounts and the keys of other clients.
+//
 // A deal is a command that its sender proposes in a file, that other parties cosign, and that the
 // sender submits before a deadline. It is executed at most once, because it uses up a reference of
 // the sender, and optionally a payment id, which is unique in the whole ledger. To withdraw a deal
 // is to use up one of these with a command that does nothing else. docs/DEALS.md defines the states
-// of a deal. A limited client is one whose scope hides some accounts and the keys of other clients.
+// of a deal.
 //
 // The package keeps no state. A batch is checked whole before any of it is sent, and all pages of a
 // list are read at one log index. Numbering and resending are left to the [Sender]. Read write.go

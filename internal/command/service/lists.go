@@ -104,6 +104,7 @@ func (l list) page(
 ) (text string, args []juno.Value) {
 	args = []juno.Value{juno.TextValue(account), juno.IndexValue(from)}
 	after := ""
+	// Continue after the key of the last row. Its log index also replaces from.
 	if previous != nil {
 		last, commas := previous[len(previous)-1], strings.Count(l.key, ",")
 		args = append([]juno.Value{args[0], last[0]}, last[:commas+1]...)
@@ -126,6 +127,7 @@ func (c Client) Balance(ctx context.Context, account, currency string) (juno.Fun
 	if _, err := c.requireAccount(ctx, account); err != nil {
 		return juno.Funds{}, err
 	}
+	// The account has no balance in the currency, which is zero if the currency exists.
 	_, err = c.requireName(ctx, "currencies", currency, juno.CodeCurrency, "currency")
 	return juno.Funds{Currency: currency}, err
 }

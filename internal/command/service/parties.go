@@ -8,8 +8,10 @@ import (
 	"juno"
 )
 
-// findKey returns a client's key from the table keys, or else from the genesis, which a limited or
-// offline reader has too. Its name is empty if there is none.
+// findKey returns a client's key from the table keys, preferring one that is still valid. If the
+// table has none, it looks in the genesis, which a limited or offline reader has too. condition is
+// SQL with one parameter, for value, and matches is the same test for the genesis. The result has
+// an empty name if there is no such key.
 func (c Client) findKey(
 	ctx context.Context, condition, value string, matches func(juno.ClientKey) bool,
 ) (key juno.ClientKey, _ error) {

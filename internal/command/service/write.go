@@ -11,7 +11,7 @@ import (
 	"juno/internal/query"
 )
 
-// Client is an embedded client or the client of a cluster.
+// Client has what this package needs of an embedded client, or of the client of a cluster.
 type Client struct {
 	Sender  Sender
 	Query   typed.Query
@@ -19,8 +19,8 @@ type Client struct {
 	Key     juno.PrivateKey
 	Cluster juno.ClusterID
 	Genesis *juno.Genesis // may be nil
-	// Skip moves the next request number past the numbers of another program, which has used the
-	// number failed.
+	// Skip is called with a request number that another program of the same client has used. It
+	// must move the next number past the numbers of that program.
 	Skip func(failed juno.RequestID)
 }
 
@@ -103,6 +103,8 @@ func (c Client) DryRun(
 	rows, _, err := c.Query.All(ctx, 0,
 		"SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",
 		juno.TextValue(w.Command().Text), juno.TextValue(strings.Join(signers, ",")))
+	// A trial has one row for each change of the state, and further rows with the parts of its
+	// result.
 	for _, row := range rows {
 		if row[0].Text == "change" {
 			change := api.Change{Item: row[1].Text, Before: row[2].Text, After: row[3].Text}

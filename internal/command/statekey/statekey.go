@@ -1,7 +1,12 @@
 // Package statekey names the parts of the ledger's state that transactions read, write and lock.
 //
-// The state machine says which keys a command has read and written, package reach says which keys a
-// query reads, and a precondition requires a key to be unchanged (docs/FORMATS.md).
+// The state machine says which keys a command has read and written, and package reach says which
+// keys a query reads. A digest is a hash of the state under one key. A precondition of a command
+// has a key and a digest, and requires that state to be unchanged (docs/FORMATS.md).
+//
+// The state is a sorted map, and an element is one of its keys with its value. One [Key] can cover
+// several elements. A reference is the name that a client gives to a journal entry, and a pending
+// entry reserves money without moving it yet.
 //
 // The package is pure.
 package statekey
@@ -42,8 +47,9 @@ const (
 )
 
 const (
-	// Labels changes with every transfer that has a label. Tables show the label of a Hoplite
-	// transfer as its reference, although the state has nothing under that reference.
+	// Labels changes with every payment that has a label, which the command transfer(…) can give.
+	// Tables show the label as the payment's reference, although the state has nothing under that
+	// reference. A query by reference therefore depends on this key too.
 	Labels = Key(Element + "\t" + `"sl"`)
 	// Everything is the key of a read that no other keys cover. No precondition can name it.
 	Everything Key = "\t"
@@ -68,6 +74,8 @@ func OfRow(module, row string) Key { return Row.Key(module + " " + strconv.Quote
 // OfElement returns the key of an element.
 func OfElement(element []byte) Key { return Element.Key(strconv.QuoteToASCII(string(element))) }
 
+// split returns the text before the tab, which is the kind and for a balance its currency, and the
+// name after the tab. The key of an account has only a name.
 func (k Key) split() (label, name string) {
 	label, name, found := strings.Cut(string(k), "\t")
 	if !found {
@@ -76,8 +84,9 @@ func (k Key) split() (label, name string) {
 	return label, name
 }
 
-// Parts returns the kind and the name. part is the currency of a balance, or the key of a row,
-// whose name is the module. The name of an element is its key in the state.
+// Parts returns the kind, the name and a further part of the key. For a Balance, name is the
+// account and part the currency. For a Row, name is the contract's module and part the row's key.
+// For an Element, name is its key in the state.
 func (k Key) Parts() (kind Kind, name, part string) {
 	label, name := k.split()
 	label, part, _ = strings.Cut(label, "/")
@@ -121,8 +130,9 @@ func (k Key) Overwritten() bool { return k.Kind() == Settings || k.Kind() == Pen
 // used in a precondition, because the ledger checks that over the entries that the sender sees.
 const OtherScope = "~"
 
-// Expect returns the operands of the precondition `expect NAME state STATE` for a digest, and
-// false if there is no such precondition.
+// Expect returns the operands of the precondition `expect NAME state STATE` that requires the key
+// to have a digest. Except for an account, STATE is the kind, a colon and the digest. ok is false
+// if the name or the digest cannot be used in a precondition.
 func (k Key) Expect(digest string) (name, state string, ok bool) {
 	label, name := k.split()
 	ok = juno.CheckName(name) == nil && digest != "" && !strings.HasPrefix(digest, OtherScope)

@@ -23,9 +23,13 @@ func (e EndedKeyError) Error() string {
 // Unwrap returns juno.ErrSigner, which says that nothing was executed.
 func (EndedKeyError) Unwrap() error { return juno.ErrSigner }
 
-// ExplainByKey looks for the cause when a write or its trial is rejected. If check returns an
-// EndedKeyError, ExplainByKey returns that instead of err. The server's key is then at fault, and
-// its caller should try again or elsewhere.
+// ExplainByKey returns a better error for a rejected write, if the reason is that the signer's key
+// has ended. err is the error of the write, or of the query that tried it without logging it. If
+// err is a rejection, ExplainByKey calls check, which examines the key. It returns the error of
+// check if that is an EndedKeyError, and err in all other cases.
+//
+// A server that signs for its callers uses it to tell them that the fault is not theirs, and that
+// they should try again or elsewhere.
 func ExplainByKey(ctx context.Context, err error, check func(context.Context) error) error {
 	_, tried := errors.AsType[*juno.QueryError](err)
 	rejected := tried || errors.Is(err, juno.ErrKeyNotValid) || errors.Is(err, juno.ErrRefused)

@@ -108,6 +108,7 @@ func ReplacedKeys(dir *datadir.Directory, name string) []*keyfile.File {
 func (k *Keys) reinstate(ctx context.Context, again bool) error {
 	path := k.Dir.KeyPath(juno.RoleClient, k.Name, false)
 	replaced := ReplacedKeys(k.Dir, k.Name)
+	// Leave the directory alone if its key file is not the key that signs.
 	if public, _ := k.Dir.ClientPublic(k.Name); len(replaced) == 0 || public != k.Key.Public() {
 		return nil
 	}
@@ -123,6 +124,7 @@ func (k *Keys) reinstate(ctx context.Context, again bool) error {
 			continue
 		}
 		key, err := f.Key()
+		// Do not overwrite a next key that is there already. NextPublic fails if there is none.
 		if _, none := k.Dir.NextPublic(k.Name); err == nil && again && none != nil {
 			_, _, err = k.Dir.StageKey(k.Name, path)
 		}
@@ -152,6 +154,8 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	if err := k.reinstate(ctx, true); err != nil {
 		return juno.Outcome{}, wrap("rotate the key of", k.Name, err)
 	}
+	// A key that an agent or a device holds is not replaced by a generated one. The caller must
+	// name its successor.
 	if _, err := k.Dir.NextPublic(k.Name); k.Key.External() && errors.Is(err, datadir.ErrNoKey) {
 		return juno.Outcome{}, wrap("rotate the key of", k.Name, keyfile.ErrNoSuccessor)
 	}
@@ -188,6 +192,8 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	return k.rotate(ctx, file)
 }
 
+// rotate submits the change from the signer's key to the key in file, or to a generated one if file
+// is empty.
 func (k *Keys) rotate(ctx context.Context, file string) (juno.Outcome, error) {
 	id := k.Key.Public().ID()
 	record, err := k.Ledger.Record(ctx, id)
@@ -296,6 +302,8 @@ func replayed(r *juno.KeyRecord) *juno.Outcome {
 // is named, and generated otherwise.
 func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.Outcome, error) {
 	name := op.Subject
+	// Either function stores the next key. fresh says that this call has stored it, so no earlier
+	// call can have submitted it.
 	prepare, from := k.Dir.DrawKeyFor, k.Name
 	if file != "" {
 		prepare, from = k.Dir.StageKey, file
@@ -325,8 +333,7 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.
 	case o.Result.Status == juno.StatusOK:
 		k.step(ctx, KeyAcknowledged)
 		return o, k.adopt(name, next)
-	// The change is in the log, but was refused. fresh says that this call has created the next
-	// key.
+	// The change is in the log, but was refused.
 	case fresh:
 		return o, k.Dir.DropKey(name) // no other call has ever submitted it
 	}
@@ -343,6 +350,7 @@ func (k *Keys) step(ctx context.Context, step Step) {
 	}
 }
 
+// adopt makes the next key of a client its present key, on disk and in memory.
 func (k *Keys) adopt(name string, next juno.PrivateKey) error {
 	if err := k.Dir.AdoptKey(name); err != nil {
 		return err
@@ -372,10 +380,14 @@ func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 	return replayed(record), nil
 }
 
-// Settle cleans up after an earlier change of the key of name. If the log has the next key for that
-// name, the key becomes the present one, and its record is returned. But it is removed if it has
-// ended while the present key is valid, or if it can never get into the log. Otherwise nothing
-// changes, and record is nil. Settle needs no passphrase and no agent.
+// Settle cleans up after an earlier change of the key of name, if the directory has a next key:
+//
+//   - If that key has ended while the present key is valid, it is removed.
+//   - Otherwise, if the log has it for that name, it becomes the present key. Only in this case is
+//     its record returned.
+//   - If the log lacks it and it can never get there, it is removed.
+//
+// In any other case nothing changes. Settle needs no passphrase and no agent.
 func Settle(ctx context.Context, dir *datadir.Directory, r Records, name string) (
 	record *juno.KeyRecord, err error,
 ) {

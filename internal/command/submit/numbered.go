@@ -12,9 +12,9 @@ type Numbered func(at int, first juno.RequestID, n int) error
 
 type numberedKey struct{}
 
-// WithNumbered returns a context for one call of a client's Submit that reports the request numbers
-// to f. The caller can thus pass them on before the call returns, so the commands of that call are
-// never renumbered.
+// WithNumbered returns a context for one call of a client's Submit, which then calls f with the
+// request numbers. The caller may pass them on before Submit returns, so the commands of that call
+// are never renumbered.
 func WithNumbered(ctx context.Context, f Numbered) context.Context {
 	return context.WithValue(ctx, numberedKey{}, f)
 }

@@ -20,6 +20,9 @@ const variableFirst = cost.Budget / 2 / cost.Program
 // request numbers that the caller chose, which cannot be used twice. For those, Each cuts small
 // batches.
 func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
+	// Send the submission as it is unless a batch could exceed its budget. That takes many commands
+	// of variable cost, or one that rewrites an earlier entry, whose size its text does not show
+	// (cost.Amendments).
 	amends := func(c juno.Command) bool { return cost.Amendments(&c) > 0 }
 	if s.Mode != juno.Batch || s.First != 0 ||
 		within(s.Commands, variableFirst) == len(s.Commands) &&
@@ -27,9 +30,9 @@ func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 		return run(s, progress)
 	}
 	outcomes := make([]juno.Outcome, 0, len(s.Commands))
-	// most is how many commands of variable cost the next batch may have. ceiling limits most: it
-	// is lowered to half of what applied when the end of a batch is refused, and otherwise grows
-	// slowly.
+	// most is how many commands of variable cost the next batch may have, and ceiling limits most.
+	// When the end of a batch is refused, ceiling is lowered to half of the commands before the
+	// refusal. Otherwise it grows slowly.
 	most, ceiling := variableFirst, s.BatchMax
 	for len(outcomes) < len(s.Commands) {
 		part := *s
@@ -37,6 +40,8 @@ func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 		part.Commands = part.Commands[:within(part.Commands, most)]
 		got := run(&part, func(int, int) {})
 		refused := func(o juno.Outcome) bool { return o.Result.Code == juno.CodeBatch }
+		// Drop the outcomes of a refused end, so that the next batch begins with those commands.
+		// That keeps the order only if no command after the first refusal was executed.
 		if n := slices.IndexFunc(got, refused); n > 0 &&
 			!slices.ContainsFunc(got[n:], func(o juno.Outcome) bool { return !refused(o) }) {
 			got, ceiling = got[:n], max(n/2, variableFirst)
@@ -70,6 +75,8 @@ func affordable(outcomes []juno.Outcome) int {
 	dearest := 1
 	for i := range outcomes {
 		r := &outcomes[i].Result
+		// A result with a value and no gas comes from a command that lists accounts, which scans
+		// the state.
 		if dearest = max(dearest, int(r.Gas)+len(r.Value)); r.Gas == 0 && r.Value != "" {
 			dearest = max(dearest, cost.Scan+2*len(r.Value)) // an observation
 		}

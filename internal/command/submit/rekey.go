@@ -24,6 +24,8 @@ func Rekeying(run Run, key func(refused bool) juno.PublicKey) Run {
 				break
 			}
 			signed = now
+			// Send each run of failed commands with consecutive numbers as one submission. An
+			// atomic batch can only be repeated as a whole.
 			for lo := 0; lo < len(outcomes); {
 				hi := lo
 				for hi < len(outcomes) && failed(outcomes[hi]) &&

@@ -11,8 +11,9 @@ const (
 	// RenumberMax bounds how often one call takes new numbers. After that its commands end with
 	// the ledger's error, which says that they are not in the log.
 	RenumberMax = 64
-	// RenumberSpread is how many numbers a program skips, at most, at random, after a collision:
-	// programs that collided would otherwise all continue with the same one.
+	// RenumberSpread bounds the random count of numbers that a program skips after another program
+	// has used its number. Without the gap, the programs would all continue with the same number,
+	// and collide again.
 	RenumberSpread juno.RequestID = 256
 )
 

@@ -8,8 +8,10 @@ import (
 )
 
 // A signed batch is accepted wherever the payload of a signed command is, and is identified by its
-// first command. It is encoded as its head, followed by each command as a byte string. The head of
-// a batch that is not atomic begins like a command, so independentMark precedes it.
+// first command. It is encoded as its head, followed by each command as a byte string. The first
+// byte tells the three kinds of payloads apart. The head of an atomic batch begins with
+// atomicHeadVersion. The head of an independent batch begins with the same byte as a command, so
+// independentMark precedes it.
 
 const independentMark, atomicHeadVersion = 0, 2
 
@@ -62,6 +64,8 @@ func readHead(d *juno.Decoder, payload []byte) (juno.BatchHead, []byte, error) {
 	if IsIndependent(payload) {
 		d.U8()
 	}
+	// Skip the fields to find the end of the head: version, key, first request number, count,
+	// digest of the commands, and signature.
 	start := d.Offset()
 	d.U8() // the version, which ParseBatchHead checks
 	d.Fixed(juno.KeyIDBytes)

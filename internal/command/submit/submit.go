@@ -51,6 +51,7 @@ func Commands(texts []string) ([]juno.Command, error) {
 	commands := make([]juno.Command, len(texts))
 	for i, t := range texts {
 		language, err := command.Language(t)
+		// The request number is a placeholder that lets Check pass. Signing replaces it.
 		commands[i] = juno.Command{Language: language, Text: t, Request: 1}
 		err = cmp.Or(commands[i].Check(), err, checkNewAccount(t))
 		if err != nil && len(texts) > 1 {
@@ -146,7 +147,7 @@ func Each[U any](
 	return at, nil
 }
 
-// inTurn calls f when it is the turn of the submission.
+// inTurn calls f while it holds s.Turns, which it takes exclusively for a long batch.
 func (s *Submission) inTurn(ctx context.Context, f func() error) error {
 	if s.Turns != nil {
 		if err := s.Turns.Take(ctx, s.Long()); err != nil {

@@ -10,14 +10,18 @@ import (
 	"juno/internal/command/cost"
 )
 
-// A ledger remembers a window of a client's newest request numbers, and refuses older ones. An
-// atomic batch may be longer than that window. If a command with a higher number gets into the log
-// first, the batch is too old; if the batch gets there first, a command with a lower number is. So
-// within a program, such a long batch is numbered and launched while no other call is. It also
-// takes numbers far ahead of the ones that other programs use while it is signed and sent.
+// A ledger remembers a window of a client's newest request numbers, and refuses older ones as too
+// old. An atomic batch may be longer than that window. If a command with a higher number gets into
+// the log before the batch, the batch's first number is too old. If the batch gets there before a
+// command with a lower number, that command's number is too old.
+//
+// So within a program, such a long batch is numbered and launched while no other call is. Other
+// programs cannot be stopped, so it also takes numbers far ahead of the ones that they use while it
+// is signed and sent.
 
 const (
-	// longFrom is how many commands make a batch long: more than fit beside others in the window.
+	// longFrom is the number of commands from which a batch is long. A shorter one leaves three
+	// quarters of the window to other commands.
 	longFrom = cost.WindowRequests/4 + 1
 	// longGap is more numbers than a program uses in the time that a long batch needs.
 	longGap juno.RequestID = 1 << 22

@@ -75,6 +75,7 @@ func (s *cutter) cut(verb string) (c Command, ok bool) {
 	source := s.source
 	s.bodiless = verb == "Post" || verb == "Group"
 	for s.at < len(source) && (source[s.at] != ';' || s.braces > 0 || s.parens > 0) {
+		// A Mark outside of quotes and comments ends a memo, so this is no journal command.
 		if strings.HasPrefix(source[s.at:], Mark) {
 			return c, false
 		}
@@ -121,6 +122,7 @@ func (s *cutter) token() {
 	case strings.IndexByte(blanks, c) >= 0:
 		s.at++
 		return
+	// SQL comments count only outside of programs, which have their own kind of comment.
 	case s.parens == 0 && strings.HasPrefix(rest, "--"):
 		s.comment(lineLength(rest, "\r\n"))
 		return
@@ -155,6 +157,7 @@ func (s *cutter) token() {
 	s.last = s.at
 }
 
+// beginsBody reports whether a word begins the postings or the program of a Post.
 func beginsBody(word string) bool { return word == "debit" || word == "credit" || word == "run" }
 
 func (s *cutter) comment(n int) {
@@ -175,6 +178,7 @@ func (s *cutter) quoted() {
 	s.at, s.unclosed = len(s.source), true
 }
 
+// bracket counts the parentheses, and the braces outside of programs.
 func (s *cutter) bracket(c byte) {
 	switch {
 	case c == '(':
@@ -189,6 +193,7 @@ func (s *cutter) bracket(c byte) {
 	}
 }
 
+// lineLength returns the length of a text up to the first of the bytes in ends.
 func lineLength(text, ends string) int {
 	if n := strings.IndexAny(text, ends); n >= 0 {
 		return n
@@ -201,6 +206,9 @@ func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
 // Call tracks the tokens of SQL for a lexer, which must know where a journal command may appear:
 // after CALL or EXPLAIN CALL at the beginning of a statement. The zero Call is at the beginning of
 // a statement.
+//
+// other says that the statement has had a token other than EXPLAIN, and called that the last token
+// was such a CALL.
 type Call struct{ other, called bool }
 
 // Next takes note of a token, as it is written.

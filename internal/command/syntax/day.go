@@ -7,10 +7,12 @@ import (
 	"time"
 )
 
+// goLayout is the form of time.Time.String, without the name of the zone.
 const goLayout = "2006-01-02 15:04:05 -0700"
 
-// Day returns a date as YYYY-MM-DD. Drivers send dates as times at midnight, or with the offset of
-// their zone. Any other time is refused: its day depends on a zone.
+// Day returns a date as YYYY-MM-DD. Drivers send a date as a time at midnight, or followed by the
+// offset of their zone, and Day accepts those forms. Any other time is refused: its day depends on
+// a zone.
 func Day(text string) (string, error) {
 	// pgx sends a time.Time as its String, whose last word names the zone in any way.
 	written := text
@@ -22,6 +24,7 @@ func Day(text string) (string, error) {
 		"2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05Z0700", "2006-01-02 15:04:05Z07", goLayout,
 	} {
 		switch t, err := time.Parse(layout, written); {
+		// Try the next layout. The year 0 is no date of the ledger.
 		case err != nil || t.Year() == 0:
 		case layout == goLayout && t.IsZero():
 			return "", errors.New("the date is Go's zero time: set it, or send NULL for today")

@@ -64,9 +64,10 @@ func BeginsProse(text string) bool {
 	return n > 0 && !slices.Contains(clauses, text[:n])
 }
 
-// OpensCode reports whether a memo looks like the beginning of a program or a journal command with
-// an unbalanced parenthesis or quote, so that the Mark after it would be inside a comment or a
-// string of that code. Ordinary prose, such as `(1) 27" monitor` or `(Invoice 12; May`, does not.
+// OpensCode reports whether a memo looks like the beginning of a program or a journal command, and
+// ends inside a string or a comment of that code. The Mark after it could then be part of that
+// string or comment. Ordinary prose, such as `(1) 27" monitor` or `(Invoice 12; May`, does not look
+// like that.
 func OpensCode(memo string) bool {
 	var s Scanned
 	memo = SkipBlanks(memo)
@@ -77,6 +78,8 @@ func OpensCode(memo string) bool {
 	} else if s = Scan(memo, InProgram); s.Loose {
 		return false
 	}
+	// A semicolon also occurs in prose. It counts as a comment only if the memo would still be
+	// unbalanced if it were none.
 	return s.Quoted || s.Comment && !Scan(memo, inProse).Closed()
 }
 

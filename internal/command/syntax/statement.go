@@ -30,8 +30,9 @@ var valueWords = strings.Fields(`e x all and any as between by case date distinc
 	time timestamp timestamptz to when where zone`)
 
 // codeBeforeQuote matches the text before a quote if it can only belong to a statement, even one
-// whose first word is mistyped. It also matches a dot command, and a row of VALUES that a stray
-// semicolon has cut off.
+// whose first word is mistyped: it ends with an operator, with memo or ref, or inside the list
+// after VALUES or IN. It also matches a command of the shell that begins with a dot, and a row of
+// VALUES that a stray semicolon has cut off.
 var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)(^\.[a-z].*|^[,\s]*\((.*,)?|=|\|\||<>|\b(memo|ref)|` +
 		`\b(values|in)\s*\(.*)\s*$`)
@@ -50,6 +51,7 @@ func BeginsSQL(text string) bool {
 		return parenthesizedQuery().MatchString(text)
 	}
 	start := strings.ToLower(text[:min(len(text), len("show juno."))])
+	// Most statements that begin with SHOW are the shell's own, so that word is not in sqlWords.
 	for _, prefix := range []string{"--", "/*", "show juno.", "show time"} {
 		if strings.HasPrefix(start, prefix) {
 			return true
@@ -59,9 +61,11 @@ func BeginsSQL(text string) bool {
 }
 
 // MarkIsText reports whether the first Mark of a text is in a string, and so ends no memo, and
-// whether that string is closed. A quote at the start of a token opens a string. If nothing closes
-// it and the text resembles no statement, it is an apostrophe, as in "Rent Jan '26". A quote that a
-// word follows directly does not count as closing it.
+// whether that string is closed.
+//
+// A quote at the start of a token opens a string. The next quote closes it, unless a word follows
+// that quote directly. If the string is not closed, the Mark is text only if the line resembles a
+// statement. Otherwise the quote is taken for an apostrophe, as in "Rent Jan '26".
 func MarkIsText(text string) (is, closed bool) {
 	start, end := stringAround(text, strings.Index(text, Mark))
 	switch {
@@ -91,9 +95,9 @@ func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
 		return true
 	}
 	rest, found := afterNextQuote(line, start, following)
-	// The quote closes the string only if it cannot be that line's own. It may be an apostrophe or
-	// open a string if a word follows it or another quote pairs with it, and a line with a Mark is
-	// a memo itself.
+	// The quote on the later line closes the string only if it has no other explanation. It may be
+	// an apostrophe, or open a string of its own, if a word follows it or another quote pairs with
+	// it. It may also be part of another memo, if a Mark follows it.
 	return found && firstWord(rest) == "" && strings.Count(rest, line[start:start+1])%2 == 0 &&
 		!strings.Contains(rest, Mark)
 }
@@ -113,8 +117,9 @@ func OpenApostrophe(line string, following iter.Seq[string]) int {
 		return -1
 	}
 	rest, found := afterNextQuote(line, start, following)
-	// The line resembles a statement, so a later quote counts as that line's own only if a word
-	// follows it, and the line is a memo too or has a quote that pairs with it.
+	// This line resembles a statement, so assume that a later quote closes its string. The
+	// exception is a quote that a word follows, on a line that has a Mark too or has another quote
+	// to pair with it.
 	if found && (firstWord(rest) == "" ||
 		strings.Count(rest, "'")%2 == 0 && !strings.Contains(rest, Mark)) {
 		return -1
@@ -169,7 +174,9 @@ func stringAround(text string, offset int) (start, end int) {
 	return -1, -1
 }
 
-// stringEnd returns the offset after the string that begins at start, or -1.
+// stringEnd returns the offset after the string that begins at start, or -1 if it is not closed. A
+// doubled quote does not close it. With escapes, a backslash escapes the next byte, as in E'…' and
+// in double quotes.
 func stringEnd(text string, start int, escapes bool) int {
 	for i := start + 1; i < len(text); i++ {
 		quote := text[i] == text[start]

@@ -38,6 +38,8 @@ func Tags(object string) (map[string]string, error) {
 			strings.IndexByte(value, 0) >= 0 {
 			return nil, fmt.Errorf("%.40q has a zero byte or an unpaired surrogate", key)
 		}
+		// A key whose value is null stays in tags until the end, so that a repetition of it is
+		// noticed.
 		tags[key] = value
 		if string(raw) == "null" {
 			nulls = append(nulls, key)

@@ -57,6 +57,8 @@ func RefundAll(entry string, a juno.Amendment) Write {
 	return b.write(st)
 }
 
+// reversal builds a Reverse. It converts the fields as for any amendment, and then moves the target
+// into the Entry, where a Reverse has it.
 func (b *builder) reversal(entry string, a *juno.Amendment) journal.Statement {
 	st := b.amendment(journal.Reverse, entry, a)
 	if *st.Target != (journal.Target{Reference: entry, Client: a.Of}) {
@@ -80,7 +82,8 @@ func Tag(reference, key, value string, a juno.Amendment) Write {
 	return b.write(st)
 }
 
-// amendment converts every field. The parser then refuses those that the verb does not take.
+// amendment builds a statement that acts on an earlier entry. It converts every field, and the
+// parser then refuses the ones that the verb does not take.
 func (b *builder) amendment(
 	verb journal.Verb, reference string, a *juno.Amendment,
 ) journal.Statement {
@@ -110,6 +113,7 @@ func (b *builder) optionalName(field, name string) string {
 	return b.name(field, name)
 }
 
+// deadline converts a time or a duration, of which at most one may be set.
 func (b *builder) deadline(until time.Time, after time.Duration) (d journal.Deadline) {
 	switch {
 	case after < 0 || after%time.Second != 0:

@@ -14,7 +14,8 @@ import (
 // AsOfSetting makes a session of the shell or of the PostgreSQL port read the past.
 const AsOfSetting = "juno.as_of"
 
-// AsOf reads values of AsOfSetting, such as 1200 or 2026-03-31.
+// AsOf converts a value of AsOfSetting, such as 1200 or 2026-03-31, to a log index. Warn is called
+// for a date without a time of day.
 type AsOf struct {
 	Query  Query
 	Rules  *Rules
@@ -39,8 +40,8 @@ func (a AsOf) Index(ctx context.Context, value string) (juno.Index, error) {
 	return juno.Index(index), nil
 }
 
-// indexAt returns the last entry at or before a time. A date stands for the start or the end of its
-// day, as in AS OF (date).
+// indexAt returns the last entry at or before a time. As in AS OF (date), a date stands for the end
+// of its day since juno.RulesAtomic, and for its start under earlier rules.
 func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
 	q := juno.Query{
 		Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value)), TimeZone: a.Zone,

@@ -24,7 +24,9 @@ type Condition struct {
 	BalanceMin, BalanceMax, AvailableMin *juno.Amount
 }
 
-// bound is a field of a Condition, with the words of the Hopper form that checks it.
+// bound is a field of a Condition, with the parts of the expression that checks it in the contract
+// language Hopper. field is its name in JSON, test begins the comparison, and cause is the format
+// of the failure for the amount and the currency.
 type bound struct {
 	amount             *juno.Amount
 	field, test, cause string
@@ -41,7 +43,8 @@ func (c *Condition) bounds() []bound {
 	}, func(b bound) bool { return b.amount == nil })
 }
 
-// form returns the Hopper form that checks the bound of a condition, which has the name field.
+// form returns the Hopper expression that checks the bound of a condition. field names the
+// condition in the message, as in "expect[0]".
 //
 // The text must never change, and the Python and TypeScript libraries write the same one. The
 // ledger recognizes a retry by comparing it with the text of the first attempt.
@@ -55,9 +58,10 @@ func (b *bound) form(field string, c *Condition) string {
 // Expect returns the write as a group that is refused unless all conditions hold. A version becomes
 // a precondition of the group, and the bounds become one program after its statements.
 //
-// The ledger checks a version before a payment id, so the retry of an applied payment would look
-// like a conflict. A first precondition therefore says that the id is unused, and Restate reports
-// its failure as juno.CodeID.
+// The ledger checks preconditions before it looks at a payment id. The retry of an applied payment
+// would therefore fail on the version, which the payment itself has changed, and look like a
+// conflict. So a precondition that the id is unused comes first, and Restate reports its failure as
+// juno.CodeID.
 func (w Write) Expect(conditions []Condition) Write {
 	if w.err != nil || len(conditions) == 0 {
 		return w

@@ -10,10 +10,11 @@ import (
 	"juno/internal/command/rules2"
 )
 
-// Deployable returns the texts, with each bundled contract (contracts.Text) that the ledger would
-// refuse replaced by the version for its rules. No single text suits all ledgers: the functions
-// that prove a payer need rules version 3, and a ledger that has them must use them. Other commands
-// cost no query.
+// Deployable adapts command texts to a ledger with rules before version 3. The contracts that are
+// bundled with Juno (contracts.Text) check their payers with functions that such a ledger lacks,
+// and that a later ledger must use. So no single text suits all ledgers. For an earlier ledger,
+// Deployable replaces each bundled contract in the texts by its earlier version. It runs no query
+// if the texts have no such contract.
 func (r *Rules) Deployable(ctx context.Context, query Query, texts []string) ([]string, error) {
 	if r.version.Load() >= juno.RulesJournal || !slices.ContainsFunc(texts, rules2.Refuses) {
 		return texts, nil

@@ -26,6 +26,7 @@ func (query Query) All(ctx context.Context, at juno.Index, text string, args ...
 	return all, head.Index, err
 }
 
+// withHead is like All, but returns the whole head at which the rows were read.
 func (query Query) withHead(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
 	all [][]juno.Value, head juno.Head, err error,
 ) {
@@ -140,6 +141,8 @@ func Lookup(
 	for _, use := range uses {
 		index := juno.Index(use[0].Integer)
 		entries, err := entriesAt(ctx, query, index, read)
+		// The state has the reference, but the entry cannot be read, for example because the ledger
+		// begins after it. Say so, rather than that there is no entry.
 		if refused := (*juno.QueryError)(nil); errors.As(err, &refused) {
 			err = invalid(fmt.Sprintf("entry %d has the reference", use[0].Integer),
 				errors.New(refused.Message))
@@ -153,6 +156,8 @@ func Lookup(
 		}
 		found, pending = append(found, entries...), pending || holds
 	}
+	// A limited reader does not see the references of other clients' pending entries, so look for
+	// such an entry directly.
 	if len(found) == 0 && !pending && limited {
 		pending, err = seesPending(ctx, query, reference, client, read)
 		if client != "" && warn != nil && !isReader(ctx, query, client) {
@@ -183,8 +188,10 @@ func usesOf(ctx context.Context, query Query, at juno.Index, reference, client s
 	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
 	uses, head, err := query.withHead(ctx, at, used+order, args...)
 	text := used + " UNION " + posted
-	// The nodes apply the scope of a key, so the reader may be limited although ctx has no scope. A
-	// result without a chain hash shows that.
+	// ErrForbidden means that the reader is limited, and may not read entry_references. The nodes
+	// may also have applied the scope of the reader's key, although ctx has none. They then omit
+	// the hash of the head. If there is a hash, the reader is not limited, and the result is
+	// complete.
 	if errors.Is(err, scope.ErrForbidden) {
 		text = posted
 	} else if err != nil || head.Hash != (juno.Hash{}) {
@@ -192,7 +199,8 @@ func usesOf(ctx context.Context, query Query, at juno.Index, reference, client s
 	}
 	uses, read, err = query.All(ctx, at, text+order, args...)
 	if gap, ok := sqlquery.AsMissingHistory(err); ok {
-		// The retained entries can show that another client has paid, but not that none has.
+		// The ledger lacks the beginning of its log, so search the retained entries. They can show
+		// that another client has paid, but not that none has.
 		missing := err
 		uses, read, err = query.All(ctx, at, text+" AND log_index > ?3"+order,
 			append(args, juno.IndexValue(gap.Last))...)

@@ -59,6 +59,7 @@ func (r *Rules) LookupPending(
 	return found, read, nil
 }
 
+// pendingPosting reads the cells of postingOf, followed by captured and released.
 func pendingPosting(row []juno.Value, err *error) juno.PendingPosting {
 	return juno.PendingPosting{
 		Posting: postingOf(row, err), Captured: AmountOf(row[4], err),
@@ -88,9 +89,13 @@ func TimeOf(v juno.Value, err *error) juno.Millis {
 	return juno.Millis(t.UnixMilli())
 }
 
-// namedBy selects the entries of the command at index that a reference stands for, and reports
-// whether it stands for a pending entry. If no entry has the reference, only the command's text
-// shows whether it belongs to the group or to a statement without a journal entry.
+// namedBy selects from entries, which are the journal entries of the command at index, the ones
+// that a reference stands for. That is one entry, or all of them if the reference belongs to the
+// group. pending reports whether the reference stands for a pending entry, or for a group that has
+// one.
+//
+// If no entry has the reference, only the command's text shows whether it belongs to the group or
+// to a statement without a journal entry.
 func namedBy(
 	ctx context.Context, query Query, reference string, index, at juno.Index,
 	entries []juno.PostedEntry,

@@ -34,9 +34,11 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 }
 
 // At returns the rules version at the entry at, or at the newest entry if at is 0. The version is 0
-// if the nodes are of an earlier release that does not report it. For the newest entry, each call
-// runs a query until the ledger has juno.RulesAtomic. After that at most one call a second does,
-// until the ledger has the newest version.
+// if the nodes are of an earlier release that does not report it.
+//
+// For the newest entry, it uses the remembered version where it can. Below juno.RulesAtomic, each
+// call runs a query. From that version on, the remembered one is used for a second. The newest
+// version that this program knows is used for ever.
 func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, error) {
 	known, recent := r.version.Load(), time.Since(time.UnixMilli(r.asked.Load())) < time.Second
 	if at == 0 && (known >= int64(juno.RulesVersion()) || known >= juno.RulesAtomic && recent) {
@@ -45,6 +47,7 @@ func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, erro
 	return r.ask(ctx, query, at)
 }
 
+// ask queries the rules version at an entry, and remembers it if at is 0.
 func (r *Rules) ask(ctx context.Context, query Query, at juno.Index) (uint8, error) {
 	rows, _, err := query.All(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")
 	if err != nil || len(rows) == 0 {

@@ -1,9 +1,10 @@
 // Package verdict interprets a verdict: a node's explanation of why it has not accepted a
-// submission. The client of a cluster and the client of a node's socket both use it.
+// submission, which is a signed command or batch. The client of a cluster and the client of a
+// node's socket both use it.
 //
-// A verdict is about one copy of a submission. For example, "halted" says that this node has
-// rejected its copy and has shared it with nobody. A client that has sent several copies must
-// combine their verdicts.
+// A client may send a submission to several nodes, or several times, and a verdict is about one of
+// those copies. For example, "halted" says that this node has rejected its copy and has shared it
+// with nobody. A client that has sent several copies must combine their verdicts.
 package verdict
 
 import (
@@ -15,13 +16,14 @@ import (
 	"juno/cluster/rpc"
 )
 
-// Code returns what a verdict means. Released nodes mark two cases only by their words:
+// Code returns what a verdict means. For two cases, released nodes give a misleading code, and only
+// their text tells them apart:
 //
-//   - A request number is also reported as reused while the other command with that number is only
-//     in the node's queue. The leader may still commit the caller's command, so that decides
-//     nothing.
+//   - A node reports a request number as reused even while the other command with that number is
+//     only in its queue. The leader may still commit the caller's command, so Code returns
+//     rpc.CodeBusy.
 //   - Up to release 0.6.0, a halted node gives the code of a refusal for a copy that it has
-//     forwarded.
+//     forwarded. Code returns rpc.CodeUnknown.
 func Code(v *rpc.Verdict) rpc.Code {
 	switch {
 	case v.Code == rpc.CodeReused && strings.HasSuffix(v.Text, "it is on its way"):

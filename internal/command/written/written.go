@@ -1,6 +1,7 @@
-// Package written keeps the fields of the rows of a juno.Write beside its Texts. The released
-// interfaces pass a juno.Write from the SQL parser to the front ends; with this package it carries
-// the fields too, without exporting a name. Package command reads them.
+// Package written keeps the fields of the rows of a juno.Write beside its Texts. A juno.Write is a
+// parsed INSERT or CALL, with the text of one command for each row. The released interfaces pass it
+// from the SQL parser to the front ends. It embeds [Rows], and so has the fields too, although
+// package juno exports no name for them. Package command reads them, to avoid parsing the texts.
 //
 // The package is pure and imports no other package of the module, so that the root package can use
 // it. For that reason the type parameter A stands for juno.Amount.
@@ -21,7 +22,7 @@ type Row[A any] struct {
 	// Text is the row's element of Texts, and Post says that it is a Post.
 	Text string
 	Post bool
-	// Called is the *command.Parsed of a CALL, which has no other fields but Text.
+	// Called is the *command.Parsed of a CALL. The only other field of such a row is Text.
 	Called any
 }
 
