@@ -16,8 +16,9 @@ import (
 
 const (
 	clientName = "demo"
-	commands   = 8000
-	payment    = "transfer(000->001, 1%1)"
+	// commands is how many payments the demo sends in batches, and then again one by one.
+	commands = 8000
+	payment  = "transfer(000->001, 1%1)"
 )
 
 // aloneRun is one run on a single node.
@@ -59,6 +60,7 @@ func (d *aloneRun) run(ctx context.Context, lines ...string) error {
 	return d.show(ctx, d.session, lines...)
 }
 
+// create makes the ledger with juno init, and opens it.
 func (d *aloneRun) create(ctx context.Context) error {
 	d.say("A ledger: one directory, no server")
 	quiet := d.Console
@@ -72,6 +74,7 @@ func (d *aloneRun) create(ctx context.Context) error {
 	return d.start()
 }
 
+// start opens the ledger, with a client and a session of the shell.
 func (d *aloneRun) start() (err error) {
 	if d.ledger, err = backend.OpenLedger(d.backendOptions(), d.path); err != nil {
 		return err
@@ -108,6 +111,7 @@ func (d *aloneRun) load(ctx context.Context) error {
 	return d.run(ctx, fmt.Sprintf("many test:%d %s", commands, payment))
 }
 
+// audit queries balances at past entries, and verifies the log.
 func (d *aloneRun) audit(ctx context.Context) error {
 	d.say("Audit: SQL over any point in time")
 	err := d.run(ctx,

@@ -10,7 +10,8 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// audit asks about the past, and proves an entry to somebody who has nothing but the ledger's id.
+// audit queries balances at past entries, and proves an entry to somebody who has nothing but the
+// ledger's id.
 func (d *clusterRun) audit(ctx context.Context) error {
 	d.say("Audit: any point in time, in rows that f+1 nodes have signed")
 	err := d.show(ctx, d.shell,
@@ -32,6 +33,7 @@ func (d *clusterRun) audit(ctx context.Context) error {
 	return nil
 }
 
+// receipt saves the proof of the last payment of the load in a file, and verifies it offline.
 func (d *clusterRun) receipt(ctx context.Context) error {
 	p := d.load.last()
 	text, err := d.ledger.Receipt(ctx, p.index)
@@ -72,7 +74,7 @@ func (d *clusterRun) verify(ctx context.Context) error {
 	return nil
 }
 
-// stopAll asks all nodes to end, all at once, and wants exit code 0 of each.
+// stopAll stops all nodes concurrently. It returns an error unless each ends with exit code 0.
 func (d *clusterRun) stopAll() error {
 	ended := make(chan error, len(d.nodes))
 	for _, n := range d.nodes {
@@ -85,6 +87,7 @@ func (d *clusterRun) stopAll() error {
 	return errors.Join(all...)
 }
 
+// tamper shows that the verifier finds a flipped bit in a copy of one node's directory.
 func (d *clusterRun) tamper(ctx context.Context) error {
 	n := d.nodes[len(d.nodes)-1]
 	d.say("One bit flipped in a copy of %s", n.id)
@@ -102,7 +105,8 @@ func (d *clusterRun) reopen(ctx context.Context) error {
 	fmt.Fprintf(d.Out, "\nThe %d nodes run again, until you leave. Another terminal can join:\n",
 		len(d.nodes))
 	fmt.Fprintf(d.Out, "juno shell --connect %s; juno status --connect %s\n", d.path, d.path)
-	// The servers have a connection of their own: the shell does not track the head.
+	// The HTTP and PostgreSQL servers get a connection of their own, which follows the newest
+	// entry. The shell's connection does not.
 	served, err := backend.Connect(ctx, d.backendOptions(), d.path, "")
 	if err == nil {
 		served.Track()

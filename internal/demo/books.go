@@ -59,6 +59,7 @@ func inventedBooks() string {
 	}
 	pay("Capital paid in", "equity:capital", -20_000_00)
 	pay("Workbench and tools", "assets:equipment", 7_450_00)
+	// tax is the sales tax that was collected since it was last paid.
 	for tax := 0; day.Year() == booksYear; day = day.AddDate(0, 0, 1) {
 		switch day.Day() {
 		case 1:
@@ -72,7 +73,9 @@ func inventedBooks() string {
 		if day.Weekday() == time.Sunday {
 			continue
 		}
-		sales := 25 * (700 + day.YearDay()*389%1200) // 8 % of it is whole cents
+		// The sales in cents vary from day to day, and are a multiple of 25, so that 8 % of them is
+		// whole cents.
+		sales := 25 * (700 + day.YearDay()*389%1200)
 		tax += sales * 8 / 100
 		book("Repairs", posting{"assets:bank", sales * 108 / 100},
 			posting{"income:repairs", -sales},

@@ -70,6 +70,7 @@ func (s *stage) quietly(ctx context.Context, dir string, words ...string) error 
 	return nil
 }
 
+// typedIn returns a command line as somebody in the directory dir would type it.
 func typedIn(dir string, words []string) string {
 	return "juno " + strings.ReplaceAll(strings.Join(words, " "), dir+"/", "")
 }
@@ -90,7 +91,8 @@ func (d *aloneRun) tamper(ctx context.Context) error {
 	return d.start()
 }
 
-// flip flips one bit in a copy of a directory, and wants the verifier to find it.
+// flip copies the directory path to bad, and flips one bit a third of the way into the copy's log.
+// It returns an error unless the verifier finds that.
 func (s *stage) flip(ctx context.Context, path, bad string) error {
 	if err := os.CopyFS(bad, os.DirFS(path)); err != nil {
 		return fmt.Errorf("copy the ledger: %w", err)

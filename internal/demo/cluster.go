@@ -42,7 +42,8 @@ type clusterRun struct {
 	shell  shell.Ledger // a session on it
 	load   *load
 
-	paid   int        // payments of the load that were acknowledged, once they are counted
+	// paid counts the acknowledged payments of all loads that have ended.
+	paid   int
 	early  juno.Index // moments for the audit
 	middle juno.Index
 }
@@ -86,6 +87,7 @@ func (d *clusterRun) dead() error {
 	return errors.Join(all...)
 }
 
+// create makes the cluster with juno init, starts its nodes, and waits for a leader.
 func (d *clusterRun) create(ctx context.Context) error {
 	d.say("A cluster: %d processes on this machine, any %d of them may fail or lie", clusterNodes,
 		(clusterNodes-1)/3)
@@ -165,7 +167,8 @@ func (d *clusterRun) await(
 	defer cancel()
 	poll := time.NewTicker(lookEvery)
 	defer poll.Stop()
-	for within := lookWithin; ; within = min(2*within, 8*lookWithin) { // busy nodes are late
+	// A busy node answers late, so each poll allows more time than the one before.
+	for within := lookWithin; ; within = min(2*within, 8*lookWithin) {
 		all := d.look(ctx, within)
 		if until(all) {
 			return nil
@@ -219,7 +222,7 @@ func (d *clusterRun) prototype(ctx context.Context) error {
 	return d.show(ctx, d.shell, manyOf("many"))
 }
 
-// manyOf returns the prototype's command for many payments.
+// manyOf returns the shell's command that repeats the payment. word is "batch" or "many".
 func manyOf(word string) string {
 	return fmt.Sprintf("%s test:%d %s", word, commands, payment)
 }

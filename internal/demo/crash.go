@@ -81,6 +81,8 @@ func (d *aloneRun) crash(ctx context.Context) error {
 	return nil
 }
 
+// killWriter starts writeUntilKilled in another process, and kills it after crashAfter batches. It
+// returns the last position that the process has acknowledged.
 func (d *aloneRun) killWriter(ctx context.Context) (last juno.Pos, err error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -117,6 +119,7 @@ func (d *aloneRun) killWriter(ctx context.Context) (last juno.Pos, err error) {
 	return last, err
 }
 
+// parseAcknowledged reads a line that writeUntilKilled has printed.
 func parseAcknowledged(line string) (p juno.Pos, err error) {
 	var hash string
 	if _, err := fmt.Sscanf(line, "acknowledged %d %s", &p.Index, &hash); err != nil {

@@ -7,7 +7,13 @@
 // client in this process. With --alone it is one directory without a server, and the process that
 // is killed is a writer in that directory. The demo stops these processes when it ends.
 //
+// The cluster tolerates f faulty nodes, here one, so any f+1 nodes include a correct one. A quorum
+// is three of the four. An entry is one record of the ledger's log. Each payment has a request
+// number, under which it is executed at most once, so it can be sent again after an unknown
+// outcome.
+//
 // The demo shows the command line: it runs the subcommands that it prints, through [Tools]. Its
 // first payments repeat the demo of Juno's prototype of 2016, with that version's commands, in
-// which 1%1 is the ratio 1/1.
+// which 1%1 is the ratio 1/1. The shell's "batch test:N COMMAND" sends a command N times in
+// batches, each of which has one signature, and "many test:N COMMAND" signs each copy by itself.
 package demo

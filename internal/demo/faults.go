@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	// cutFor is how long a node is cut off. It is long enough for several elections.
+	// loadFor is how long the demo watches the load to measure its rate.
 	loadFor = time.Second
-	// cutFor is how long a node is cut off: several elections, if it were needed.
+	// cutFor is how long a node is cut off. It is long enough for several elections.
 	cutFor = 2 * time.Second
 )
 
@@ -69,7 +69,8 @@ func (d *clusterRun) crash(ctx context.Context) error {
 	return d.count(ctx)
 }
 
-// recovery waits for the first payment of those that were made after the kill.
+// recovery waits until a payment that was sent after the kill is acknowledged, and checks that
+// another node than old leads.
 func (d *clusterRun) recovery(ctx context.Context, old juno.NodeID) error {
 	took, err := d.awaitPaid(ctx)
 	if err != nil {
@@ -227,6 +228,7 @@ func (d *clusterRun) cutOff(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// Node ids count from 1, so this is the node after the leader.
 	n := d.nodes[int(leader.Node.ID)%len(d.nodes)]
 	d.say("%s is cut off for %s, under load", n.id, cutFor)
 	if err := n.Signal(signalPause); err != nil {

@@ -27,7 +27,8 @@ type paid struct {
 	index   juno.Index
 }
 
-// load pays in the background, and remembers what was acknowledged.
+// load pays in the background, and remembers what was acknowledged. A mark is a moment, such as the
+// kill of a node, from which it measures how long payments take.
 type load struct {
 	client *client.Client
 	halt   chan struct{} // closed: no more payments
@@ -126,6 +127,7 @@ func (l *load) settle(ctx context.Context, outcomes []juno.Outcome) error {
 	return nil
 }
 
+// take records the acknowledged payments of a batch that was sent at begun.
 func (l *load) take(outcomes []juno.Outcome, begun, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -14,6 +14,10 @@ import (
 	"juno/vfs"
 )
 
+// sampleBooks has one command on each line, after its commit time and the name of its client. The
+// word "refused" precedes a command that must be refused, and the command "rotate" replaces the
+// client's key. Lines that begin with # are comments.
+//
 //go:embed sample_books.txt
 var sampleBooks string
 

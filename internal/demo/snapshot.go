@@ -54,6 +54,7 @@ func (s *stage) restartFromSnapshot(ctx context.Context, path string) error {
 	return nil
 }
 
+// stateOf returns the last position of a stopped ledger, and the hash of its state there.
 func stateOf(ctx context.Context, path string) (at juno.Pos, state juno.Hash, err error) {
 	ledger, err := embedded.OpenReader(path, embedded.Options{})
 	if err != nil {
