@@ -14,8 +14,9 @@ import (
 // readerKey is the context key of the session's juno.KeyID.
 type readerKey struct{}
 
-// listedQuery runs a query as a session of the node's registry. The session has no token, so a
-// token that is named like the client does not see it.
+// listedQuery runs a query, and lists it as a session in the node's activity registry (the source
+// of pg_stat_activity) until its rows are closed. The session has the client's name but no token,
+// so a user whose token has the same name does not see it. The registry is nil if nothing shows it.
 func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	registry := p.ledger.Internal(inside.Key{}).Registry().Load()
 	if registry == nil {
@@ -24,7 +25,9 @@ func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error)
 	key, _ := ctx.Value(readerKey{}).(juno.KeyID)
 	name, _ := p.ledger.ClientOf(key)
 	ctx, cancel := context.WithCancelCause(ctx)
-	end := func() { // after another kind of error, the client would go to the next node
+	// end serves pg_cancel_backend and pg_terminate_backend. The cause must be a QueryError,
+	// because after another kind of error the client would send the query to the next node.
+	end := func() {
 		cancel(&juno.QueryError{
 			Message: "canceling statement due to administrator command", Code: "57014", Offset: -1,
 		})
@@ -33,7 +36,9 @@ func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error)
 		Caller: &caller.Caller{Port: activity.ClientPort}, User: name, Cancel: end, Terminate: end,
 	})
 	s.SetApplication("client protocol")
-	_, start, _ := query.Cut(q.Text) // the engine reports wrong settings
+	// The registry shows the statement without its SET STATEMENT prefix. An error in that prefix is
+	// reported by the query below.
+	_, start, _ := query.Cut(q.Text)
 	s.Begin(q.Text[start:])
 	done := func() {
 		s.Close()
@@ -47,7 +52,7 @@ func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error)
 	return &listedRows{query.Wrap(rows), sync.OnceFunc(done)}, nil
 }
 
-// listedRows leave the registry when they are closed.
+// listedRows is a result whose session leaves the registry when the result is closed.
 type listedRows struct {
 	query.Rows
 	done func()

@@ -5,15 +5,17 @@ import (
 	"juno/datadir"
 )
 
-// Replaced reports whether a directory's node was replaced: an earlier membership names its key,
-// and the newest one has a member with its number and another key. It also returns the node as the
-// last membership with its key has it. A directory whose files cannot be read is not replaced.
+// Replaced reports whether the node of a directory was replaced by another machine. That is so if
+// an earlier membership has the node's key under its ID, and the newest one has another key under
+// that ID. former is the node's record in the last membership that has its key. If the directory's
+// files cannot be read, Replaced reports false.
 func Replaced(dir *datadir.Directory) (former juno.Member, replaced bool) {
 	memberships, err := dir.Memberships(juno.ClusterID{})
 	if err != nil {
 		return former, false
 	}
-	// A rotation renames the next key to the current one, so this order misses neither.
+	// During a key rotation the directory also has a next key, which is then renamed to the current
+	// one. Reading the next key first ensures that a concurrent rename cannot hide it.
 	next, _ := dir.NextNodePublic()
 	key, err := dir.NodePublic()
 	if err != nil {

@@ -41,16 +41,18 @@ func (p *Port) IsAdmin(key juno.PublicKey) bool {
 	return false
 }
 
-// limitedRows is an answer within a scope. The engine withholds the chain hash of its head, and
-// without that hash no receipt can be made of the node's signature.
+// limitedRows is the result of a query with a limited scope. The SQL engine withholds the chain
+// hash of such a result's head. A client needs that hash to turn the node's signature into a
+// receipt, so Head restores it where the session may see it.
 type limitedRows struct {
 	query.Rows
 	port *Port
 	ctx  context.Context // with the scope of the session
 }
 
-// withHead returns rows whose head may show its hash, if a receipt of them would be truthful. For
-// that the statement, which the node signs, must name exactly the scope that it was read in.
+// withHead wraps rows in limitedRows if a receipt of them would be truthful. The node signs the
+// statement, so the statement must itself name the scope in which it was read. That is so if it
+// states a limited scope that lies within the session's scope. Other rows are returned unchanged.
 func (p *Port) withHead(ctx context.Context, q juno.Query, rows juno.Rows) juno.Rows {
 	own, _ := query.Decode(q) // the engine has accepted it
 	stated, _ := own.Scope()
@@ -60,7 +62,8 @@ func (p *Port) withHead(ctx context.Context, q juno.Query, rows juno.Rows) juno.
 	return &limitedRows{query.Wrap(rows), p, ctx}
 }
 
-// Head implements juno.Rows. A limited session gets the hashes of its own entries only.
+// Head implements juno.Rows. It adds the chain hash if the session may read the whole entry at the
+// head, which is one that the session's client has signed.
 func (r *limitedRows) Head() juno.Head {
 	head := r.Rows.Head()
 	if reading.CheckEntry(r.ctx, r.port.ledger.Query, head.Index) == nil {

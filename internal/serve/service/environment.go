@@ -18,8 +18,8 @@ import (
 var injectedVariable = regexp.MustCompile(
 	`_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT(_\d+_(TCP|UDP|SCTP)(_\w+)?)?)$`)
 
-// CheckingEnvironment makes an action warn of JUNO_ variables that nothing reads. They are no
-// error: other programs may use the prefix.
+// CheckingEnvironment makes an action warn of environment variables that begin with JUNO_ and that
+// Juno does not read. They are not an error, because other programs may use the prefix.
 func CheckingEnvironment(action cli.Action) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		for _, name := range unknownVariables(os.Environ()) {

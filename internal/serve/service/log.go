@@ -18,9 +18,12 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// Logged adds --log-format to an action, and runs it so that a blocked or closed standard error
-// cannot block or end it. If the action has the flag --follow and that is not set, it runs only
-// once. With the format text it then writes to standard error directly.
+// Logged adds the flag --log-format to an action, and sends the action's standard error through a
+// queue, so that a blocked or closed standard error cannot block or end it. path is the name of the
+// subcommand, with which the message of a failure begins.
+//
+// An action that has the flag --follow is a service only if that flag is set. Without it, and with
+// the format text, the action writes to standard error directly.
 func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
 	format := set.String("log-format", "text", "log format: `text` or json")
 	return func(ctx context.Context, c cli.Console, words []string) error {
@@ -44,8 +47,10 @@ func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
 		if err == nil || code == cli.ExitUsage || errors.As(err, new(cli.ExitCode)) {
 			return err
 		}
-		// A supervisor does not restart a service after this code. A rejected state needs an
-		// operator, unless the node has failed while it was rebuilding that state as a damaged one.
+		// The systemd units do not restart a service that exits with ExitVerify. That is right for
+		// a state that differs from the other nodes' states, which needs an operator. It is not
+		// right if the state is also known to be damaged: the node has then failed while rebuilding
+		// it.
 		if errors.Is(err, statecheck.ErrDiffers) && !errors.Is(err, db.ErrDamaged) {
 			code = cli.ExitVerify
 		}

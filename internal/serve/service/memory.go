@@ -12,8 +12,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// garbagePercent is the least GOGC that is used. Most of a ledger's heap is caches, which are cheap
-// to scan. Collecting twice as often as Go's default saves a quarter of the memory.
+// garbagePercent is the lowest GOGC that pace chooses. Most of a ledger's heap is caches, which are
+// cheap to scan. Collecting twice as often as Go's default saves a quarter of the memory.
 const garbagePercent = 50
 
 // limitGarbage tunes the garbage collector, and sets a soft limit of the heap below the memory
@@ -34,7 +34,8 @@ func limitGarbage() {
 	budget.OwnProcess(int64(limit))
 }
 
-// pace sets the percentage for the current heap, and runs again after each collection.
+// pace sets GOGC for the current size of the heap, and runs again after each collection. It has a
+// parameter only because runtime.AddCleanup needs one.
 func pace(struct{}) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
@@ -43,8 +44,9 @@ func pace(struct{}) {
 	runtime.AddCleanup(new([32]byte), pace, struct{}{})
 }
 
-// percentFor allows a small heap more garbage, since a report would otherwise start a collection
-// every few megabytes. The soft limit still holds.
+// percentFor returns the GOGC for a heap with liveBytes of live objects. A small heap gets a higher
+// one, up to 800, that allows 64 MiB of garbage. A query for a report would otherwise start a
+// collection every few megabytes. The soft memory limit still holds.
 func percentFor(liveBytes uint64) int {
 	const garbageBytesMin, percentMax = 64 << 20, 800
 	return int(max(garbagePercent, min(100*garbageBytesMin/max(liveBytes, 1), percentMax)))

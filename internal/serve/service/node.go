@@ -35,7 +35,8 @@ type Node struct {
 	Archive *archiver.Flags
 }
 
-// Setup is a cli.Verb.Setup.
+// Setup declares the flags of the subcommand and returns its action, as cli.Verb.Setup requires.
+// The action's first word is the node's directory.
 func (n Node) Setup(set *flag.FlagSet) cli.Action {
 	listen := set.String("listen", "",
 		"`host:port` to listen on (default: the node's address in the membership)")
@@ -60,6 +61,8 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 		if err := n.Archive.Prepare(ctx, opening, words[0]); err != nil {
 			return err
 		}
+		// A shell or another session may hold the lock of the directory. Ask it to release the
+		// lock, and to write through this node from now on.
 		backend.AskForLock(words[0])
 		s, err := server.Open(words[0], options)
 		if err != nil {
@@ -87,7 +90,9 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 		return err
 	}
 	defer func() {
-		go unshare() // the socket drains beside the ports
+		// Closing the directory's socket waits for its requests, as does the shutdown of the ports,
+		// so the two run concurrently. The deferred call above waits for this one.
+		go unshare()
 		// A client whose request fails tries elsewhere.
 		_ = ports.ShutdownUntilInterrupt()
 	}()
@@ -99,6 +104,7 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 	watched, done := context.WithCancel(ctx)
 	defer done()
 	go supervisor.keepAlive(watched, s.Alive)
+	// A CPU profile, if one is running, should show the node's load and not its start.
 	if err := cli.RestartProfile(); err != nil {
 		return err
 	}

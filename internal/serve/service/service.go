@@ -4,6 +4,11 @@
 //
 // A node therefore has the same flags, socket and events on every consensus engine. The package
 // links no engine but Juno's own: a program passes another one in [Node].
+//
+// An action is the function that runs a subcommand (cli.Action), and its words are the positional
+// arguments. A node keeps its ledger in a directory. Other programs on the machine write to the
+// ledger through a Unix socket in that directory. The node's ports are its network servers for
+// applications, such as the HTTP gateway and the PostgreSQL port.
 package service
 
 import (

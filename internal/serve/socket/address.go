@@ -12,7 +12,9 @@ import (
 // addressBytesMax is the longest address that Linux, macOS and Windows all take.
 const addressBytesMax = 103
 
-// withAddress calls use with an address of a directory's socket, however long its path is.
+// withAddress calls use with an address of a directory's socket. The address is the socket's path
+// if that is usable. If the path is too long, or would name an abstract socket, the address leads
+// to the same file by a shorter name, which is valid only during the call.
 func withAddress(dir string, use func(address string) error) error {
 	path := filepath.Join(dir, Name)
 	var err error
@@ -32,6 +34,7 @@ func withAddress(dir string, use func(address string) error) error {
 // descriptors is where Linux has a name for each open file.
 const descriptors = "/proc/self/fd"
 
+// byDescriptor opens the directory, and reaches it by its name under /proc/self/fd.
 func byDescriptor(dir string, use func(address string) error) error {
 	d, err := os.Open(dir)
 	if err != nil {

@@ -42,7 +42,9 @@ func Listen(dir string, handle Handler) (stop func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	l.(*net.UnixListener).SetUnlinkOnClose(false) // its address may lead elsewhere by then
+	// The address may be a temporary name (see withAddress), which can lead to another file by the
+	// time of Close. So stop removes the socket by its path instead.
+	l.(*net.UnixListener).SetUnlinkOnClose(false)
 	own, err := os.Lstat(path)
 	ctx, cancel := context.WithCancel(context.Background())
 	var serving sync.WaitGroup
@@ -78,6 +80,7 @@ func accept(ctx context.Context, l net.Listener, serving *sync.WaitGroup, handle
 	}
 }
 
+// serve serves one connection. Its first frame is the client's public key.
 func serve(ctx context.Context, c net.Conn, handle Handler) {
 	defer c.Close()
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()

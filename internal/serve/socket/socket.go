@@ -20,7 +20,8 @@ import (
 // Name is the socket's file name in its directory.
 const Name = "socket"
 
-// queueBytesMax bounds what waits to be written: the answers to the largest atomic batch fit.
+// queueBytesMax bounds the bytes that wait to be written to one connection. The responses to the
+// largest atomic batch fit within it.
 const queueBytesMax = 64 << 20
 
 // queue holds frames, so that a sender never waits for the other process.
@@ -34,8 +35,8 @@ type queue struct {
 
 func newQueue() *queue { return &queue{ready: make(chan struct{}, 1)} }
 
-// put queues a frame, and reports false if it is too large or the queue is full. The protocol
-// repeats what is lost.
+// put queues a frame, and reports false if it is too large or the queue is full. A dropped frame
+// does no harm, because the protocol of package rpc repeats unanswered requests.
 func (q *queue) put(frame []byte) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -60,7 +61,8 @@ func (q *queue) take() net.Buffers {
 
 func lengthOf(frame []byte) []byte { return binary.BigEndian.AppendUint32(nil, uint32(len(frame))) }
 
-// exchange sends and receives frames until the connection ends. It closes it, and returns why.
+// exchange writes the frames of out to c, and calls receive with each frame that it reads, until
+// reading fails. It then closes c, and returns the error of the read.
 func exchange(c net.Conn, out *queue, receive func([]byte)) error {
 	ended := make(chan struct{})
 	var writing sync.WaitGroup

@@ -1,12 +1,18 @@
 // Package arrays implements arrays and records.
 //
 // A value of either kind is a types.List, encoded as a text. An array has one dimension; whatever
-// would make more is refused. Elements are parsed, printed and compared by the codecs of their own
-// types (see codec.go, the file to read first).
+// would make more is refused. Its lower bound is its first subscript, usually 1. Elements are
+// parsed, printed and compared by the codecs of their own types (see codec.go, the file to read
+// first). A codec converts one type from and to PostgreSQL's text form, and orders its values.
 //
-// [Family] registers the codecs, operators and functions. Syntax such as ARRAY[…], ROW(…),
-// subscripts and ANY has no name to look up, so the resolver builds its signatures with the
-// exported constructors in syntax.go.
+// [Family] registers the codecs, operators and functions. A signature is one overload of a function
+// or operator, with its implementation. Syntax such as ARRAY[…], ROW(…), subscripts and ANY has no
+// name to look up, so the resolver builds its signatures with the exported constructors in
+// syntax.go.
+//
+// The zero types.Value is NULL. Calls of Work, Keep, Borrow and Reserve charge the statement's
+// budget of time or memory. Reserve also fails for a size above types.TextBytesMax, so the code
+// calls it with such a size to get the error for a value that is too long.
 package arrays
 
 import "juno/internal/sql/types"
@@ -16,6 +22,7 @@ func Family() types.Family {
 	return types.Family{Codecs: codecs(), Signatures: append(functions(), searches()...)}
 }
 
+// oneDimension is the hint of the errors that refuse a nested array.
 const oneDimension = "Arrays have one dimension. Use JSON for nested lists."
 
 // itemOverheadMax is the most bytes that the encoding of an item adds to its name and text.

@@ -7,6 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// Short names for PostgreSQL's polymorphic types. The arguments of the types array and element in
+// one call are converted to a common element type.
 const (
 	anyArray = types.AnyArray
 	array    = types.AnyCompatibleArray
@@ -113,6 +115,8 @@ func cardinality(_ *types.Call, l types.List, _ []types.Value) (types.Value, err
 	return types.Int(int64(len(l.Items))), nil
 }
 
+// insert returns the array with v inserted at the offset that the function at returns. A NULL array
+// counts as an empty one.
 func insert(c *types.Call, array, v types.Value, at func(types.List) int) (types.Value, error) {
 	l, err := c.List(array)
 	if err != nil {
@@ -130,6 +134,8 @@ func prependElement(c *types.Call, args []types.Value) (types.Value, error) {
 	return insert(c, args[1], args[0], func(types.List) int { return 0 })
 }
 
+// concatenate implements array_cat and || of two arrays. A NULL array counts as an empty one, but
+// two of them give NULL.
 func concatenate(c *types.Call, args []types.Value) (types.Value, error) {
 	a, errA := c.List(args[0])
 	b, errB := c.List(args[1])
@@ -151,6 +157,8 @@ func trim(c *types.Call, l types.List, args []types.Value) (types.Value, error) 
 	return encode(c.Env, 1, l.Items[:len(l.Items)-int(n)])
 }
 
+// toString implements array_to_string(array, separator [, null_text]). It leaves out NULL elements
+// unless null_text is given and is not NULL.
 func toString(c *types.Call, l types.List, args []types.Value) (types.Value, error) {
 	if args[1].IsNull() {
 		return types.Value{}, nil

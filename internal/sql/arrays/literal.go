@@ -30,6 +30,7 @@ func Elements(text string) ([]types.Item, error) {
 
 // parseArray reads the text form of an array. Its elements are still texts.
 func parseArray(e *types.Env, text string) (l types.List, err error) {
+	// length is the number of elements that a prefix such as [0:2]= demands, or -1 without one.
 	rest, length := strings.Trim(text, spaces), -1
 	l.Lower = 1
 	if strings.HasPrefix(rest, "[") {
@@ -92,7 +93,9 @@ func parseBounds(text string) (lower, length int, rest string, err error) {
 	return lower, high - lower + 1, rest, err
 }
 
-// parseElement reads one element, and the white space after it.
+// parseElement reads one element, and the white space after it. An element is quoted, or ends
+// before the next comma or closing brace. The word NULL, in any case and without quotes or
+// backslashes, is the NULL value. ok is false if the element is malformed or missing.
 func parseElement(s string) (v types.Value, rest string, ok bool) {
 	s, quoted := strings.CutPrefix(s, `"`)
 	var b []byte

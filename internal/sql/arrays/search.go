@@ -8,6 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// searches returns the functions and operators that compare the elements of an array with a value
+// or with the elements of another array.
 func searches() []*types.Signature {
 	const integer = types.Int4
 	pair := of(anyArray, anyArray)
@@ -94,9 +96,9 @@ func replace(c *types.Call, l types.List, args []types.Value) (types.Value, erro
 	return encode(c.Env, l.Lower, items)
 }
 
-// containment returns the function of the operators @>, <@ and &&. It tests whether the array
-// args[outer] contains all, or else any, of the elements of the other argument. NULL equals
-// nothing.
+// containment returns the function of the operators @>, <@ and &&. If all is set, it tests whether
+// the array args[outer] contains all elements of the other argument. Otherwise it tests whether it
+// contains any of them. NULL equals nothing.
 func containment(outer int, all bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		t := c.Args[0].Element()

@@ -59,6 +59,8 @@ func Row(names []string) *types.Signature {
 	}
 }
 
+// checkDepth returns an error if records are nested more than depthMax deep. items are the fields
+// or elements of a value that is itself at the given depth.
 func checkDepth(e *types.Env, items []types.Item, depth int) error {
 	if depth > depthMax {
 		return types.Errorf("54001", "records are nested more than %d deep", depthMax)
@@ -224,6 +226,7 @@ type memo struct {
 // the memory budget.
 const memoBytesMax = 32 << 10
 
+// remember returns the decoded array, from the cache of the call if it is the same array as before.
 func remember(c *types.Call, array types.Value) (m *memo, err error) {
 	m, _ = c.Cache.(*memo)
 	if m != nil && m.text == array.Text {

@@ -1,9 +1,13 @@
 // Package builtin is the one list of SQL types, casts and function signatures.
 //
 // It joins the families, which are the lists of packages such as numbers and arrays. It answers
-// which of their entries a profile (the rules of one dialect) has. The resolver refuses whatever is
-// not listed here. The list is built when it is first used, and never changes afterwards, so all
-// its functions are safe for concurrent use and their results must not be modified.
+// which of their entries a profile (the rules of one dialect) has. An entry belongs to all profiles
+// unless its field Only names one. A codec converts one type from and to text and orders its
+// values, and a signature is one overload of a function or operator.
+//
+// The resolver refuses whatever is not listed here. The list is built when it is first used, and
+// never changes afterwards, so all its functions are safe for concurrent use and their results must
+// not be modified.
 package builtin
 
 import (
@@ -68,6 +72,7 @@ func newList() *list {
 	} {
 		add(f)
 	}
+	// This family comes last, because it derives some of its signatures from those above.
 	add(native.Family(l.signatures))
 	return l
 }
@@ -75,7 +80,8 @@ func newList() *list {
 // Codec returns the codec of a type, or nil.
 func Codec(t types.Type) *types.Codec { return all().codecs[t] }
 
-// Cast returns the listed cast between two types, or nil.
+// Cast returns the listed cast between two types, or nil. A cast of the profile p takes precedence
+// over one that all profiles share.
 func Cast(p *types.Profile, from, to types.Type) *types.Cast {
 	if c := all().casts[castKey{from, to, p}]; c != nil {
 		return c
@@ -95,6 +101,7 @@ func Overloads(p *types.Profile, name string, args int) []*types.Signature {
 	var own, shared []*types.Signature
 	for _, s := range Named(name) {
 		switch {
+		// A signature with another number of arguments is skipped. A variadic one also takes more.
 		case len(s.Args) != args && (!s.Variadic || len(s.Args) > args):
 		case s.Only == p:
 			own = append(own, s)

@@ -47,8 +47,9 @@ type piece struct {
 	from         int
 }
 
-// Locate returns the statement or the definition of a view that an offset of Text comes from, and
-// the offset there, which is -1 for generated text.
+// Locate maps an offset in Text back to what the user wrote. source is the original statement or
+// the definition of a view, and at is the offset in source. For generated text, Locate returns the
+// original statement and -1.
 func (s *Statement) Locate(offset int) (source string, at int) {
 	for i, p := range s.pieces {
 		if offset >= len(p.text) && i < len(s.pieces)-1 {
@@ -77,8 +78,8 @@ func (sc Scope) Expand(ctx context.Context, text string) (_ *Statement, err erro
 	}
 	e := &expander{Scope: sc, ctx: ctx, top: s, out: out, files: map[string]string{}}
 	q := s.Query
-	// The new definitions go between head and tail. If the query has a WITH of its own, they are
-	// inserted before its first entry.
+	// The result is head, the new definitions, tail, and then the text from the offset rest on. If
+	// the query has a WITH of its own, the definitions are inserted before its first entry.
 	head, tail, rest := []piece{{text[:q.Start], text, 0}, {text: "WITH "}}, "\n", q.Start
 	if len(q.With) > 0 {
 		rest = q.With[0].Name.Start
@@ -105,6 +106,8 @@ func (sc Scope) concerns(text string) bool {
 		strings.Contains(lower, "update") || strings.Contains(lower, "share")
 }
 
+// newParser returns a parser that begins after the SET STATEMENT prefix of text, if it has one. A
+// dialect in that prefix takes precedence over the given one.
 func newParser(text, dialect string) *parse.Parser {
 	settings, start, err := query.Cut(text)
 	if err != nil {
@@ -123,6 +126,7 @@ func readQuery(text, dialect string) (_ *parse.Statement, err error) {
 		return p.Finish(p.ReadQuery()), nil
 	}
 	with := p.ReadWith()
+	// Skip INSERT INTO, the table and its columns, up to the query that supplies the rows.
 	for !p.StartsQuery() && p.Peek().Kind != parse.TokenEnd {
 		p.Take()
 	}
@@ -188,12 +192,14 @@ func references(q *parse.Query) (tables []string, calls []*parse.Expr) {
 	return tables, calls
 }
 
-// defines reports whether the WITH of a query has a name.
+// defines reports whether the WITH clause of q defines a query with the given name.
 func defines(q *parse.Query, name string) bool {
 	return slices.ContainsFunc(q.With,
 		func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, name) })
 }
 
+// defineView adds the WITH query of a view, after those of the views and files that it reads,
+// unless the view has been added already.
 func (e *expander) defineView(v *View) {
 	if slices.Contains(e.defined, v) {
 		return

@@ -73,7 +73,7 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 }
 
 // arguments reads the arguments of a call of read_csv. An option is name => value, or name = value
-// as in DuckDB.
+// as in DuckDB. at is the offset for errors, or -1.
 func (e *expander) arguments(call *parse.Expr, at int) (path string, o bookfile.TableOptions) {
 	unnamed := len(call.Args) - len(call.Call.ArgNames)
 	if unnamed == 0 {
@@ -184,7 +184,9 @@ func encode(t *bookfile.Table) encodedRows {
 	rows := encodedRows{rowEnd: unused('\n'), cellEnd: unused('|')}
 	lines := make([]string, len(t.Rows))
 	for i, row := range t.Rows {
-		// A single empty line would be no row at all.
+		// An empty line stands for a row with one empty cell. Write it as a separator, because a
+		// table with only that row would otherwise be the empty text, which decodes to no row at
+		// all.
 		lines[i] = cmp.Or(strings.Join(row, string(rows.cellEnd)), string(rows.cellEnd))
 	}
 	rows.literal = quoteText(strings.Join(lines, string(rows.rowEnd)))

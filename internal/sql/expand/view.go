@@ -58,7 +58,7 @@ type Change struct {
 }
 
 // ReadChange returns the effect of a statement on the views, without modifying them. It returns nil
-// if the statement is not about a temporary view. The error is a *juno.QueryError.
+// if the statement is neither CREATE TEMP VIEW nor DROP VIEW. The error is a *juno.QueryError.
 func (all Views) ReadChange(text, dialect string) (_ *Change, err error) {
 	defer parse.Catch(&err)
 	if word := parse.Tokens(text).Next().Text; word != "create" && word != "drop" {
@@ -75,6 +75,7 @@ func (all Views) ReadChange(text, dialect string) (_ *Change, err error) {
 	return nil, nil
 }
 
+// create reads the rest of CREATE TEMP VIEW. replace says that the statement has OR REPLACE.
 func (all Views) create(p *parse.Parser, replace bool) *Change {
 	optional := p.Word("if", "not", "exists")
 	name := p.WantName("a name for the view")
@@ -88,6 +89,7 @@ func (all Views) create(p *parse.Parser, replace bool) *Change {
 	v.reads, _ = references(v.statement.Query)
 	old := all.Find(v.Name)
 	switch {
+	// The statement begins after a SET STATEMENT prefix.
 	case p.Start > 0:
 		parse.Refuse(0, "write it before the query that reads the view",
 			"a view has no SET STATEMENT")
@@ -129,7 +131,8 @@ func (all Views) drop(p *parse.Parser) *Change {
 	return &Change{Tag: "DROP VIEW", Views: all.without(dropped)}
 }
 
-// withDependents appends to some views all that read them, also through other views.
+// withDependents returns the views in some, followed by all views that read one of them, directly
+// or through other views.
 func (all Views) withDependents(some Views) Views {
 	for i := 0; i < len(some); i++ {
 		for _, v := range all {

@@ -11,6 +11,7 @@ import (
 // jsonb, from SQL values. The spaces and line breaks in their results are PostgreSQL's.
 func builders(t types.Type) []*types.Signature {
 	prefix := t.Name()
+	// A variadic signature takes at least one argument, so a second one serves the empty call.
 	variadic := func(name string, f build, args, doc string) []*types.Signature {
 		s := described(scalar(name, of(types.Any), t, builder(t, f)), args, doc)
 		s.Variadic, s.Flags = true, types.TakesNull
@@ -51,6 +52,7 @@ func builders(t types.Type) []*types.Signature {
 // build writes the result of a function as json.
 type build func(w *writer, c *types.Call, args []types.Value)
 
+// builder turns f into a SQL function whose result has the type t, which is json or jsonb.
 func builder(t types.Type, f build) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		w := &writer{env: c.Env}
@@ -116,7 +118,8 @@ func buildObject(w *writer, c *types.Call, args []types.Value) {
 	w.add("}")
 }
 
-// fromTexts makes an object of one array of keys and values, or of an array of each.
+// fromTexts implements json_object. It takes one array in which keys and values alternate, or an
+// array of keys and an array of values.
 func fromTexts(w *writer, c *types.Call, args []types.Value) {
 	keys, errKeys := elements(c, args[0])
 	values, errValues := elements(c, args[len(args)-1])
@@ -148,6 +151,7 @@ func (a *collector) Step(c *types.Call, args []types.Value) error {
 	if len(args) == 2 {
 		w.pair(c.Args, args[0], args[1], invalidParameter)
 	} else {
+		// PostgreSQL begins a new line before each further array or record.
 		if before > 0 && isList(c.Args[0]) && !args[0].IsNull() {
 			w.add("\n ")
 		}

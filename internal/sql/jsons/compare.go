@@ -20,6 +20,8 @@ func tokenize(text string) (*tokens, bool) {
 	if _, err := t.value(0); err != nil || t.at != len(text) {
 		return nil, false
 	}
+	// A second pass counts the items of each container, which are one more than its commas. open
+	// holds the positions in t.counts of the containers that have not ended yet.
 	var open []int
 	for t.at, t.mode = 0, checkSyntax; t.at < len(text); {
 		switch text[t.at] {
@@ -56,7 +58,8 @@ func (t *tokens) next() (n node, size int32) {
 	return n, size
 }
 
-// compare orders jsonb values: by kind, then containers by their size, then item by item.
+// compare orders jsonb values: by kind, then containers by their size, then item by item. It cannot
+// return an error, so texts that are not valid JSON come last, in the order of their bytes.
 func compare(a, b string) int {
 	if a == b {
 		return 0

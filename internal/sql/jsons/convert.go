@@ -62,7 +62,8 @@ func (w *writer) key(t types.Type, v types.Value) {
 	w.quote(text)
 }
 
-// dynamicTypes gives the type as which a Dynamic value is converted, by its storage class.
+// dynamicTypes maps the storage class of a value of type Dynamic, which is known only at run time,
+// to the type as which the value is converted.
 var dynamicTypes = [...]types.Type{
 	types.Integer: types.Int8, types.Float: types.Float8, types.String: types.Text,
 	types.Blob: types.Bytea,
@@ -82,7 +83,8 @@ func (w *writer) scalar(t types.Type, v types.Value) (text string, quoted bool) 
 		}
 		return "false", false
 	case types.Int2, types.Int4, types.Int8, types.Numeric, types.Float4, types.Float8:
-		// JSON has no number for an infinity or a fraction
+		// JSON has no number for "Infinity" or for a fraction such as "1%3", so these become
+		// strings.
 		return text, strings.ContainsAny(text, "I%")
 	case types.Timestamp, types.Timestamptz:
 		return isoTime(text), true
@@ -90,7 +92,8 @@ func (w *writer) scalar(t types.Type, v types.Value) (text string, quoted bool) 
 	return text, true
 }
 
-// isoTime turns the text form of a timestamp into ISO 8601, whose offsets have minutes.
+// isoTime turns the text form of a timestamp into ISO 8601, whose offsets have minutes. For
+// example, "2026-03-31 12:00:00+02" becomes "2026-03-31T12:00:00+02:00". A suffix " BC" is kept.
 func isoTime(text string) string {
 	day, rest, found := strings.Cut(text, " ")
 	if !found {

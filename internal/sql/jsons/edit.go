@@ -28,13 +28,15 @@ func edits() []*types.Signature {
 	}
 }
 
+// restyle returns a SQL function that formats its JSON argument in the style s.
 func restyle(s style) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		return str(rewrite(c.Env, args[0].Text, checkEscapes, s))
 	}
 }
 
-// with returns the array or object n with its items replaced.
+// with returns the array or object n with its items replaced. Its text is outdated by that, so only
+// the two brackets are kept, from which the node's kind is read.
 func (n node) with(items []node) node {
 	n.raw, n.items = n.raw[:1]+n.raw[len(n.raw)-1:], items
 	return n
@@ -50,6 +52,8 @@ func edited(e *types.Env, n node) (types.Value, error) {
 	return str(text, err)
 }
 
+// concatenate implements ||. It merges two objects, where the second one's keys win. Otherwise it
+// joins two arrays, and an operand that is not an array counts as an array of one element.
 func concatenate(c *types.Call, args []types.Value) (types.Value, error) {
 	a, errA := parse(c.Env, args[0].Text, 1, checkEscapes)
 	b, errB := parse(c.Env, args[1].Text, 1, checkEscapes)
@@ -115,8 +119,9 @@ type edit struct {
 	value  string
 }
 
-// editor returns a SQL function of a jsonb value, a path, and optionally a new value and a flag.
-// The flag chooses between the two actions; without it, byDefault does.
+// editor returns a SQL function of a jsonb value, a path, and optionally a new value and a flag,
+// such as create_if_missing of jsonb_set. The function performs the action ifTrue if the flag is
+// true, and otherwise ifFalse. byDefault is the value of a flag that the call omits.
 func editor(ifFalse, ifTrue action, byDefault bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		path, errPath := elements(c, args[1])
@@ -128,6 +133,8 @@ func editor(ifFalse, ifTrue action, byDefault bool) types.Scalar {
 		if len(args) > 3 && args[3].Int != 0 || len(args) <= 3 && byDefault {
 			e.action = ifTrue
 		}
+		// An empty container has nothing to remove or replace, so the steps of the path are not
+		// checked.
 		if err := cmp.Or(errPath, errValue); err != nil || len(n.items) == 0 && e.action < create {
 			return args[0], err
 		}

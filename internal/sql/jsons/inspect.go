@@ -42,7 +42,8 @@ func typeOf(_ *types.Call, args []types.Value) (types.Value, error) {
 	return types.Str(kindOf(args[0].Text).String()), nil
 }
 
-// itemsOf returns the items of a value that must be an array, or an object.
+// itemsOf returns the items of a value of the kind wanted, which is kindArray or kindObject. A
+// value of another kind is an error.
 func itemsOf(e *types.Env, text string, wanted kind, m mode) ([]node, error) {
 	k := kindOf(text)
 	// A string is parsed too, so that an invalid escape in it is reported before its wrong kind.

@@ -5,8 +5,18 @@
 // parser (parse.go, the file to read first) serves both types, and a function that builds a jsonb
 // value is the json function followed by canonical. Numbers never pass through floating point.
 //
+// The parser returns a tree of nodes, each with its text. The items of a node are the elements of
+// an array or the members of an object, and both kinds are called containers. The call parse(env,
+// text, levels, mode) checks the whole text, but builds nodes only for the outermost levels; the
+// mode says whether it also checks escapes and respells numbers. A path is a list of keys and array
+// indexes, called steps, that leads to a nested value.
+//
 // The selection operators, such as ->, also accept text, because the ledger's tables keep JSON in
 // text columns.
+//
+// The zero types.Value is NULL. Calls of Work, Keep, Borrow and Reserve charge the statement's
+// budget of time or memory. Reserve also fails for a size above types.TextBytesMax, so the code
+// calls it with such a size to get the error for a value that is too long.
 package jsons
 
 import (
@@ -26,6 +36,7 @@ func Family() types.Family {
 	return f
 }
 
+// The SQLSTATEs that several functions return.
 const (
 	invalidParameter = "22023"
 	nullNotAllowed   = "22004"
@@ -39,6 +50,7 @@ func scalar(name string, args []types.Type, result types.Type, f types.Scalar) *
 	return &types.Signature{Name: name, Args: args, Result: result, Scalar: f}
 }
 
+// described sets the help of a signature: its arguments, and one line on its result.
 func described(s *types.Signature, args, doc string) *types.Signature {
 	s.Usage, s.Doc = s.Name+"("+args+")", doc
 	return s
@@ -97,6 +109,7 @@ func toScalar(t types.Type) types.Scalar {
 			return types.Value{}, types.Errorf(invalidParameter,
 				"cannot cast jsonb %s to type %s", k, t)
 		}
+		// A cast to an integer rounds, whereas the input function of the type would refuse 1.5.
 		if t == types.Int2 || t == types.Int4 || t == types.Int8 {
 			d, err := numbers.Of(c.Env, args[0])
 			if err != nil {

@@ -207,6 +207,7 @@ func (p *parser) string() (string, error) {
 			return "", nil
 		case c == '"':
 			return unquote(p.text[start:p.at])
+		// Nothing remains to be done for an ordinary byte, or for a short escape such as \n.
 		case c != '\\' || p.accept(escapeLetters):
 		case !p.accept("u"):
 			return "", p.invalid()
@@ -229,9 +230,12 @@ func (p *parser) digits() bool {
 	return p.at > start
 }
 
-// plainBytesMax is a length up to which a number without an exponent is always in range.
+// plainBytesMax is a length up to which a number without an exponent is always in the range of the
+// type numeric.
 const plainBytesMax = 1000
 
+// number reads a number and returns its text. In the mode spellNumbers it returns the canonical
+// spelling, such as 1000 for 1e3 and 0 for -0.
 func (p *parser) number() (string, error) {
 	start := p.at
 	p.accept("-")

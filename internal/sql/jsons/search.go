@@ -7,6 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// searches returns the operators that test whether a jsonb value contains another one, or has
+// certain keys.
 func searches() []*types.Signature {
 	pair, key := of(types.JSONB, types.JSONB), of(types.JSONB, types.Text)
 	keys := of(types.JSONB, textArray)
@@ -41,7 +43,9 @@ func keySet(c *types.Call, args []types.Value) (set map[string]bool, err error) 
 	return set, err
 }
 
-// nameIn returns the key of an item of an object, or the content of a string in an array.
+// nameIn returns the name by which the operators ? and - find the item n of a container of the
+// given kind. That is its key in an object, and its content if it is a string in an array. For
+// other elements of an array, ok is false.
 func (n node) nameIn(container kind) (name string, ok bool) {
 	if container == kindObject {
 		return n.key, true
@@ -49,8 +53,8 @@ func (n node) nameIn(container kind) (name string, ok bool) {
 	return n.content(), n.kind() == kindString
 }
 
-// existence returns the function of ?, ?| or ?&, which tests whether a value has all of some keys
-// or, unless all is set, one of them.
+// existence returns the function of ?, ?| or ?&. If all is set, it tests whether a value has all of
+// the keys in the second argument. Otherwise it tests whether the value has at least one.
 func existence(all bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		n, errValue := parse(c.Env, args[0].Text, 1, checkEscapes)
@@ -80,6 +84,8 @@ func containment(outer int) types.Scalar {
 		if err := cmp.Or(errWhole, errPart); err != nil {
 			return types.Value{}, err
 		}
+		// As in PostgreSQL, an array contains a bare scalar that is one of its elements. This holds
+		// at the top level only.
 		if whole.kind() == kindArray && part.isScalar() {
 			part = asArray(part)
 		}
@@ -89,6 +95,7 @@ func containment(outer int) types.Scalar {
 	}
 }
 
+// matcher tests containment, and keeps the first error of charging the work to the budget.
 type matcher struct {
 	env *types.Env
 	err error

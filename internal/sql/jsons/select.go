@@ -23,6 +23,8 @@ func selectors(t, part types.Type) []*types.Signature {
 // onText returns the selection operators on text, which they parse as json.
 func onText() []*types.Signature { return selectors(types.Text, types.JSON) }
 
+// selections returns the selection operators on t, which is json or jsonb, and the functions that
+// are equivalent to #> and #>>.
 func selections(t types.Type) []*types.Signature {
 	part := scalar(t.Name()+"_extract_path", of(t, types.Text), t, atSteps)
 	text := scalar(t.Name()+"_extract_path_text", of(t, types.Text), types.Text, atSteps)
@@ -108,6 +110,7 @@ func elements(c *types.Call, array types.Value) ([]types.Value, error) {
 	return values, err
 }
 
+// atPath implements #> and #>>, whose second argument is the path as an array of texts.
 func atPath(c *types.Call, args []types.Value) (types.Value, error) {
 	path, err := elements(c, args[1])
 	if err != nil {
@@ -128,6 +131,7 @@ func atSteps(c *types.Call, args []types.Value) (types.Value, error) {
 		return types.Value{}, err
 	}
 	v := selected(c, n, args[1:])
+	// An empty path selects the whole value.
 	if len(args) == 1 && n.isScalar() && v.Text == n.raw {
 		// PostgreSQL keeps the white space before a scalar.
 		v.Text = strings.TrimRight(args[0].Text, spaces)
@@ -140,6 +144,7 @@ func selected(c *types.Call, n node, path []types.Value) types.Value {
 	steps := make([]step, len(path))
 	for i, v := range path {
 		steps[i].key = v.Text
+		// A single step into an object is a key, so it need not be parsed as an index.
 		if len(path) > 1 || n.kind() == kindArray {
 			steps[i].index, steps[i].isIndex = parseIndex(v.Text)
 		}

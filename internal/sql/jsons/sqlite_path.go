@@ -25,7 +25,9 @@ func WithPaths(s *types.Signature) *types.Signature {
 	return &with
 }
 
-// pathStep matches ."key", .key, [1], and [#-1] and [#], which count from the end.
+// pathStep matches the next step of a SQLite path. Its groups are the key of ."key", the key of
+// .key, the index of [1], and the negative index of [#-1], which counts from the end. [#] has no
+// group: it is past the last element, and so selects nothing.
 var pathStep = regexp.MustCompile(`^(?:\."([^"]*)"|\.([^.["][^.[]*)|\[(\d+)]|\[#(-\d+)?])`)
 
 // atSQLitePath returns the value at a path in a JSON text, or NULL if there is none.

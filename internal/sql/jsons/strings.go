@@ -50,6 +50,7 @@ func unquote(raw string) (string, error) {
 	}
 }
 
+// codeUnit reads the four hexadecimal digits of a \u escape.
 func codeUnit(s string) (r rune, rest string) {
 	n, _ := strconv.ParseUint(s[:4], 16, 16)
 	return rune(n), s[4:]
@@ -65,7 +66,8 @@ func (n node) content() string {
 	return s
 }
 
-// as returns a node as json, jsonb or text.
+// as returns a node as a SQL value of the type t, which is json, jsonb or text. As text, a string
+// loses its quotes and escapes, and JSON's null is SQL's NULL.
 func (n node) as(t types.Type) types.Value {
 	switch {
 	case t != types.Text:

@@ -8,8 +8,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// sums lists the Juno profile's sum and avg of integers and booleans, and the aggregates total,
-// median and percentile. Most are copies of PostgreSQL's signatures with other types.
+// sums lists the Juno profile's sum of integers and booleans, which is an integer, and its avg of
+// booleans. It also lists the aggregates total, median and percentile. Most are copies of
+// PostgreSQL's signatures with other types.
 func (l *list) sums() {
 	for _, t := range []types.Type{integer, boolean} {
 		sum := l.find("sum", integer)
@@ -53,6 +54,7 @@ type invertible interface {
 // totalOf is a sum that is zero without values.
 type totalOf struct{ types.Aggregator }
 
+// invertibleTotal is totalOf for a sum that can remove rows.
 type invertibleTotal struct {
 	totalOf
 	types.Inverter
@@ -123,6 +125,8 @@ func (r *ranked) Result(c *types.Call) (_ types.Value, err error) {
 	if err != nil {
 		return types.Value{}, err
 	}
+	// The rank falls at the position rank × (n - 1) of the sorted values. i is the whole part of
+	// that position, and part is the rest, which is the weight of the next value.
 	place := new(big.Rat).Mul(r.rank, big.NewRat(int64(n-1), 1))
 	i := new(big.Int).Quo(place.Num(), place.Denom())
 	part := place.Sub(place, new(big.Rat).SetInt(i))
@@ -154,7 +158,8 @@ func (l *list) extremes() {
 	} {
 		l.native("min max", t, t).role(types.AggregateRole)
 	}
-	// Equal values of these can look different. PostgreSQL returns the last, SQLite the first.
+	// Equal values of these types can look different, as 1.0 and 1.00 do. PostgreSQL returns the
+	// last of them and SQLite the first, so the executor's min and max cannot be used.
 	for _, t := range []types.Type{types.Float4, float, numeric, types.Interval, types.AnyArray} {
 		for i, name := range []string{"min", "max"} {
 			l.add(types.Signature{

@@ -11,8 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// dynamicCodec implements the type Dynamic, whose values are as a result shows them: an amount or a
-// time is a text.
+// dynamicCodec implements the type Dynamic. Such a value has the form that a query's result shows:
+// an integer, a float, a blob or a text, where amounts and times are texts.
 var dynamicCodec = &types.Codec{
 	Type: dynamic,
 	Input: func(_ *types.Env, s string, _ types.Modifier) (types.Value, error) {
@@ -40,8 +40,10 @@ var looseTypes = []types.Type{
 
 // casts returns the casts to and from Dynamic, which both profiles have, and the casts of loose
 // typing, which only the Juno profile has. A nil function means that the representation is the
-// same.
+// same. Where both lists have a cast, the Juno profile uses its own.
 func casts() (list []*types.Cast) {
+	// add lists a cast from each of the types in from to the type to, which f performs. only is the
+	// profile that has the cast, or nil for both.
 	add := func(
 		only *types.Profile, c types.Context, to types.Type, f types.Scalar, from ...types.Type,
 	) {
@@ -76,6 +78,7 @@ func casts() (list []*types.Cast) {
 	return list
 }
 
+// throughText converts a value by printing it and reading the text as the result type.
 func throughText(c *types.Call, args []types.Value) (types.Value, error) {
 	s, err := c.Output(c.Args[0], args[0])
 	if err != nil {
@@ -136,7 +139,8 @@ func toNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 	return exactValue(c, args)
 }
 
-// leading returns the number that a text begins with, which is all that SQLite reads of it.
+// leading returns the number that a text begins with, which is all that SQLite reads of it. The
+// number may have a decimal point and an exponent only if fraction is set.
 func leading(s string, fraction bool) string {
 	s = strings.TrimLeft(s, " \t\n\v\f\r")
 	skip := func(at int, set string, most int) int {
@@ -158,8 +162,8 @@ func leading(s string, fraction bool) string {
 	return s[:end]
 }
 
-// leadingInteger is SQLite's cast: it truncates, saturates, and reads a text that is not a number
-// as zero.
+// leadingInteger is SQLite's cast to an integer. It truncates, and saturates at the limits of
+// int64. Of a text it reads the leading digits: '12abc' is 12, and 'abc' is 0.
 func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; {
 	case v.Class == types.Integer:
@@ -170,7 +174,7 @@ func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 				return whole("to_integer", d.Trunc(0))
 			}
 		}
-		// on an error, n is zero or saturated, as wanted
+		// ParseInt returns zero without digits and the nearest limit on overflow, as wanted.
 		n, _ := strconv.ParseInt(leading(v.Text, false), 10, 64)
 		return types.Int(n), nil
 	case v.Float >= math.MaxInt64:
@@ -180,6 +184,8 @@ func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 }
 
+// toFloat is SQLite's cast to a float, which reads only the leading number of a text. It also reads
+// a fraction such as "1%3".
 func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; v.Class {
 	case types.Float:
@@ -194,11 +200,12 @@ func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
 		}
 		switch strings.ToLower(strings.TrimLeft(strings.TrimSpace(v.Text), "+-")) {
 		case "inf", "infinity", "nan":
+			// toBoolean calls this function too, and for it these words count as zero.
 			if c.Result == float {
 				return c.Input(float, v.Text)
 			}
 		}
-		// on an error, x is zero or infinite, as wanted
+		// ParseFloat returns zero without digits and an infinity on overflow, as wanted.
 		x, _ := strconv.ParseFloat(leading(v.Text, true), 64)
 		return types.Real(x), nil
 	}
@@ -227,7 +234,8 @@ func narrow(_ *types.Call, args []types.Value) (types.Value, error) {
 	return args[0], nil
 }
 
-// toInstant reads a text as a time, and an integer as milliseconds since 1970.
+// toInstant reads a text as a time, and an integer as milliseconds since 1970. A negative integer
+// is refused, and so is a value of the type time, which is stored as an integer too.
 func toInstant(c *types.Call, args []types.Value) (v types.Value, err error) {
 	const millisMax = 253402300799999 // the end of the year 9999
 	switch t, from := args[0], c.Args[0]; {
@@ -250,7 +258,7 @@ func toInstant(c *types.Call, args []types.Value) (v types.Value, err error) {
 	return v, refusal
 }
 
-// finiteTime reads the argument of a function as a time.
+// finiteTime reads the first argument of the function name as a time, and refuses an infinity.
 func finiteTime(c *types.Call, name string, args []types.Value) (time.Time, error) {
 	v, err := toInstant(c, args)
 	if err != nil {

@@ -6,8 +6,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// usages has a line for each function: how it is called, two blanks, and what it returns. The parts
-// in square brackets may be left out, and … stands for any number of further arguments.
+// usages is the help for the functions of this package. Each line has the call, two blanks, and a
+// description of the result. The parts in square brackets may be left out, and … stands for any
+// number of further arguments.
 const usages = `
 acos(x)  arc cosine, floating point
 acosh(x)  inverse hyperbolic cosine, floating point

@@ -16,6 +16,7 @@ func (l *list) floats() {
 	l.keep("%")
 }
 
+// windows lists the window functions, and the aggregate count.
 func (l *list) windows() {
 	window := func(names string, result types.Type, args ...types.Type) overloads {
 		return l.native(names, result, args...).role(types.WindowRole).flags(types.TakesNull)
@@ -23,6 +24,8 @@ func (l *list) windows() {
 	window("row_number rank dense_rank", integer)
 	window("percent_rank cume_dist", float)
 	window("lag lead first_value last_value", element, element).flags(types.KeepsCurrency)
+	// PostgreSQL takes an offset or a number of buckets as an int4. The Juno profile, whose
+	// integers are all int8, also gets overloads for that type.
 	for _, count := range []types.Type{types.Int4, integer} {
 		o := window("lag lead nth_value", element, element, count)
 		o = append(o, window("lag lead", types.AnyCompatible,
@@ -56,7 +59,8 @@ func (l *list) texts() {
 	l.untyped("like", boolean, 2, 3).juno()
 	l.untyped("like_case", boolean, 2, 3)
 	l.untyped("glob regexp", boolean, 2, 2)
-	// LIKE and ILIKE have an escape character only as a third argument.
+	// These are the operators LIKE (~~), NOT LIKE, ILIKE (~~*) and NOT ILIKE, each with the name of
+	// the executor's function. They have an escape character only if a third argument gives one.
 	const likes = "~~=is_like !~~=is_not_like ~~*=is_ilike !~~*=is_not_ilike"
 	l.untyped(likes, boolean, 2, 3).juno()
 
@@ -109,6 +113,7 @@ func (l *list) times() {
 	l.scalar("end_of_day", endOfDay, instant, anything)
 }
 
+// ledger lists the functions that read the ledger, such as the balance of an account.
 func (l *list) ledger() {
 	l.native("balance", numeric, text).flags(types.ReadsLedger)
 	l.native("balance", numeric, text, integer).flags(types.ReadsLedger)

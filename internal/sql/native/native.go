@@ -1,10 +1,23 @@
 // Package native lists the functions of the Juno dialect, and those that the executor implements.
 //
+// The executor is SQLite, which runs a statement after it has been resolved. A profile holds the
+// rules of one dialect: types.Juno or types.Postgres. A signature is one overload of a function or
+// operator. A family is a package's list of signatures, casts and types.
+//
 // A function that PostgreSQL lacks, such as balance or strftime, is in both profiles. Where the two
-// disagree, the meaning that Juno has from SQLite is marked Only for types.Juno, as are the casts
-// of loose typing. The package also has the type Dynamic, count, min and max, and the window
-// functions. A Native name is one of SQLite's functions or operators, or one that db/sql adds. Read
-// native.go first.
+// disagree, the meaning that Juno has from SQLite is marked Only for types.Juno. In that profile, a
+// marked signature hides all unmarked ones with its name and number of arguments. list.keep copies
+// those that must stay available. A Native name is one of SQLite's functions or operators, or one
+// that db/sql adds.
+//
+// Loose typing converts a value implicitly where PostgreSQL would refuse the statement, for example
+// a text to a number. Only the Juno profile has it. Dynamic is the type of a value whose storage
+// class (integer, float, text or blob) is known only at run time, such as the result of
+// json_extract. An amount is an exact number of the type numeric, stored as a text: "12.50", or
+// "1%3" for one third. An instant is a timestamp with time zone. The flag KeepsCurrency says that a
+// function's result is in the currency of its arguments.
+//
+// The package also has count, min and max, and the window functions. Read native.go first.
 package native
 
 import (
@@ -85,8 +98,10 @@ func (l *list) untyped(names string, result types.Type, fewest, most int) (o ove
 	return append(o, l.untyped(names, result, max(fewest, 1), max(fewest, 1)).variadic()...)
 }
 
+// many stands for a number without an upper limit.
 const many = -1
 
+// scalar lists a function that f implements.
 func (l *list) scalar(
 	name string, f types.Scalar, result types.Type, args ...types.Type,
 ) overloads {
@@ -105,8 +120,10 @@ func (l *list) find(name string, args ...types.Type) types.Signature {
 	panic("native: the other families lack a signature of " + name)
 }
 
-// keep copies into the Juno profile the unmarked signatures of some names that its own signatures
-// would hide (see types.Signature.Only). It leaves out those that an own signature replaces.
+// keep copies into the Juno profile the unmarked signatures of some names, which its own signatures
+// would hide (see types.Signature.Only). For example, Juno's round(float) would hide PostgreSQL's
+// round(numeric). It leaves out a signature if an own one has the same argument types. The names
+// are separated by blanks.
 func (l *list) keep(names string) {
 	for name := range strings.FieldsSeq(names) {
 		var own, unmarked overloads

@@ -13,8 +13,11 @@ import (
 // placesMax bounds the places of round in the Juno profile.
 const placesMax = 100
 
+// numbers lists the conversions between exact and floating-point numbers, the function names of the
+// arithmetic operators, and the Juno profile's rounding functions.
 func (l *list) numbers() {
-	// exact drops the currency, so that amounts in any currencies can be added.
+	// exact lacks the flag KeepsCurrency on purpose. Amounts in different currencies cannot be
+	// added up, and exact(x) is the way to do so anyway.
 	l.scalar("exact", exact, numeric, anything)
 	l.scalar("approx", approx, float, anything).flags(types.KeepsCurrency)
 	l.scalar("to_integer", toInteger, integer, anything).flags(types.KeepsCurrency)
@@ -39,8 +42,8 @@ func (l *list) numbers() {
 	l.keep("ceil ceiling floor trunc round")
 }
 
-// dynamicArithmetic lists the operators on values of unknown class. Integers stay integers, except
-// in a quotient; a float is an error.
+// dynamicArithmetic lists the arithmetic operators, and their function names, on Dynamic values.
+// Integers stay integers, except in a quotient, which is exact. A float is an error.
 func (l *list) dynamicArithmetic() {
 	for _, names := range [][]string{
 		{"+", "add"},
@@ -90,13 +93,14 @@ func inFunction(name string, err error) error {
 	return &longer
 }
 
-// number reads a value of any type as an exact number. It accepts a float only if the type t is a
-// floating-point type.
+// number reads a value of the type t as an exact number. It refuses types such as date. It accepts
+// a float only if t is a floating-point type, so a Dynamic value that holds one is refused.
 func number(c *types.Call, t types.Type, v types.Value) (numbers.Decimal, error) {
 	switch {
 	case t == float || t == types.Float4:
 		bits := map[types.Type]int{float: 64, types.Float4: 32}[t]
 		return numbers.ParseText(strconv.FormatFloat(v.Float, 'e', -1, bits))
+	// The categories are PostgreSQL's: N has the numbers, and S the strings.
 	case t.Category() == 'N', t.Category() == 'S', t == boolean, t == dynamic, t == bytea,
 		t == types.JSON, t == types.JSONB:
 		return numbers.Of(c.Env, v)
@@ -137,6 +141,7 @@ func toInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	return whole("to_integer", d.Trunc(0))
 }
 
+// whole returns d as an integer, or an overflow error that begins with the function's name.
 func whole(name string, d numbers.Decimal) (types.Value, error) {
 	n, ok := d.Int64()
 	if !ok {

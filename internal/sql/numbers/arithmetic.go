@@ -43,6 +43,8 @@ func ofNumerics(name string, f binaryFunc) types.Scalar {
 	}
 }
 
+// unary returns the signature of a function or prefix operator on a numeric that cannot fail,
+// except by the range of its result.
 func unary(name string, f func(Decimal) Decimal) *types.Signature {
 	total := func(_ *types.Env, d Decimal) (Decimal, error) { return f(d), nil }
 	written := name
@@ -69,7 +71,9 @@ func dividing(f func(x, y Decimal) Decimal) binaryFunc {
 
 func divide(e *types.Env, x, y Decimal) (Decimal, error) { return x.Div(e, y) }
 
+// numericFunctions returns the operators and functions on the type numeric.
 func numericFunctions() []*types.Signature {
+	// written is the name that error messages use, such as "add" for +.
 	binary := func(name, written string, f binaryFunc) *types.Signature {
 		return scalar(name, ofNumerics(written, f), numeric, numeric, numeric)
 	}
@@ -104,9 +108,10 @@ func numericFunctions() []*types.Signature {
 	}
 }
 
-// exactPlacesMax bounds the places of round with exact numbers.
+// exactPlacesMax bounds the second argument of round and trunc in a profile with ExactNumbers.
 const exactPlacesMax = 100
 
+// toPlaces returns the function round(x, places) or trunc(x, places).
 func toPlaces(name string, way rounding) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		places := args[1].Int
@@ -114,6 +119,7 @@ func toPlaces(name string, way rounding) types.Scalar {
 			return types.Value{}, types.Errorf(invalidOption, "%s: %d places, at most %d", name,
 				places, exactPlacesMax)
 		}
+		// Places beyond the limits of a numeric give the same result as the limits do.
 		places = min(max(places, -wholeDigitsMax-1), scaleMax)
 		d, err := Of(c.Env, args[0])
 		if err == nil && magnitude(places) > smallDigitsMax {
@@ -126,6 +132,7 @@ func toPlaces(name string, way rounding) types.Scalar {
 	}
 }
 
+// scaleOf returns a SQL function whose result is the scale of form(x).
 func scaleOf(form func(Decimal) Decimal) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		d, err := Of(c.Env, args[0])
@@ -154,7 +161,7 @@ func lcm(x, y Decimal) Decimal {
 	return d.padded(max(x.scale, y.scale))
 }
 
-// factorialMax is the last number whose factorial is a numeric.
+// factorialMax is the largest number whose factorial is within the range of a numeric.
 const factorialMax = 32177
 
 func factorial(e *types.Env, n Decimal) (Decimal, error) {
@@ -164,5 +171,6 @@ func factorial(e *types.Env, n Decimal) (Decimal, error) {
 	case n.small > factorialMax:
 		return n, numericOverflow()
 	}
+	// The factorial of such an n has about 4n digits at most.
 	return FromBig(new(big.Int).MulRange(1, n.small), 0), e.Work(cost(4 * int(n.small)))
 }

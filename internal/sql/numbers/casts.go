@@ -7,6 +7,9 @@ import (
 	"juno/internal/sql/types"
 )
 
+// casts returns the casts between the number types, oid and boolean, and from boolean to the string
+// types. A nil function means that both types have the same representation. The boolean argument of
+// add says whether the cast is implicit.
 func casts() (list []*types.Cast) {
 	add := func(from, to types.Type, implicit bool, convert types.Scalar) {
 		c := &types.Cast{From: from, To: to, Context: types.Explicit, Convert: convert}
@@ -66,6 +69,8 @@ func narrowInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	return integer(c, "to_integer", args[0].Int, true)
 }
 
+// integerToOid converts an integer to an oid, which has 32 bits and no sign. As in PostgreSQL, a
+// negative int2 or int4 wraps around, and a negative int8 is an error.
 func integerToOid(c *types.Call, args []types.Value) (types.Value, error) {
 	n := args[0].Int
 	if n > math.MaxUint32 || n < 0 && c.Args[0] == int8 {
@@ -112,6 +117,7 @@ func narrowFloat(c *types.Call, args []types.Value) (types.Value, error) {
 
 // Float64 returns the nearest float, which may be infinite.
 func (d Decimal) Float64() float64 {
+	// Both operands are exact floats here, so the division rounds only once.
 	if d.isSmall() && d.scale <= smallDigitsMax && magnitude(d.small) <= 1<<53 {
 		return float64(d.small) / float64(powersOfTen[d.scale])
 	}
@@ -135,6 +141,7 @@ func numericToFloat(c *types.Call, args []types.Value) (types.Value, error) {
 // floatToNumeric keeps as many digits as the float type is guaranteed to hold: 6 or 15. With
 // ExactNumbers it keeps the fewest digits that identify the float.
 func floatToNumeric(c *types.Call, args []types.Value) (types.Value, error) {
+	// places counts the digits after the first one. For strconv, -1 asks for the fewest digits.
 	places := 14
 	switch {
 	case c.Profile.ExactNumbers:
@@ -143,6 +150,7 @@ func floatToNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 		places = 5
 	}
 	x := floatOf(args[0])
+	// The value is held as a float64, so first find the fewest digits that identify the float32.
 	if places < 0 && c.Args[0] == types.Float4 {
 		x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', -1, 32), 64)
 	}

@@ -65,6 +65,7 @@ func inputOutOfRange(t types.Type, text string) error {
 	return types.Errorf(outOfRange, "value %.200q is out of range for type %s", text, t)
 }
 
+// inputBool accepts what PostgreSQL does, which includes the unambiguous prefixes of its words.
 func inputBool(_ *types.Env, text string, _ types.Modifier) (types.Value, error) {
 	switch strings.Map(lowerASCII, trimSpace(text)) {
 	case "t", "tr", "tru", "true", "y", "ye", "yes", "on", "1":
@@ -143,8 +144,10 @@ func inputFloat(t types.Type) inputFunc {
 		x, err := strconv.ParseFloat(s, bitsOf(t))
 		mantissa, _, _ := strings.Cut(s, "e")
 		switch {
+		// ParseFloat accepts underscores in some forms, and PostgreSQL in none.
 		case errors.Is(err, strconv.ErrSyntax) || strings.Contains(s, "_"):
 			return types.Value{}, invalidInput(t, text)
+		// The number has overflowed, or has digits other than 0 and has underflowed to zero.
 		case err != nil || x == 0 && strings.ContainsAny(mantissa, "123456789"):
 			return types.Value{}, types.Errorf(outOfRange,
 				"%.200q is out of range for type %s", text, t)

@@ -250,8 +250,8 @@ const (
 	upwards
 )
 
-// step returns what to add to a truncated quotient, given the sign of the remainder and whether it
-// is at least half of the divisor.
+// step returns what to add to a quotient that was truncated towards zero, in order to round it.
+// sign is the sign of the dropped part, and half says that this part is at least one half.
 func (way rounding) step(sign int, half bool) int64 {
 	if way == halfAway && half || way == downwards && sign < 0 || way == upwards && sign > 0 {
 		return int64(sign)
@@ -309,7 +309,7 @@ func (d Decimal) Units(scale int) (n int64, ok bool) {
 // isInteger reports whether d is a whole number, whatever its scale.
 func (d Decimal) isInteger() bool { return d.den == nil && d.Trim().scale == 0 }
 
-// size estimates the number of digits, for the cost of an operation.
+// size estimates the number of digits, for the cost of an operation. A bit is about 0.31 digits.
 func (d Decimal) size() int {
 	if d.large == nil {
 		return smallDigitsMax + d.scale
@@ -324,6 +324,7 @@ func magnitude(a int64) uint64 {
 	return uint64(a)
 }
 
+// add64, sub64 and mul64 return their result, and ok is false if it has overflowed.
 func add64(a, b int64) (sum int64, ok bool) { return a + b, (a+b > a) == (b > 0) }
 
 func sub64(a, b int64) (difference int64, ok bool) { return a - b, (a-b < a) == (b > 0) }

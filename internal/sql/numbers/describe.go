@@ -83,6 +83,8 @@ var descriptions = map[string]struct {
 	"percentile_cont": {"(fraction) WITHIN GROUP (ORDER BY x)", "interpolated percentile", 0},
 }
 
+// describe gives every signature the flags of its name, and the first signature of each name its
+// help text.
 func describe(signatures []*types.Signature) {
 	seen := map[string]bool{}
 	for _, s := range signatures {

@@ -24,8 +24,9 @@ func divisionByZero(e *types.Env) error {
 	return err
 }
 
-// leading returns the position and the value of the first nonzero group of four digits, which is
-// how PostgreSQL stores numerics. The group just before the point has position 0.
+// leading returns the position and the value of the first nonzero group of four digits. PostgreSQL
+// stores numerics in such groups, and derives the scales of results from them. The group just
+// before the point has position 0. For example, 12345.6 gives (1, 1), and 0.05 gives (-1, 500).
 func (d Decimal) leading() (position, group int) {
 	if d.Sign() == 0 {
 		return 0, 0
@@ -60,7 +61,7 @@ func quotientScale(d, e Decimal) int {
 	return min(max(significantDigits-4*position, d.scale, e.scale), inexactScaleMax)
 }
 
-// quo returns d / e at a scale that is not negative. e is not zero.
+// quo returns d / e, rounded half away from zero to a scale that is not negative. e is not zero.
 func (d Decimal) quo(e Decimal, scale int) Decimal {
 	steps := scale + e.scale - d.scale
 	if d.isSmall() && e.isSmall() && steps >= 0 && steps <= smallDigitsMax {
@@ -97,12 +98,15 @@ func (d Decimal) Div(env *types.Env, e Decimal) (Decimal, error) {
 		return d.quo(e, quotientScale(d.Finite(), e.Finite())), nil
 	}
 	q := d.exactQuo(e)
+	// A fraction has no scale, and ExactNumbers shows no trailing zeros. Otherwise the exact
+	// quotient gets at least as many places as PostgreSQL's would have.
 	if env.Profile.ExactNumbers || q.den != nil {
 		return q, nil
 	}
 	return q.padded(quotientScale(d.Finite(), e.Finite())), nil
 }
 
+// exactQuo returns d / e without rounding, as a decimal or as a fraction. e is not zero.
 func (d Decimal) exactQuo(e Decimal) Decimal {
 	if x, y, ok := aligned(d, e); ok && x != math.MinInt64 && y > 0 {
 		common, _ := gcd64(x, y)
@@ -115,6 +119,7 @@ func (d Decimal) exactQuo(e Decimal) Decimal {
 
 // wholeQuo returns d / e truncated to an integer. e is not zero.
 func (d Decimal) wholeQuo(e Decimal) Decimal {
+	// The smallest int64 divided by -1 would overflow.
 	if x, y, ok := aligned(d, e); ok && y != -1 {
 		return Decimal{small: x / y}
 	}

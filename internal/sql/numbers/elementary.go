@@ -39,7 +39,8 @@ func series(x *big.Float, precision uint, step func(n int64) (num, den int64)) *
 	return f.SetMantExp(f, -int(precision))
 }
 
-// inverseTangent returns atan(x), or with sign 1 atanh(x), for an x well below 1.
+// inverseTangent returns atan(x) if sign is -1, and atanh(x) if sign is 1. It sums the Taylor
+// series, so |x| must be well below 1.
 func inverseTangent(x *big.Float, sign int64) *big.Float {
 	s := series(newFloat(x.Prec()).Mul(x, x), x.Prec(), func(n int64) (num, den int64) {
 		return sign * (2*n - 1), 2*n + 1
@@ -58,6 +59,7 @@ func doubled(x *big.Float, times int) *big.Float { return x.SetMantExp(x, times)
 // float64 modulo π.
 const constantBits = 1536
 
+// computeLn2 computes ln 2 as 2 atanh(1/3).
 func computeLn2(precision uint) *big.Float {
 	return doubled(inverseTangent(reciprocal(3, precision), 1), 1)
 }
@@ -130,7 +132,7 @@ func bigSin(x *big.Float, quarters int64) *big.Float {
 	return s
 }
 
-// bigAngle returns the angle of a point other than the origin, with the sign of y.
+// bigAngle returns atan2(y, x), the angle of a point other than the origin.
 func bigAngle(y, x *big.Float) *big.Float {
 	precision := y.Prec() + guardBits
 	low, high := newFloat(precision).Abs(y), newFloat(precision).Abs(x)
@@ -138,7 +140,8 @@ func bigAngle(y, x *big.Float) *big.Float {
 	if steep {
 		low, high = high, low
 	}
-	// Adding the distance from the origin to x halves the angle.
+	// Now low <= high. Adding the distance from the origin to high halves the angle, which makes
+	// the tangent small enough for the series.
 	distance := newFloat(precision).Mul(low, low)
 	distance.Add(distance, newFloat(precision).Mul(high, high))
 	angle := doubled(inverseTangent(low.Quo(low, high.Add(high, distance.Sqrt(distance))), -1), 1)

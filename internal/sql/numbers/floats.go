@@ -158,7 +158,7 @@ func nearest(x *big.Float) float64 {
 	return f
 }
 
-// expNearest returns e^x for any x.
+// expNearest returns e^x for any x. Beyond ±1000 the result is infinite or zero as a float64.
 func expNearest(x *big.Float) float64 {
 	if f := nearest(x); math.Abs(f) > 1000 {
 		return max(0, math.Inf(x.Sign()))
@@ -228,7 +228,8 @@ func powerFloat(c *types.Call, x, y float64) (types.Value, error) {
 	case err != nil:
 		return undefined(c, err)
 	case whole && y > 0 && y <= 64:
-		// The exact power may lie halfway between two floats.
+		// The exact power may lie halfway between two floats, where an approximation could round
+		// the wrong way. So multiply with enough precision to be exact: 53 bits for each factor.
 		exact := newFloat(53 * uint(y)).SetInt64(1)
 		for factor, n := big.NewFloat(x), 0; n < int(y); n++ {
 			exact.Mul(exact, factor)

@@ -23,6 +23,7 @@ func toChar(c *types.Call, args []types.Value) (types.Value, error) {
 	if err != nil {
 		return types.Value{}, err
 	}
+	// A bare point has no digit position after it, or none before it in a template with a sign.
 	if t.point && (t.places == 0 || t.whole == 0 && t.sign != "") {
 		return types.Value{}, types.Unsupported("a number template with a bare point")
 	}
@@ -65,12 +66,14 @@ func (t *template) blank() string {
 }
 
 // cells returns the text for each digit position and for the point of the template, and the index
-// of the first one that is not padding.
+// of the first one that is not padding. whole and places are the number's digits before and after
+// the point. For example, 1.50 in '999.99' gives " ", " ", "1", ".", "5", "0" and the index 2.
 func (t *template) cells(whole, places string) (cells []string, first int) {
 	// With FM, trailing zeros are dropped, except in positions up to the last 0 of the template.
 	if t.compact {
 		places = places[:max(len(strings.TrimRight(places, "0")), t.lastZero-t.whole)]
 	}
+	// As in PostgreSQL, 0.5 is printed as .5 unless the template has a 0 before the point.
 	if whole == "0" && places != "" {
 		whole = ""
 	}
@@ -89,7 +92,8 @@ func (t *template) cells(whole, places string) (cells []string, first int) {
 	return cells, first
 }
 
-// signs returns the sign texts that go directly before and after the digits.
+// signs returns the sign texts that go directly before and after the digits. MI and SG are printed
+// at their own position in the template instead.
 func (t *template) signs(negative bool) (before, after string) {
 	switch sign := either(negative, "-", "+"); {
 	case t.sign == "S" && t.signFirst:
@@ -123,6 +127,8 @@ func (t *template) format(number string) (string, error) {
 	cells, first := t.cells(whole, places)
 	before, after := t.signs(negative)
 	var b strings.Builder
+	// next is the index of the next cell. afterDigit says that the padding has ended, so that a
+	// group separator is printed instead of a blank.
 	next, afterDigit := 0, false
 	for _, p := range t.parts {
 		switch p.pattern {
@@ -158,6 +164,7 @@ func (t *template) format(number string) (string, error) {
 	return b.String(), nil
 }
 
+// ordinal returns the English suffix of a whole number, such as "nd" for 22 and "th" for 12.
 func ordinal(digits string) string {
 	last := len(digits) - 1
 	if i := strings.IndexByte("123", digits[last]); i >= 0 && (last == 0 || digits[last-1] != '1') {
@@ -182,8 +189,9 @@ func toNumber(c *types.Call, args []types.Value) (types.Value, error) {
 	return numericResult(c, "to_number", d, err)
 }
 
-// scanner parses a number by a template, for to_number. Each part of the template consumes one
-// character if that character fits it.
+// scanner parses a number by a template, for to_number. The parts of the template consume the input
+// in turn, most of them one character. rest is the remaining input. signRead is the sign that was
+// found, or "", and digits holds the digits and the point that were found.
 type scanner struct {
 	*template
 	rest, signRead, digits string
@@ -209,6 +217,8 @@ func (s *scanner) skipText() {
 	}
 }
 
+// takeSign consumes the next character if it is one of those, and records it as the sign. Any
+// character but + means minus, such as the < of the pattern PR.
 func (s *scanner) takeSign(those string) bool {
 	sign := s.take(those)
 	if sign != "" {
@@ -217,6 +227,7 @@ func (s *scanner) takeSign(those string) bool {
 	return sign != ""
 }
 
+// read consumes the input for one part of the template. The pattern "" is a literal character.
 func (s *scanner) read(pattern string) {
 	switch pattern {
 	case "9", "0", ".":
@@ -226,6 +237,7 @@ func (s *scanner) read(pattern string) {
 			s.take(",")
 		}
 	case "MI", "PL", "SG":
+		// MI accepts only a minus, PL only a plus, and SG both.
 		if !s.takeSign(either(pattern == "PL", "", "-") + either(pattern == "MI", "", "+")) {
 			s.skipText()
 		}
@@ -257,6 +269,8 @@ func (s *scanner) readDigit(pattern string) {
 		return
 	}
 	s.digits += taken
+	// A trailing sign is accepted if there was none yet and a digit has been read. With S it
+	// follows the digit directly. With MI, PL or SG it may stand in place of a digit.
 	signMayFollow := s.signRead == "" && strings.Trim(s.digits, ".") != ""
 	switch {
 	case taken != "" && signMayFollow && s.sign == "S":

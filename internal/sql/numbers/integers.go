@@ -13,7 +13,8 @@ func wrapped(n int64, t types.Type) int64 {
 }
 
 // integer returns n as the result of a call. It returns an error if n does not fit the result type,
-// or if ok is false because the computation of n overflowed.
+// or if ok is false because the computation of n overflowed. With ExactNumbers, the message begins
+// with name.
 func integer(c *types.Call, name string, n int64, ok bool) (types.Value, error) {
 	if ok && wrapped(n, c.Result) == n {
 		return types.Int(n), nil
@@ -85,9 +86,9 @@ var bitwise = []struct {
 	{"#", "bit_xor", func(x, y int64) int64 { return x ^ y }},
 }
 
-// shift returns the function of << or >>. It takes the count modulo the width, as PostgreSQL does.
-// With WideIntegers it follows SQLite: all bits can be shifted out, and a negative count shifts the
-// other way.
+// shift returns the function of << if left is set, and otherwise of >>. As in PostgreSQL, it takes
+// the count modulo 64 for a bigint, and modulo 32 for the narrower types. With WideIntegers it
+// follows SQLite: all bits can be shifted out, and a negative count shifts the other way.
 func shift(left bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		count, left := uint64(args[1].Int)%uint64(max(bitsOf(c.Result), 32)), left

@@ -13,6 +13,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// The SQLSTATEs that several functions return.
 const (
 	outOfRange    = "22003"
 	invalidText   = "22P02"
@@ -25,7 +26,8 @@ const fractionBytesMax = 512
 
 func numericOverflow() error { return types.Errorf(outOfRange, "value overflows numeric format") }
 
-// parseSmall reads a decimal that fits an int64.
+// parseSmall is the fast path for a decimal such as -12.50 that has at most smallDigitsMax
+// characters after its sign. It returns false for any other text, which may still be valid.
 func parseSmall(s string) (d Decimal, ok bool) {
 	digits, negative := strings.CutPrefix(s, "-")
 	if len(digits) == 0 || len(digits) > smallDigitsMax {
@@ -63,12 +65,14 @@ func cutSign(s string) (rest string, negative bool) {
 	return s, false
 }
 
-// spelling is a decimal as it is written, without leading zeros.
+// spelling is a decimal as it is written, without leading zeros. For example, -012.50 has the whole
+// part "12" and the places "50".
 type spelling struct {
 	negative      bool
 	whole, places string
 }
 
+// spell splits a decimal without an exponent into its parts, or returns false.
 func spell(s string) (p spelling, ok bool) {
 	s, p.negative = cutSign(s)
 	p.whole, p.places, _ = strings.Cut(s, ".")
@@ -100,6 +104,7 @@ func parseDigits(digits string) *big.Int {
 		n := shifted(parseDigits(digits[:half]), len(digits)-half)
 		return n.Add(n, parseDigits(digits[half:]))
 	}
+	// Multiply the number so far by a power of ten and add the next digits, as many as fit a word.
 	const wordDigits = 9 * bits.UintSize / 32
 	words := make([]big.Word, 0, 1+len(digits)/wordDigits)
 	for digits != "" {
@@ -210,6 +215,8 @@ func (d Decimal) Value(e *types.Env) (types.Value, error) {
 	if err := e.Work(cost(d.size())); err != nil {
 		return types.Value{}, err
 	}
+	// A fraction, and any result with ExactNumbers, must fit into a juno.Amount. If it does not,
+	// that is an error where quotients must be exact. Elsewhere the fraction is rounded.
 	if e.Profile.ExactNumbers || d.den != nil {
 		a, err := juno.AmountFromRat(d.Rat())
 		switch {
@@ -254,6 +261,7 @@ func ParseText(text string) (Decimal, error) {
 	return p.decimal(int(exponent))
 }
 
+// inputNumeric reads PostgreSQL's text form. Where quotients are exact, it also reads a fraction.
 func inputNumeric(e *types.Env, text string, _ types.Modifier) (types.Value, error) {
 	d, err := ParseText(text)
 	if q, ok := errors.AsType[*juno.QueryError](err); ok && q.Code == invalidText &&
@@ -284,6 +292,8 @@ func outputNumeric(e *types.Env, v types.Value) (string, error) {
 // precisionMax bounds both arguments of numeric(p, s).
 const precisionMax = 1000
 
+// modifyNumeric applies the modifier of numeric(precision, scale). It rounds to the scale, and
+// refuses a number with too many digits before the point.
 func modifyNumeric(e *types.Env, v types.Value, m types.Modifier) (types.Value, error) {
 	if len(m.Args) == 0 {
 		return v, nil
@@ -347,8 +357,9 @@ func Compare(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// againstFraction parses a number for a comparison with a fraction. It cuts the whole part to
-// fractionBytesMax digits, which still exceeds every fraction.
+// againstFraction parses the stored text s for a comparison with a fraction. p and decimal are the
+// results of spell(s). To bound the work, it cuts the whole part to fractionBytesMax digits, which
+// still exceeds every fraction.
 func againstFraction(s string, p spelling, decimal bool) (d Decimal, ok bool) {
 	var err error
 	if decimal {

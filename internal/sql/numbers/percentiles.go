@@ -7,6 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// orderedSets returns the ordered-set aggregates, which are called with WITHIN GROUP (ORDER BY x).
+// The arguments of a signature are the direct ones, which stand before WITHIN GROUP, and then x.
 func orderedSets() []*types.Signature {
 	list := []*types.Signature{
 		aggregate("mode", func() types.Aggregator { return &mode{} }, types.AnyElement,

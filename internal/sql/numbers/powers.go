@@ -11,6 +11,7 @@ import (
 // chooses from an estimate of their size. For choosing the scale, a fraction counts as the decimal
 // that Decimal.Finite returns.
 
+// The SQLSTATEs for an argument outside the domain of a logarithm or a power.
 const (
 	invalidLogarithm = "2201E"
 	invalidPower     = "2201F"
@@ -19,7 +20,7 @@ const (
 // exponentMax bounds the argument of exp.
 const exponentMax = 6000
 
-// seriesDigitsMax bounds the time of one call. Only a base very near to 1 needs more.
+// seriesDigitsMax bounds the digits to which a series is computed, and so the time of one call.
 const seriesDigitsMax = 4000
 
 // log10E is the factor by which PostgreSQL estimates the digits of a power of e.
@@ -39,6 +40,7 @@ func checkLogarithm(sign int) error {
 	return nil
 }
 
+// checkPower refuses a power that has no real value. whole says that the exponent is an integer.
 func checkPower(baseSign, exponentSign int, whole bool) error {
 	switch {
 	case baseSign == 0 && exponentSign < 0:
@@ -71,8 +73,9 @@ func (d Decimal) bigFloat(precision uint) *big.Float {
 	return newFloat(precision).Quo(new(big.Float).SetInt(num), new(big.Float).SetInt(den))
 }
 
-// roundFloat rounds x half away from zero. An x less than 2^-margin of the last place below a tie
-// counts as the tie, since an exact tie may have been computed slightly too small.
+// roundFloat rounds x half away from zero to the given scale. An exact tie may have been computed
+// slightly too small. So a value that misses a tie by less than 2^-margin units of the last place
+// counts as the tie.
 func roundFloat(x *big.Float, scale int) Decimal {
 	const margin = 40
 	scaled := newFloat(x.Prec()).Mul(x, new(big.Float).SetInt(tenTo(scale)))
@@ -81,7 +84,7 @@ func roundFloat(x *big.Float, scale int) Decimal {
 	return FromBig(roundRatio(n, big.NewInt(1<<margin), 0, halfAway).unscaled(), scale)
 }
 
-// root returns the square root of a d that is not negative.
+// root returns the square root of d, rounded to the given scale. d must not be negative.
 func (d Decimal) root(scale int) Decimal {
 	num, den := d.ratio()
 	n := shifted(num, 2*scale+2)
@@ -93,6 +96,7 @@ func sqrt(_ *types.Env, d Decimal) (Decimal, error) {
 		return d, negativeRoot()
 	}
 	shown := d.Finite()
+	// A position is a group of four digits, and the root has half as many digits as d.
 	position, _ := shown.leading()
 	return d.root(inexactScale(2*position+1, shown.scale)), nil
 }
@@ -106,7 +110,7 @@ func exp(e *types.Env, d Decimal) (Decimal, error) {
 // exponential returns e^x, given an estimate of x and a way to compute it.
 func exponential(e *types.Env, estimate float64, scale int, x func(precision uint) *big.Float,
 ) (Decimal, error) {
-	// too close to the limit to rely on the estimate
+	// Close to the limit, the estimate is not precise enough to decide on an overflow.
 	if math.Abs(math.Abs(estimate)-exponentMax) < 1 {
 		estimate, _ = x(64).Float64()
 	}
@@ -123,14 +127,17 @@ func exponential(e *types.Env, estimate float64, scale int, x func(precision uin
 	return roundFloat(bigExp(x(precision)), scale), nil
 }
 
-// lnSize estimates the decimal exponent of the logarithm of a positive decimal.
+// lnSize estimates the decimal exponent of the logarithm of a positive decimal, for choosing the
+// scale of a result. For example, it is -3 for 1.001, and 1 for 100000.
 func (d Decimal) lnSize() int {
+	// Within 0.1 of 1, ln d is about d - 1.
 	if distance := d.Sub(Decimal{small: 1}).Abs(); distance.Cmp(Decimal{small: 1, scale: 1}) <= 0 {
 		if distance.Sign() == 0 {
 			return 0
 		}
 		return distance.wholeDigits() - 1
 	}
+	// Elsewhere, the two leading groups of four digits suffice for the estimate.
 	position, _ := d.leading()
 	size, _ := bigLn(d.Trunc(4 - 4*position).bigFloat(64)).Float64()
 	digits := 0
@@ -143,7 +150,8 @@ func (d Decimal) lnSize() int {
 	return digits
 }
 
-// bigLn returns the logarithm with that relative precision, however near to 1 the number is.
+// bigLn returns the natural logarithm of d with the given relative precision in bits. Near 1 it
+// computes d - 1 exactly first, because converting d to a float would lose the digits that matter.
 func (d Decimal) bigLn(precision uint) *big.Float {
 	one := Decimal{small: 1}
 	if distance := d.Sub(one); distance.Abs().Cmp(Decimal{small: 1, scale: 1}) <= 0 {
@@ -206,7 +214,7 @@ func power(e *types.Env, base, exponent Decimal) (Decimal, error) {
 	return d, err
 }
 
-// realPower raises a base that is not negative.
+// realPower computes base^exponent as e^(exponent × ln base). The base must not be negative.
 func realPower(e *types.Env, base, exponent Decimal) (Decimal, error) {
 	if base.Sign() == 0 {
 		return Decimal{scale: significantDigits}, nil
@@ -235,6 +243,8 @@ func integerPower(e *types.Env, base Decimal, n int64) (Decimal, error) {
 	case base.Sign() == 0:
 		return Decimal{scale: scale}, nil
 	}
+	// size becomes the decimal exponent of the result. It tells early whether the result overflows,
+	// or is zero at this scale.
 	size, _ := base.bigLn(64).Float64()
 	switch size = float64(size*log10E) * float64(n); {
 	case size > wholeDigitsMax+1:

@@ -6,6 +6,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// seriesFunctions returns the overloads of width_bucket and generate_series.
 func seriesFunctions() []*types.Signature {
 	list := []*types.Signature{
 		scalar("width_bucket", bucketOfNumeric, int4, numeric, numeric, numeric, int4),
@@ -57,9 +58,13 @@ func invalidBucket(message string) (types.Value, error) {
 	return types.Value{}, types.Errorf("2201G", "%s", message)
 }
 
-// bucket returns the result of width_bucket for a value x. order is the comparison of low with
-// high, and toLow and toHigh are the comparisons of x with them. inside is called if x lies between
-// the bounds, and returns the number of buckets before its bucket.
+// bucket returns the result of width_bucket(x, low, high, count). The range from low to high is
+// divided into count buckets, numbered from 1, and low may be greater than high. An x before low is
+// in bucket 0, and one at or beyond high is in bucket count+1.
+//
+// order is the comparison of low with high, as -1, 0 or 1. toLow and toHigh are the comparisons of
+// x with low and with high. inside is called if x lies within the range, and returns the number of
+// buckets before the bucket of x.
 func bucket(c *types.Call, count int64, order, toLow, toHigh int, inside func() int64,
 ) (types.Value, error) {
 	switch {
@@ -106,6 +111,8 @@ func bucketOfFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	})
 }
 
+// bucketInArray implements width_bucket(x, thresholds). It returns the number of the sorted
+// thresholds that are not greater than x.
 func bucketInArray(c *types.Call, args []types.Value) (types.Value, error) {
 	bounds, err := c.List(args[1])
 	if err != nil {

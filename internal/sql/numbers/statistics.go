@@ -10,7 +10,8 @@ import (
 type spread struct {
 	name   string
 	sample int64 // 1 for a sample, 0 for a population
-	root   bool
+	// root is set for the standard deviation, which is the square root of the variance.
+	root bool
 }
 
 func statistics() (list []*types.Signature) {
@@ -118,6 +119,7 @@ func (m *moments) check(sumBefore, x float64) error {
 	return nil
 }
 
+// floatSpread is the state of the variance or standard deviation of floats.
 type floatSpread struct {
 	spread
 	moments
@@ -147,6 +149,8 @@ type regression struct {
 	result   func(r *regression) (value float64, defined bool)
 }
 
+// regressions lists the aggregates of two variables. Each computes its result from the final state,
+// and the result is NULL if defined is false.
 var regressions = []struct {
 	name   string
 	result func(r *regression) (value float64, defined bool)
@@ -208,7 +212,7 @@ func (r *regression) Result(c *types.Call) (types.Value, error) {
 	return float(c, x, true, true)
 }
 
-// pairs is regr_count.
+// pairs is the state of regr_count: the number of rows in which neither argument is NULL.
 type pairs int64
 
 // Step implements types.Aggregator.

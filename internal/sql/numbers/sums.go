@@ -6,6 +6,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// sums returns the aggregates sum and avg, and those on bits and booleans.
 func sums() (list []*types.Signature) {
 	sum := func() types.Aggregator { return &exactSum{name: "sum"} }
 	avg := func() types.Aggregator { return &exactSum{name: "avg"} }
@@ -60,6 +61,8 @@ func (t *total) add(e *types.Env, d Decimal, times int64) error {
 			return nil
 		}
 	}
+	// The sum does not fit into near. If d itself does, it becomes the new near, and the old one
+	// moves to far. Otherwise d is added to far.
 	if d.isSmall() {
 		d, t.near = t.near, d
 	}
@@ -83,6 +86,7 @@ func (t *total) keep(e *types.Env) error {
 	return e.Keep(more)
 }
 
+// sum returns the total, with the largest scale among the terms that have not been removed.
 func (t *total) sum() Decimal {
 	scale := len(t.scales) - 1
 	for scale > 0 && t.scales[scale] == 0 {
@@ -175,7 +179,7 @@ func (s *floatSum) Result(c *types.Call) (types.Value, error) {
 }
 
 // floatMean is the state of avg over floats. As in PostgreSQL, it reports an overflow whenever the
-// variance overflows.
+// variance overflows. With ExactNumbers it only keeps the compensated sum.
 type floatMean struct {
 	sum     floatSum
 	moments moments
@@ -218,7 +222,8 @@ func (f *fold) Step(_ *types.Call, args []types.Value) error {
 // Result implements types.Aggregator.
 func (f *fold) Result(*types.Call) (types.Value, error) { return f.value, nil }
 
-// votes is bool_and or bool_or.
+// votes is the state of bool_and if all is set, and otherwise of bool_or. count is the number of
+// rows, and yes the number of those that are true.
 type votes struct {
 	all        bool
 	count, yes int64

@@ -32,6 +32,7 @@ type template struct {
 // text is the element as it was written.
 type part struct{ pattern, text string }
 
+// patterns lists the elements of a template. The first match is taken, so SG and SP precede S.
 var patterns = strings.Fields("9 0 . , D G L FM MI PL PR SG SP S TH V B C RN EEEE")
 
 // templateOf parses a template. It caches the result in the call, because the template is usually
@@ -121,6 +122,8 @@ func (t *template) noteDigit(pattern string) error {
 	return nil
 }
 
+// noteSign records a sign pattern. S cannot be combined with any other sign, and PR cannot follow
+// one. MI, PL and SG can be combined with each other.
 func (t *template) noteSign(pattern string) error {
 	switch {
 	case t.sign == "S" || (pattern == "S" || pattern == "PR" && t.sign != "PR") &&
