@@ -1,8 +1,10 @@
 // Package oracle compares Juno's SQL with a real PostgreSQL server. It is for tests alone.
 //
-// Signatures checks the functions of a family one by one, without the parser or the executor. An
-// outcome is the same if both sides return the same text or the same SQLSTATE. It is refused if
-// Juno returns 0A000. Anything else is a difference, and fails the test.
+// A family is one package's list of codecs (the text forms of types), casts and function
+// signatures. [Checker.Signatures] checks these one by one, without the parser or the executor. An
+// outcome is the same if both sides return the same text or the same SQLSTATE. Otherwise it is
+// refused if Juno returns 0A000 (feature not supported). Anything else is a difference, and fails
+// the test.
 package oracle
 
 import (
@@ -105,6 +107,8 @@ func (c *Checker) Signatures(f types.Family, samples Samples, combinations int) 
 
 // overloads reports whether PostgreSQL has a name, and fails if one of its overloads is not listed.
 func (c *Checker) overloads(name string) bool {
+	// The query returns the names of the argument types of each function and operator. For a
+	// variadic function it returns none, so that its overloads are not checked below.
 	rows := c.Exec(`SELECT array_to_string(ARRAY(SELECT t.typname FROM unnest(args) WITH ORDINALITY
 		a(oid, n) JOIN pg_type t USING (oid) ORDER BY n), ' ') FROM (
 		SELECT proname, proargtypes::oid[] FROM pg_proc WHERE provariadic = 0 UNION ALL
@@ -144,6 +148,8 @@ func (c *Checker) signature(s *types.Signature, samples Samples, combinations in
 			return
 		}
 		last = args
+		// n numbers a combination of samples, with one digit for each argument. If there are too
+		// many combinations to try all, random ones are taken.
 		for n := range min(total, combinations) {
 			if total > combinations {
 				n = random.IntN(total)
@@ -157,6 +163,8 @@ func (c *Checker) signature(s *types.Signature, samples Samples, combinations in
 	}
 }
 
+// concrete returns the type that a pseudo-type such as anyarray stands for, given the type of the
+// elements. Other types are returned unchanged.
 func concrete(t, element types.Type) types.Type {
 	switch t {
 	case types.Any, types.AnyElement, types.AnyNonArray, types.AnyCompatible:
@@ -172,7 +180,8 @@ func (c *Checker) Call(s *types.Signature, args []types.Type, result types.Type,
 	c.Compare(callText(s, args, result, texts), s, args, result, texts)
 }
 
-// Compare compares what follows SELECT on PostgreSQL with a call in Juno.
+// Compare runs "SELECT " + text on PostgreSQL, and compares the outcome with the call of s in Juno.
+// args and result are the types of that call, and texts are its arguments.
 func (c *Checker) Compare(
 	text string, s *types.Signature, args []types.Type, result types.Type, texts []string,
 ) {
@@ -215,7 +224,8 @@ func Evaluate(s *types.Signature, c *types.Call, texts []string) ([]string, erro
 	return out, err
 }
 
-// scalar returns a function with one result as a Scalar that takes NULL.
+// scalar wraps a scalar function or an aggregate as a function that handles NULL arguments as the
+// executor does. For an aggregate, args holds the arguments of all rows, one row after another.
 func scalar(s *types.Signature) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		if s.Aggregate == nil {
@@ -300,6 +310,7 @@ func call(s *types.Signature, c *types.Call, texts []string) (out []string, err 
 	return out, err
 }
 
+// callText writes a call in SQL: as a cast, a function call, or a prefix or infix operator.
 func callText(s *types.Signature, args []types.Type, result types.Type, texts []string) string {
 	literals := make([]string, len(args))
 	for i, t := range args {

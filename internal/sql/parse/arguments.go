@@ -95,7 +95,8 @@ func Plural(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun + "s"
 }
 
-// Nearest returns a hint naming the known word that a mistyped one is closest to, or "".
+// Nearest returns a hint naming the known word that a mistyped one is closest to, or "". The word
+// may differ from it by one edit, or by one for every three letters if that is more.
 func Nearest(word string, known []string) string {
 	const tooLong = 64 // nobody mistypes a longer name
 	if len(word) < 2 || len(word) > tooLong {
@@ -117,7 +118,8 @@ func Nearest(word string, known []string) string {
 	return "did you mean " + best + "?"
 }
 
-// distance counts the letters to insert, drop, change or swap with their neighbour.
+// distance returns the edit distance of two words: the fewest bytes to insert, drop, change or swap
+// with their neighbour. It keeps only the last three rows of the usual table.
 func distance(a, b string) int {
 	rows := [3][]int{make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)}
 	for j := range rows[1] {

@@ -1,19 +1,23 @@
 // Package parse reads the text of a SQL statement into a syntax tree. Read ast.go first, for the
 // tree, and then parser.go.
 //
-// There is one grammar: PostgreSQL's SELECT, with AS OF and with the forms of SQLite that Juno's
-// dialect accepts. Where the two conflict, in tokens, reserved words and the precedence of
-// operators, the flag SQLiteTokens of the types.Profile decides. The lexer and the parser keep that
+// There is one grammar: PostgreSQL's SELECT, with the forms of SQLite that Juno's dialect accepts,
+// and with AS OF, which reads a table at an earlier log entry or time. A profile (types.Profile)
+// holds the rules of one dialect. Where the two grammars conflict, in tokens, reserved words and
+// the precedence of operators, its flag SQLiteTokens decides. The lexer and the parser keep that
 // flag in their field sqlite. The tree has no bound names and no types; package resolve adds them.
 // A text may begin with a prefix of settings, such as SET STATEMENT … FOR. Every offset counts
-// bytes of the whole text, including that prefix.
+// bytes of the whole text, including that prefix. An error without a position has the offset -1.
 //
 // The parser's methods follow a pattern. Peek, IsWord and the like only look ahead. Word, Symbol
 // and Operator take the next tokens if they match, and report whether they did. WantWord and the
-// like take them or fail. Fail and Refuse report an error by a panic, which Catch recovers.
+// like take them or fail. Fail and Refuse report an error by a panic, which Catch recovers. The
+// expression c|0x20 is the lower case of an ASCII letter c.
 //
 // The lexer also recognizes a journal command after CALL, such as CALL Post …. That is the ledger's
-// own language for writes, and has its own rules for quoting (lex_command.go).
+// own language for writes, and has its own rules for quoting (lex_command.go). Its first word is
+// called its verb. CALL can also name a function of a contract, which is a program that is stored
+// in the ledger.
 package parse
 
 import (

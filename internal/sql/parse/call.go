@@ -44,6 +44,8 @@ func (p *Parser) call(c *Call, start int) *Expr {
 // unbounded are forms of SQL that look like functions, and take any number of arguments.
 var unbounded = wordSet("coalesce greatest least")
 
+// arguments reads the arguments of the call e. They may have names, as in days => 1, and the last
+// one may follow VARIADIC.
 func (p *Parser) arguments(e *Expr) {
 	c := e.Call
 	for more := true; more; more = !c.Variadic && p.Symbol(",") {
@@ -80,7 +82,8 @@ func (p *Parser) refuseSpecial(t Token) {
 	}
 }
 
-// special reads a call with keywords between its arguments, or returns nil.
+// special reads a call of one of the specials, which may have keywords between its arguments. It
+// returns nil if no such call is next.
 func (p *Parser) special(t Token) *Expr {
 	p.refuseSpecial(t)
 	if !specials[t.Text] || !p.IsSymbol(1, "(") {
@@ -101,6 +104,8 @@ func (p *Parser) special(t Token) *Expr {
 		p.substring(e, t.Text == "overlay")
 	}
 	p.WantSymbol(")")
+	// With SQLiteTokens the name has kept its case, so replace it by the lower-case one. trim has
+	// chosen its name already.
 	if e.Call.Keywords && t.Text != "trim" {
 		e.Call.Name.Text = t.Text
 	}
@@ -159,9 +164,10 @@ func (p *Parser) substring(e *Expr, overlay bool) {
 	}
 }
 
-// trim reads [BOTH|LEADING|TRAILING] [characters] FROM x, or arguments with commas. With
-// SQLiteTokens the latter is a call of a function trim.
+// trim reads [BOTH|LEADING|TRAILING] [characters] FROM x, or arguments with commas, and names the
+// call btrim, ltrim or rtrim. With SQLiteTokens, a call without keywords keeps the name trim.
 func (p *Parser) trim(e *Expr) {
+	// side says that one of BOTH, LEADING and TRAILING was written.
 	name, side := "btrim", true
 	switch {
 	// The next word is an argument or begins one, even if it is a name such as leading.

@@ -120,7 +120,8 @@ func (l *Lexer) writeRune(b *strings.Builder, code func() rune) {
 	b.WriteRune(r)
 }
 
-// unicode reads U&'text' or U&"name", whose escapes are \0041 and \+000041.
+// unicode reads U&'text' or U&"name", whose escapes are \0041 and \+000041. A UESCAPE clause after
+// it can replace the backslash, so the text is read first, and then decoded by a second lexer.
 func (l *Lexer) unicode() (Kind, string) {
 	start := l.pos
 	l.pos += 2

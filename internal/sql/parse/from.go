@@ -174,8 +174,8 @@ func (p *Parser) sourceAlias(s *Source) {
 	}
 }
 
-// startsAsOf reports whether AS OF comes next. It never begins an alias: a statement that omits the
-// position must not be read at another one.
+// startsAsOf reports whether AS OF or FOR SYSTEM_TIME comes next. AS OF is never read as the alias
+// "of". Otherwise a statement that omits the position would silently read the newest state.
 func (p *Parser) startsAsOf() bool {
 	return p.IsWords("as", "of") || p.IsWords("for", "system_time")
 }
@@ -205,16 +205,19 @@ func (p *Parser) asOf() *AsOf {
 	return a
 }
 
-// precedesOperand distinguishes the keyword in AS OF DATE (d) and AS OF DATE (SELECT …) from the
-// function in AS OF date(d, '+1 day').
+// precedesOperand is called at a word that a parenthesis follows, and reports whether the word is a
+// keyword before an operand. That is so in AS OF DATE (d) and AS OF DATE (SELECT …). It is not so
+// for a function, as in AS OF date(d) or date (d, '+1 day'), nor for a type with a precision.
 func (p *Parser) precedesOperand() bool {
 	open := p.PeekAt(1)
 	if next := p.PeekAt(2); next.Kind == TokenWord && queryWords[next.Text] {
 		return true
 	}
+	// A parenthesis that follows the word without a space, or is never closed, begins a call.
 	if open.Start == p.Peek().End || open.close == 0 {
 		return false
 	}
+	// So does one with a comma, outside any inner parentheses.
 	for i := p.pos + 2; i < int(open.close); i = max(i, int(p.tokens[i].close)) + 1 {
 		if p.tokens[i].Is(TokenSymbol, ",") {
 			return false

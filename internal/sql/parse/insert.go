@@ -36,8 +36,9 @@ func (p *Parser) ReadWith() *Query {
 	return q
 }
 
-// ReadInsertedAfter is ReadInserted for an INSERT that follows what ReadWith has read. If that is a
-// WITH, the query begins with it, and so encloses the text from INSERT to the columns.
+// ReadInsertedAfter is like ReadInserted, for an INSERT that may follow a WITH clause. with is the
+// result of ReadWith. If it has WITH queries, they become part of the returned query, whose text
+// then begins at WITH and includes INSERT INTO and the columns.
 func (p *Parser) ReadInsertedAfter(with *Query) *Query {
 	q := p.ReadInserted()
 	if with.With == nil {

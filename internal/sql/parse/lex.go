@@ -46,19 +46,24 @@ type Lexer struct {
 	pos    int
 	sqlite bool
 	last   Token
-	// openComment is where a /* … without its */ begins, plus one.
+	// openComment is one more than the offset of a /* that has no */, or 0 if there is none.
 	openComment int
-	lastComment int // where the last /* … */ begins, plus one
+	// lastComment is one more than the offset of the last /*, or 0 if there was none.
+	lastComment int
 	// fault is the message of the first error, hint its hint, and faultAt its offset.
 	fault, hint string
 	faultAt     int
-	// Up to signsEnd there are operators, and from signs on each is a + or a -. See operators.
+	// signs and signsEnd describe the current run of operator bytes, which ends at signsEnd. Its
+	// first operator ends at signs, and each byte from there on is a + or a - of its own. See
+	// operators.
 	signs, signsEnd int
-	brackets        int // open square brackets
-	call            syntax.Call
-	journal         commandState
-	// calls allows the further characters that the names of contracts' functions have, as in
-	// open-fund! and payable?.
+	// brackets counts the open square brackets of subscripts and arrays, with SQLiteTokens.
+	brackets int
+	// call tracks whether the statement begins with CALL, after which a journal command may follow.
+	call    syntax.Call
+	journal commandState
+	// calls is set from CALL to the end of the statement. It allows the further characters that the
+	// names of contracts' functions have, as in open-fund! and payable?.
 	calls bool
 }
 
@@ -152,6 +157,8 @@ func (l *Lexer) comment() {
 			return
 		}
 	}
+	// The error points at the start of the comment in PostgreSQL, and with SQLiteTokens at the end
+	// of the text.
 	if l.openComment = start + 1; l.sqlite {
 		start = len(l.text)
 	}
@@ -163,6 +170,7 @@ func (l *Lexer) Next() Token {
 	l.skipSpace()
 	t := Token{Start: l.pos}
 	switch {
+	// At the end of the text, t stays a TokenEnd. Otherwise the first reader that accepts fills it.
 	case l.pos >= len(l.text), l.command(&t), l.sqlite && l.sqliteToken(&t):
 	default:
 		l.token(&t)
@@ -180,6 +188,8 @@ func (l *Lexer) Next() Token {
 // token reads one of PostgreSQL's tokens.
 func (l *Lexer) token(t *Token) {
 	c := l.at(0)
+	// prefixed says that c may be the prefix of a string, as in E'…', N'…', X'…' or B'…'. With
+	// SQLiteTokens only E'…' is read here.
 	prefixed := l.at(1) == '\'' && (!l.sqlite || c|0x20 == 'e')
 	switch {
 	case c == '\'':
@@ -260,8 +270,9 @@ func (l *Lexer) quoted(quote byte) string {
 	return ""
 }
 
-// strings reads a string, and those that continue it on lines of their own, with no /* … */
-// before them.
+// strings reads a string in single quotes, with backslash escapes if escapes is set. In PostgreSQL,
+// strings that only white space with a line break separates are one string, unless a /* … */ stands
+// between them. They stay separate with SQLiteTokens, and as the values of a journal command.
 func (l *Lexer) strings(escapes bool) string {
 	read := func() string {
 		if escapes {

@@ -14,14 +14,15 @@ import (
 // Then its words and values are tokens of SQL, and everything else is a TokenPiece, which is passed
 // on as it is written.
 
-// commandState is where the lexer is in a journal command with values.
+// commandState is where the lexer is in a journal command with values. open is set within such a
+// command. braces counts its open braces, within which a semicolon does not end the statement.
 type commandState struct {
 	open           bool
 	braces, parens int // parens counts only the parentheses of SQL
 }
 
-// command reads a journal command or a piece of one into t, if that comes next. Its quotes are not
-// PostgreSQL's.
+// command reads a journal command or a piece of one into t, if that comes next, and reports whether
+// it did. A command without values is cut by its own rules, since its quotes are not PostgreSQL's.
 func (l *Lexer) command(t *Token) bool {
 	if l.journal.open {
 		return l.piece(t)
@@ -44,9 +45,11 @@ func (l *Lexer) command(t *Token) bool {
 }
 
 // hasValues reports whether the command that begins here contains a value of SQL. It reads ahead on
-// a copy of the lexer. No valid journal command has such a value. But a command of another language
-// may begin with a memo, which is free text up to syntax.Mark, and which may seem to have one:
-// "Post Ann's rent". So the result is false if the mark occurs outside any closed string, or if the
+// a copy of the lexer. No valid journal command has such a value.
+//
+// But the text may also be a command in another language, which can begin with a memo: free text up
+// to syntax.Mark (##CODE). A memo such as "Post Ann's rent" may seem to have a string. So the
+// result is false if the mark occurs outside any closed string or program. It is also false if the
 // text begins like prose and has an apostrophe directly after a word.
 func (l *Lexer) hasValues(verb string) (found bool) {
 	ahead := *l
@@ -73,10 +76,12 @@ func (l *Lexer) hasValues(verb string) (found bool) {
 				strings.Contains(source, syntax.Mark) {
 				return false
 			}
+		// The mark may begin in this token and end in the following ones.
 		case strings.Contains(l.text[t.Start:min(t.End+len(syntax.Mark)-1, len(l.text))],
 			syntax.Mark):
 			return false
-		case t.Kind == TokenWord: // after a number or a name, NULL is a currency
+		// After a number or a quoted name, NULL is the name of a currency and not a value.
+		case t.Kind == TokenWord:
 			found = found || t.Text == "null" && last.Kind == TokenWord
 		default:
 			found = found || t.Kind == TokenParam || t.Kind == TokenDecimal ||
@@ -86,7 +91,8 @@ func (l *Lexer) hasValues(verb string) (found bool) {
 }
 
 // piece reads the next part of a command into t, if SQL would read that part differently from the
-// ledger.
+// ledger, and reports whether it did. Otherwise the caller reads a token of SQL. Parentheses that
+// are not a program enclose SQL, such as the arguments of a function.
 func (l *Lexer) piece(t *Token) bool {
 	s, rest, n := &l.journal, l.text[l.pos:], 1
 	afterProgram := l.last.Kind == TokenPiece && l.last.Text[0] == '('
@@ -111,6 +117,8 @@ func (l *Lexer) piece(t *Token) bool {
 	case c == '}':
 		s.braces = max(s.braces-1, 0)
 	case c == ',' || c == ';':
+	// An amount or a date, such as 12.50, 1%3 or 2026-03-31, would be several tokens or another
+	// value in SQL.
 	case isDigit(c) || c == '-':
 		if n = numeralLength(rest); hasExponent(rest[:n]) {
 			return false

@@ -21,6 +21,7 @@ func (l *Lexer) sqliteToken(t *Token) bool {
 			l.pos++
 		}
 		t.Kind, t.Text = TokenParam, l.text[t.Start:l.pos]
+	// These are PostgreSQL's tokens: a cast, a named argument, and the colon of a slice.
 	case c == ':' && (l.at(1) == ':' || l.at(1) == '=' || l.isSlice()):
 		return false
 	case c == ':' || c == '$' || c == '@' && isWordByte(l.at(1)):
@@ -42,7 +43,9 @@ func (l *Lexer) isSlice() bool {
 		!l.last.Is(TokenSymbol, "(") && !l.last.Is(TokenSymbol, ":"))
 }
 
-// squareBracket reads [name]. A bracket after ARRAY or directly after a value is PostgreSQL's.
+// squareBracket reads a square bracket. In SQLite it begins a quoted name, [name]. It is read as
+// PostgreSQL's symbol instead if it follows ARRAY or another [, or follows a value without a space,
+// as in a[1].
 func (l *Lexer) squareBracket(t *Token) {
 	last := l.last
 	value := last.Kind == TokenQuoted || last.Kind == TokenParam ||
@@ -86,7 +89,8 @@ func (l *Lexer) hexadecimal(t *Token) {
 	t.Kind, t.Text = TokenInteger, strconv.FormatInt(int64(n), 10)
 }
 
-// namedParam reads :name, @name or $name, but no text in dollar quotes.
+// namedParam reads :name, @name or $name. It returns false for $tag$, which begins a text in dollar
+// quotes.
 func (l *Lexer) namedParam(t *Token) bool {
 	n := 1
 	for isWordByte(l.at(n)) {
@@ -117,7 +121,8 @@ func (l *Lexer) sqliteOperator(t *Token) {
 			continue
 		}
 		last, next := s[len(s)-1], l.at(len(s))
-		if (last != '@' || !isWordByte(next)) && (last != '/' || next != '*') { // <@name, ||/*
+		// The last byte may instead begin a parameter, as in <@name, or a comment, as in ||/*.
+		if (last != '@' || !isWordByte(next)) && (last != '/' || next != '*') {
 			t.Text = s
 			break
 		}

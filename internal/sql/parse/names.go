@@ -29,8 +29,9 @@ var notLabels = wordSet(`array as char character create day except fetch filter 
 	having hour intersect into isnull limit minute month notnull offset on order over overlaps
 	precision returning second to union varying where window with within without year`)
 
-// sqliteReserved replaces reserved with SQLiteTokens. CHECK is missing: the verify functions have a
-// column of that name, and it means nothing in a SELECT.
+// sqliteReserved is the list of reserved words with SQLiteTokens. SQLite also reserves CHECK, but
+// Juno's table functions for verification have a column of that name, and the word has no meaning
+// in a SELECT.
 var sqliteReserved = wordSet(`add all alter and as autoincrement between case collate commit
 	constraint create default deferrable delete distinct drop else escape except exists foreign
 	from group having in index insert intersect into is isnull join limit not notnull nothing null
@@ -97,7 +98,9 @@ func (p *Parser) ColumnAlias() *Ident { return p.alias(!notLabels[p.Peek().Text]
 // tableAlias reads [AS] alias after an item of FROM, or returns nil.
 func (p *Parser) tableAlias() *Ident { return p.alias(p.IsName(0) && !joining[p.Peek().Text]) }
 
-// alias reads [AS] alias. bare says whether PostgreSQL takes the next word as one.
+// alias reads [AS] alias, or returns nil. bare says whether PostgreSQL accepts the next word as an
+// alias without AS. With SQLiteTokens, SQLite's rules decide that instead, and a string in single
+// quotes is an alias too.
 func (p *Parser) alias(bare bool) *Ident {
 	as := p.Word("as")
 	t := p.Peek()
@@ -110,8 +113,9 @@ func (p *Parser) alias(bare bool) *Ident {
 			name := p.ident()
 			return &name
 		}
+		// In SELECT x AS FROM t the alias was forgotten, so fail. In AS from FROM t it is "from".
 		if as && t.Text == "from" && !p.IsWord(1, "from") && !p.IsSymbol(1, ",") {
-			p.WantName("a name") // the alias was forgotten
+			p.WantName("a name")
 		}
 	}
 	if as || t.Kind == TokenQuoted || t.Kind == TokenWord && bare {

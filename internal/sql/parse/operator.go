@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// How tightly operators bind, as in PostgreSQL's grammar. In SQLite's, = <> BETWEEN IN and LIKE
-// bind as IS does.
+// The levels of precedence, from the loosest to the tightest, as in PostgreSQL's grammar. In
+// SQLite's, = <> BETWEEN IN and LIKE bind as IS does.
 const (
 	bindOr = iota + 1
 	bindAnd
@@ -24,12 +24,14 @@ const (
 	bindSign
 )
 
+// operatorBinds has the precedence of the infix operators. One that is not listed has bindOther.
 var operatorBinds = map[string]int{
 	"=": bindCompare, "<>": bindCompare, "!=": bindCompare, "<": bindCompare,
 	"<=": bindCompare, ">": bindCompare, ">=": bindCompare, "+": bindAdd, "-": bindAdd,
 	"*": bindMultiply, "/": bindMultiply, "%": bindMultiply, "^": bindPower,
 }
 
+// sqliteBinds overrides operatorBinds with SQLiteTokens.
 var sqliteBinds = map[string]int{
 	"=": bindIs, "==": bindIs, "<>": bindIs, "!=": bindIs,
 	"||": bindConcat, "->": bindConcat, "->>": bindConcat,
@@ -50,8 +52,9 @@ func (p *Parser) exprList() []*Expr {
 	return list
 }
 
-// node sets the place of e: from start to the last token taken. It bounds the depth of the tree,
-// which a long chain of operators makes without any nesting in the text.
+// node completes e, and returns it. It sets the position of e, from start to the last token taken.
+// It also bounds the depth of the tree, which a long chain of operators increases without any
+// nesting in the text.
 func (p *Parser) node(e *Expr, start int) *Expr {
 	e.Start, e.End, e.At = start, p.PrevEnd(), max(e.At, start)
 	for _, list := range [...][]*Expr{e.Args, e.Whens, e.Thens, {e.Base, e.Else}} {
@@ -68,7 +71,7 @@ func (p *Parser) node(e *Expr, start int) *Expr {
 	return e
 }
 
-// binary reads operators that bind at least as tightly as least.
+// binary reads an expression whose operators have the precedence least or a tighter one.
 func (p *Parser) binary(least int) *Expr {
 	p.Enter()
 	defer p.Leave()
@@ -175,6 +178,8 @@ func (p *Parser) isQuantifier() bool {
 	return p.IsSymbol(1, "(") && (p.IsWord(0, "any") || p.IsWord(0, "some") || p.IsWord(0, "all"))
 }
 
+// operatorRight reads the right side of the operator text, which has the precedence bind. That side
+// is an operand, or ANY, SOME or ALL with an array or a query.
 func (p *Parser) operatorRight(left *Expr, bind int, text string) *Expr {
 	if text == "!=" {
 		text = "<>"
@@ -214,6 +219,7 @@ func (p *Parser) is(left *Expr) *Expr {
 	case !p.IsSymbol(1, ".") && p.Word("unknown"),
 		!p.sqlite && (p.Word("null") || p.Word("true") || p.Word("false")):
 		e.Text = t.Text
+	// In SQLite any expression can follow IS, and a IS b means a IS NOT DISTINCT FROM b.
 	case p.sqlite:
 		if right := p.binary(bindIs + 1); right.Op == OpBool {
 			e.Text = right.Text
@@ -228,7 +234,7 @@ func (p *Parser) is(left *Expr) *Expr {
 	return e
 }
 
-// predicate reads [NOT] LIKE, IN and BETWEEN, or returns nil.
+// predicate reads [NOT] LIKE, SIMILAR TO, IN, BETWEEN and their relatives, or returns nil.
 func (p *Parser) predicate(left *Expr, bind int) *Expr {
 	ahead := 0
 	if p.IsWord(0, "not") {
@@ -245,7 +251,9 @@ func (p *Parser) predicate(left *Expr, bind int) *Expr {
 			return nil
 		}
 		p.skip(1)
-	case "glob", "regexp", "match": // in PostgreSQL they can be labels
+	// In PostgreSQL these words can be aliases, so there they are operators only before a string or
+	// a parameter.
+	case "glob", "regexp", "match":
 		if !p.sqlite && next.Kind != TokenString && next.Kind != TokenParam {
 			return nil
 		}
@@ -317,6 +325,8 @@ func (p *Parser) unary() *Expr {
 		// The lexer has read two complements as the one operator ~~.
 		inner := p.node(&Expr{Op: OpUnary, Text: "~", Args: []*Expr{p.binary(bindSign)}}, t.Start+1)
 		return p.node(&Expr{Op: OpUnary, Text: "~", Args: []*Expr{inner}}, t.Start)
+	// These operators cannot stand before a value. With SQLiteTokens only @, |/ and ||/ can,
+	// besides those above.
 	case operatorBinds[text] != 0, text == "::", text == ":=", text == "=>",
 		p.sqlite && text != "@" && text != "|/" && text != "||/":
 		p.FailHere("a value")
@@ -333,6 +343,8 @@ func (p *Parser) postfix(e *Expr) *Expr {
 			return e
 		}
 		next := &Expr{At: p.Peek().Start, Args: []*Expr{e}}
+		// closed says that e can take a field or a subscript without further parentheses. A bare
+		// name can take only a subscript, since a dot would continue the name.
 		closed := e.Parens || e.Op == OpParam || e.Op == OpQuery || e.Op == OpElement ||
 			e.Op == OpField
 		switch {

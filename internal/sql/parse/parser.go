@@ -27,14 +27,15 @@ const FilePrefix = "caller's file "
 // FileHint is the hint for the syntax with which other databases read a file.
 const FileHint = "in juno shell, read_csv('FILE') reads a file"
 
-// The literal that begins a call of DataFunction holds the rows of a client's file. It is one token
-// however long it is, so such literals have a limit of their own, beside StatementBytesMax.
+// Package expand sends the rows of a client's file as a string literal, which is the first argument
+// of a call of DataFunction. It is one token however long it is. So these literals may have
+// DataBytesMax bytes in total, in addition to StatementBytesMax.
 const (
 	DataFunction = "string_to_table"
 	DataBytesMax = 16 << 20
 )
 
-// tokenBytes is about what a token takes with its node of the syntax tree.
+// tokenBytes estimates the memory of a token, together with its node of the syntax tree.
 const tokenBytes = 256
 
 // Parser reads the tokens of one statement. It parses queries itself; other packages parse other
@@ -48,7 +49,8 @@ type Parser struct {
 	tokens  []Token
 	pos     int
 	depth   int
-	// defaultsAt is the place of the VALUES of an INSERT, whose rows may say DEFAULT; 0: none.
+	// defaultsAt is the offset of the query of an INSERT, or 0. If that query is a VALUES, its rows
+	// may contain DEFAULT.
 	defaultsAt int
 }
 
@@ -187,6 +189,7 @@ func (p *Parser) Operator(s string) bool { return p.IsOperator(0, s) && p.skip(1
 // opens takes a keyword and the parenthesis after it, if they are next.
 func (p *Parser) opens(w string) bool { return p.IsWord(0, w) && p.IsSymbol(1, "(") && p.skip(2) }
 
+// skip takes n tokens. It always returns true, so that it can end a chain of conditions.
 func (p *Parser) skip(n int) bool {
 	p.pos += n
 	return true
@@ -216,7 +219,8 @@ func (p *Parser) Enter() {
 // Leave ends what Enter has begun.
 func (p *Parser) Leave() { p.depth-- }
 
-// chain bounds the n items of a join or a set operation, each of which deepens the tree.
+// chain fails if a join or a set operation has too many items, since each deepens the tree. n is
+// their number so far, and what names them in the message.
 func (p *Parser) chain(n int, what string) {
 	if n > ChainMax {
 		Fail(TooComplex, p.Peek().Start, "", "too many %s: at most %d", what, ChainMax)
@@ -258,7 +262,7 @@ func readParam(t Token, sqlite bool) (name string, number int) {
 	return "", n
 }
 
-// End wants the end of the statement, after any semicolons.
+// End takes any semicolons, and fails unless the text ends there.
 func (p *Parser) End() {
 	semicolon := p.Peek()
 	for p.Symbol(";") {

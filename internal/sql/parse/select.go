@@ -12,6 +12,7 @@ var (
 // either: ((SELECT 1) UNION SELECT 2) or ((SELECT 1) + 2).
 func (p *Parser) StartsQuery() bool {
 	n := 0
+	// Look past the opening parentheses. Each must close before something that can follow a query.
 	for ; p.IsSymbol(n, "(") && n <= NestingMax; n++ {
 		if end := int(p.PeekAt(n).close); end > 0 {
 			after := p.tokens[end+1]
@@ -39,8 +40,8 @@ func (p *Parser) ReadQuery() *Query {
 	return q
 }
 
-// ReadInserted reads the query of an INSERT. DEFAULT in a row of its VALUES is an OpNull with the
-// text "default", which is how a row leaves a column to the ledger.
+// ReadInserted reads the query of an INSERT. DEFAULT in a row of its VALUES becomes an OpNull with
+// the text "default", which asks the ledger for the column's default value.
 func (p *Parser) ReadInserted() *Query {
 	p.defaultsAt = p.Peek().Start
 	return p.ReadQuery()
@@ -115,7 +116,8 @@ func (p *Parser) fetch(q *Query, at int) {
 	}
 }
 
-// lockingClause reads FOR UPDATE and its variants. A node locks nothing: package transaction does.
+// lockingClause reads FOR UPDATE and its variants. A node ignores these clauses; the locks are
+// taken by package transaction.
 func (p *Parser) lockingClause(q *Query) {
 	if p.Take(); p.Word("read", "only") {
 		return
@@ -194,6 +196,7 @@ func (p *Parser) operand() *Body {
 	return b
 }
 
+// valuesRow reads one row of VALUES. defaults says whether it may contain DEFAULT.
 func (p *Parser) valuesRow(defaults bool) (row []*Expr) {
 	p.WantSymbol("(")
 	for more := true; more; more = p.Symbol(",") {
@@ -216,6 +219,7 @@ func (p *Parser) selectList() *Select {
 	if !p.Word("distinct") {
 		p.Word("all")
 		t := p.Peek()
+		// PostgreSQL allows an empty select list.
 		if !p.sqlite && (t.Kind == TokenEnd || p.IsSymbol(0, ")") || p.IsSymbol(0, ";") ||
 			t.Kind == TokenWord && (afterResults[t.Text] || afterQuery[t.Text])) {
 			return c
@@ -283,6 +287,7 @@ func (p *Parser) groups() (items []*Expr) {
 		t := p.Peek()
 		e := &Expr{Op: OpGroups, Text: t.Text}
 		switch {
+		// () is the empty grouping set.
 		case p.IsSymbol(1, ")") && p.Symbol("("):
 			e = &Expr{Op: OpRow}
 		case p.opens("rollup"), p.opens("cube"):

@@ -12,6 +12,8 @@ import (
 func Split(text string, profile *types.Profile) []juno.Statement {
 	var all []juno.Statement
 	l := NewLexer(text, 0, profile)
+	// first and last are the offsets at which the current statement begins and ends so far. first
+	// is -1 until it has a token.
 	first, last := -1, -1
 	for {
 		t := l.Next()

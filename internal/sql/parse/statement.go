@@ -38,7 +38,9 @@ func (p *Parser) Finish(q *Query) *Statement {
 // disabled are the values that turn an option of EXPLAIN off.
 var disabled = wordSet("false off 0")
 
-// ReadExplain reads EXPLAIN [QUERY PLAN] [ANALYZE] or EXPLAIN [(options)], if it is next.
+// ReadExplain reads EXPLAIN [QUERY PLAN] [ANALYZE] or EXPLAIN [(options)], if it is next, and
+// reports whether it was. It refuses a FORMAT other than TEXT, and ignores the options other than
+// ANALYZE.
 func (p *Parser) ReadExplain() bool {
 	if p.Explain = p.Word("explain"); !p.Explain {
 		return false

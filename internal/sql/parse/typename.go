@@ -37,11 +37,14 @@ func (p *Parser) typeName(ofLiteral bool) *TypeName {
 		typ.Name = Lower(t.Text)
 	}
 	p.modifiers(typ)
+	// The switch applies the rules of the standard's type names, which a quoted name does not have.
 	switch args := typ.Modifier.Args; {
 	case t.Kind != TokenWord:
+	// CHAR without a length means CHAR(1), except in a literal and in SQLite.
 	case typ.Name == "bpchar" && typeAliases[t.Text] != "" && args == nil &&
 		!ofLiteral && !p.sqlite:
 		typ.Modifier.Args = []int{1}
+	// The argument of FLOAT is its precision in bits, which chooses between float4 and float8.
 	case t.Text == "float" && len(args) == 1:
 		if typ.Modifier.Args = nil; args[0] < 1 || args[0] > 53 {
 			Fail("22023", t.Start, "", "precision for type float must be from 1 to 53 bits")
@@ -122,7 +125,7 @@ func (p *Parser) intervalFields(typ *TypeName) {
 	}
 }
 
-// typeTails are the words that go on with the name of a type.
+// typeTails are the words that can continue the name of a type.
 var typeTails = wordSet("precision varying char character with without time zone")
 
 // isTypedLiteral reports whether a type and a quoted text are next.

@@ -35,7 +35,10 @@ func (p *Parser) literal() *Expr {
 	t := p.Take()
 	e := p.node(&Expr{Op: literalOps[t.Kind], Text: t.Text}, t.Start)
 	switch {
+	// SQLite has neither bit strings nor N'…'.
 	case p.sqlite:
+	// B'01', and X'…' with an odd number of digits, can only be bit strings. Whether another X'…'
+	// is a bytea depends on its use, which the resolver decides.
 	case t.Kind == TokenBytes && (p.Text[t.Start]|0x20 != 'x' || len(t.Text)%2 != 0):
 		RefuseBits(t.Start)
 	case t.Kind == TokenString && p.Text[t.Start]|0x20 == 'n':
@@ -143,7 +146,8 @@ func (p *Parser) cast() *Expr {
 	e := &Expr{Op: OpCast, Args: []*Expr{p.ReadExpr()}}
 	p.WantWord("as")
 	e.Type = p.ReadType()
-	for p.sqlite && p.Peek().Kind == TokenWord { // UNSIGNED BIG INT
+	// In SQLite the name of a type can have several words, such as UNSIGNED BIG INT.
+	for p.sqlite && p.Peek().Kind == TokenWord {
 		more := p.ReadType()
 		if len(e.Type.Name) > 100 {
 			p.FailHere(")")

@@ -10,7 +10,8 @@ import (
 
 // Backends are the sessions that a statement may see and end, by their process ids.
 type Backends interface {
-	// Blockers returns the sessions that a session waits for, with 0 for all that are hidden.
+	// Blockers returns the sessions that a session waits for. The id 0 stands for those that the
+	// statement may not see.
 	Blockers(process int32) []int32
 	// Cancel ends the statement of a session, and reports whether there is such a session.
 	Cancel(process int32) bool
@@ -37,6 +38,8 @@ func backendFunctions() (l list) {
 	return l
 }
 
+// terminate implements pg_terminate_backend(pid [, timeout]). With a timeout in milliseconds, it
+// waits for the session to end, and returns false if that takes longer.
 func terminate(s *Session, _ *types.Call, a []value) (value, error) {
 	var millis int64
 	if len(a) > 1 {

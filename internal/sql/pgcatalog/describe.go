@@ -2,7 +2,8 @@ package pgcatalog
 
 import "juno/internal/sql/types"
 
-// DescribeObject is the name of the function that psql's \dx+ lists an extension with.
+// DescribeObject is the name of the function with which psql's \dx+ lists the objects of an
+// extension.
 const DescribeObject = "pg_describe_object"
 
 // The oids of the catalog tables whose objects pg_describe_object knows.
@@ -15,7 +16,8 @@ var relationNouns = map[string]string{"r": "table", "v": "view", "i": "index"}
 // balance of table accounts", or NULL if there is no such object.
 func describeObject(s *Session, c *types.Call, a []value) (value, error) {
 	switch class, object := a[0].Int, a[1]; class {
-	case 0: // pg_depend has it for an object that the system depends on
+	// pg_depend has the class 0 for an object that the system depends on. The result is NULL.
+	case 0:
 	case typeClass:
 		if s.first("pg_type", "oid", object).found() {
 			formatted, err := formatType(s, c, []value{object, null})

@@ -11,21 +11,24 @@ import (
 	"juno/internal/sql/types"
 )
 
-// helperFunctions accompany the catalog, but do not read it.
+// helperFunctions lists the functions that clients use with the catalog, but that do not read it.
 func helperFunctions() (l list) {
+	// utf8Number is PostgreSQL's number for the encoding UTF8.
 	const utf8Number = 6
 	l.add("pg_typeof(any) regtype", "the type of a value", types.TakesNull,
 		func(c *types.Call, _ []value) (value, error) { return types.Int(int64(c.Args[0])), nil })
 	l.add("pg_size_pretty(int8) text", "a number of bytes with a unit", 0, prettySize)
 	l.add("pg_size_pretty(numeric) text", "", 0, prettySize)
 	l.add("parse_ident(text bool?) _text", "the parts of a qualified name", 0, parseIdent)
+	// onlyUTF8 lists a function of an encoding's number or name, which returns result for UTF8.
 	onlyUTF8 := func(declaration, doc string, result value) {
 		l.add(declaration, doc, 0, func(_ *types.Call, a []value) (value, error) {
 			if name := strings.ReplaceAll(a[0].Text, "-", ""); a[0].Int == utf8Number ||
 				strings.EqualFold(name, "UTF8") {
 				return result, nil
 			}
-			if a[0].Int < 0 && result.Class == types.String { // as in pg_collation
+			// pg_collation has -1 for "any encoding", whose name is empty.
+			if a[0].Int < 0 && result.Class == types.String {
 				return types.Str(""), nil
 			}
 			return null, types.Unsupported("an encoding other than UTF8")
@@ -44,6 +47,7 @@ func helperFunctions() (l list) {
 	return l
 }
 
+// columns parses a list in which the names and the types of columns alternate.
 func columns(namesAndTypes string) (all []types.Column) {
 	for f := strings.Fields(namesAndTypes); len(f) > 0; f = f[2:] {
 		all = append(all, types.Column{Name: f[0], Type: types.Named(f[1])})
@@ -51,7 +55,8 @@ func columns(namesAndTypes string) (all []types.Column) {
 	return all
 }
 
-// prettySize chooses the first unit that leaves less than 10240, and rounds half away from zero.
+// prettySize implements pg_size_pretty. It chooses the first unit that leaves less than 10240, and
+// rounds half away from zero.
 func prettySize(_ *types.Call, a []value) (value, error) {
 	const limit = 10 << 10
 	n := a[0].Int
@@ -70,6 +75,8 @@ func prettySize(_ *types.Call, a []value) (value, error) {
 	return types.Str(fmt.Sprint(size, " ", units[0])), nil
 }
 
+// parseIdent implements parse_ident(name [, strict]). With strict set to false, PostgreSQL ignores
+// the text after the name. Juno refuses that case.
 func parseIdent(c *types.Call, a []value) (value, error) {
 	// bytesPerByte estimates the memory that splitting takes for each byte of the text.
 	const bytesPerByte = 96
@@ -97,6 +104,7 @@ func parseIdent(c *types.Call, a []value) (value, error) {
 	return types.ArrayOf(types.Text, items...), nil
 }
 
+// plainName reports whether a word is a valid identifier without quotes.
 func plainName(word string) bool {
 	for i, r := range word {
 		if r < utf8.RuneSelf && r != '_' && !unicode.IsLetter(r) &&
@@ -107,6 +115,8 @@ func plainName(word string) bool {
 	return true
 }
 
+// keywords implements pg_get_keywords. A line of texts.Keywords has a keyword, the letter of its
+// category, and t or f for whether it can be a label without AS.
 func keywords(*types.Call, []value) (rows [][]value, _ error) {
 	descriptions := map[string]string{
 		"U": "unreserved", "C": "unreserved (cannot be function or type name)",

@@ -11,10 +11,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// kind describes the objects of an object identifier type.
+// kind says where the catalog lists the objects of one kind, such as those of the type regclass.
 type kind struct {
-	table, name, namespace string // the relation that lists them, and its columns
-	noun, missing          string // what they are called, and the SQLSTATE if one does not exist
+	// table is the relation that lists the objects. name and namespace are its columns for an
+	// object's name and schema; namespace is empty for objects that have no schema.
+	table, name, namespace string
+	// noun is what messages call such an object, and missing is the SQLSTATE if one does not exist.
+	noun, missing string
 }
 
 var kinds = map[types.Type]kind{
@@ -43,6 +46,7 @@ func Procedures() (all [][]string) {
 	return all
 }
 
+// procedures maps the names in procedures.txt to their oids, and back.
 var procedures = sync.OnceValues(func() (map[string]int64, map[int64]string) {
 	oids, names := map[string]int64{}, map[int64]string{}
 	for _, fields := range Procedures() {
@@ -106,6 +110,8 @@ func casts() (all []*types.Cast) {
 	return append(all, operatorCasts()...)
 }
 
+// readIdentifier reads a value of the object identifier type t: "-" for none, a number, or the name
+// of an object, which must exist.
 func readIdentifier(e *types.Env, t types.Type, text string) (value, error) {
 	switch {
 	case text == "-":
@@ -179,6 +185,9 @@ func (s *Session) visible(k kind, r row) bool {
 	return s.named(k, searchPath, r.get(k.name).Text) == r
 }
 
+// showIdentifier returns the text form of a value of the object identifier type t. That is "-" for
+// 0, the name of the object, or the number if there is no such object. Built-in procedures and
+// types need no session.
 func showIdentifier(e *types.Env, t types.Type, v value) (string, error) {
 	if _, names := procedures(); t == types.Regproc && names[v.Int] != "" {
 		return texts.QuoteIdent(names[v.Int]), nil

@@ -83,6 +83,8 @@ func definition(kind string) reader {
 	}
 }
 
+// indexDefinition implements pg_get_indexdef(index, column, pretty). The column 0 means the whole
+// index.
 func indexDefinition(s *Session, _ *types.Call, a []value) (value, error) {
 	kind := "index"
 	if a[1].Int != 0 {
@@ -93,7 +95,8 @@ func indexDefinition(s *Session, _ *types.Call, a []value) (value, error) {
 	return s.definition(a[0], kind, a[1].Int), nil
 }
 
-// description returns the comment on a part of an object; a NULL class matches all.
+// description returns the comment on an object, or on its column with the number part if that is
+// not 0. class is the oid of the catalog table that lists the object, and NULL matches any.
 func (s *Session) description(oid, class value, part int64) value {
 	for r := range s.where("pg_description", "objoid", oid) {
 		if r.get("objsubid").Int == part && (class.IsNull() || r.get("classoid") == class) {
@@ -103,6 +106,7 @@ func (s *Session) description(oid, class value, part int64) value {
 	return null
 }
 
+// visibility returns a function such as pg_table_is_visible, for the objects of a kind.
 func visibility(k kind) reader {
 	return func(s *Session, _ *types.Call, a []value) (value, error) {
 		if r := s.first(k.table, "oid", a[0]); r.found() {
@@ -172,6 +176,8 @@ var aclItem = regexp.MustCompile(`^((?:"[^"]*")+|[^="]*)=((?:[arwdDxtXUCTcsA]\*?
 var privilegeNames = strings.Split("aINSERT,rSELECT,wUPDATE,dDELETE,DTRUNCATE,xREFERENCES,"+
 	"tTRIGGER,XEXECUTE,UUSAGE,CCREATE,TTEMPORARY,cCONNECT,sSET,AALTER SYSTEM", ",")
 
+// explodeACL implements aclexplode: it returns a row for each privilege of each item of an access
+// control list.
 func explodeACL(c *types.Call, a []value) (rows [][]value, _ error) {
 	s, err := sessionOf(c.Env)
 	if err != nil {

@@ -1,10 +1,20 @@
 // Package pgcatalog implements the SQL functions and types that read PostgreSQL's system catalog,
 // such as pg_describe_object and regclass. Read pgcatalog.go first.
 //
-// The functions find the catalog's relations and the state of the connection in a [Session], which
-// only the statements of package postgres/catalog have. Their signatures have the flag
-// ReadsCatalog. The relations are in memory, and the executor scans the same relations as tables.
-// The names of PostgreSQL's built-in types and procedures can be resolved without a session.
+// The functions find the catalog's relations (its tables, such as pg_class) and the state of the
+// connection in a [Session], which only the statements of package postgres/catalog have. Their
+// signatures have the flag ReadsCatalog. The relations are in memory, and the executor scans the
+// same relations as tables. The names of PostgreSQL's built-in types and procedures can be resolved
+// without a session.
+//
+// An oid is the number of an object in the catalog. A value of an object identifier type, such as
+// regclass or regtype, is an oid whose text form is the object's name. A codec converts a type from
+// and to its text form.
+//
+// A function is listed by a declaration such as "pg_get_constraintdef(oid bool?) text", which has
+// the argument types, of which one with a ? is optional, and then the result type. Its help text
+// and its flags follow. In its implementation, a holds the arguments, and a boolean is the Int 0 or
+// 1. Calls of Keep and Borrow charge the statement's budget of memory.
 package pgcatalog
 
 import (
@@ -31,12 +41,15 @@ type Session struct {
 	Relations *Relations
 	Own       func(name string) *Table
 
+	// Schema is the first schema of the search path. Client is the client's address, or "". Process
+	// is the session's process id, and Transaction the result of txid_current.
 	Version, Database, User, Schema, Client string
 	Process, Transaction                    int64
 	Started                                 time.Time
 
 	Backends Backends
 
+	// Setting returns the value of a run-time parameter, as SHOW does.
 	Setting func(name string) (value string, known bool)
 	// SetSetting returns the new value. A nil value resets the setting.
 	SetSetting func(name string, value *string, local bool) (string, error)
@@ -51,7 +64,8 @@ func With(ctx context.Context, s *Session) context.Context {
 	return context.WithValue(ctx, sessionKey{}, s)
 }
 
-// From returns the session of a statement, or nil. The session sleeps no longer than ctx lasts.
+// From returns the session of a statement, or nil. The result is bound to ctx, so that functions
+// that wait, such as pg_sleep, end when ctx does.
 func From(ctx context.Context) *Session {
 	s, _ := ctx.Value(sessionKey{}).(*Session)
 	if s == nil {
@@ -70,11 +84,15 @@ func (s *Session) Table(name string) *Table {
 	return s.Own(name)
 }
 
+// sessionOf returns the session of the statement that calls a function. A statement on the ledger's
+// tables has none, and gets an error.
 func sessionOf(e *types.Env) (*Session, error) {
 	if s, _ := e.Session.(*Session); s != nil {
 		return s, nil
 	}
-	if e.Now == nil { // a literal, which is then read when the statement runs
+	// Without a clock, the resolver is evaluating a literal. This error makes it leave the literal
+	// to be read when the statement runs.
+	if e.Now == nil {
 		return nil, types.ErrNeedsClock
 	}
 	return nil, types.Unsupported("reading the catalog beside the ledger")

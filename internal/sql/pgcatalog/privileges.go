@@ -8,11 +8,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// securable is a class of objects that has a function has_CLASS_privilege.
+// securable is a class of objects that has a function has_CLASS_privilege, such as "table".
+// privileges lists the privileges that such an object can have.
 type securable struct {
 	class, privileges string
-	identifier        types.Type // that names the objects; 0: they are listed in unqualified
-	unqualified       kind
+	// identifier is the object identifier type that names the objects, such as regclass. If it is
+	// 0, their names have no schema, and unqualified says where the catalog lists them.
+	identifier  types.Type
+	unqualified kind
 }
 
 const columnPrivileges = "SELECT INSERT UPDATE REFERENCES"
@@ -49,8 +52,9 @@ func (o securable) position(args int) int {
 	return args - 2
 }
 
-// SecuredObject returns which argument is the object whose privileges a function checks, or -1. A
-// text in its place may have a schema, unless it is the name of one.
+// SecuredObject returns the position of the argument that names the object of a function such as
+// has_table_privilege. It returns -1 for any other function. isSchema says that the object is
+// itself a schema; the name of another object may be qualified by one.
 func SecuredObject(s *types.Signature) (position int, isSchema bool) {
 	for _, o := range securables {
 		if strings.HasPrefix(s.Name, "has_") && s.Name == o.function() {
@@ -60,6 +64,8 @@ func SecuredObject(s *types.Signature) (position int, isSchema bool) {
 	return -1, false
 }
 
+// privilegeChecks lists the overloads of the has_CLASS_privilege functions. The user is optional,
+// and the user, the object and the column can each be given by name or by number.
 func privilegeChecks() (l list) {
 	for _, o := range securables {
 		doc, parts := "true for the privileges to read, which every user has", []string{""}
@@ -79,7 +85,9 @@ func privilegeChecks() (l list) {
 	return l
 }
 
-// check says that every user may read everything, and change nothing in the catalog.
+// check implements has_CLASS_privilege. Every user has the privileges to read (SELECT, USAGE,
+// CONNECT and EXECUTE), without the grant option, and no others. The last argument lists
+// privileges, and the result is true if the user has any of them.
 func (o securable) check(s *Session, c *types.Call, a []value) (value, error) {
 	at := o.position(len(a))
 	oid, err := o.find(s, c, a[at])
@@ -109,7 +117,8 @@ func (o securable) check(s *Session, c *types.Call, a []value) (value, error) {
 	return types.Boolean(granted), nil
 }
 
-// find returns the oid of an object. An unknown name is an error, and an unknown oid NULL.
+// find returns the oid of an object, which is given by its name or its oid. An unknown name is an
+// error. An unknown oid gives NULL, except for a function.
 func (o securable) find(s *Session, c *types.Call, object value) (value, error) {
 	k := o.unqualified
 	if o.identifier != 0 {
@@ -131,7 +140,8 @@ func (o securable) find(s *Session, c *types.Call, object value) (value, error) 
 	return null, types.Errorf(k.missing, "%s %.80q does not exist", k.noun, object.Text)
 }
 
-// hasColumn finds a column by its number, or by its name, which must exist.
+// hasColumn reports whether a table has a column, which is given by its number or its name. An
+// unknown name is an error.
 func (s *Session) hasColumn(table, column value) (bool, error) {
 	for r := range s.where("pg_attribute", "attrelid", table) {
 		if r.get("attname") == column || r.get("attnum") == column {

@@ -6,8 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A regprocedure is a regproc with the types of its arguments: array_in(cstring,oid,integer).
-
+// readProcedure reads a regprocedure. That is a regproc whose text form also has the types of its
+// arguments, as in array_in(cstring,oid,integer). It also accepts a number, and "-" for none.
 func readProcedure(e *types.Env, text string, _ types.Modifier) (value, error) {
 	if text != "" && strings.Trim(text, "-0123456789") == "" {
 		return readIdentifier(e, types.Regproc, text)

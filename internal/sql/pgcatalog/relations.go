@@ -18,14 +18,15 @@ type Relations struct {
 	bytes  int
 }
 
-// UserCell and DatabaseCell stand for the names of the session's user and database, so that all
-// sessions can share one catalog. Table.Cell replaces them. They are NULLs with a number in Int,
-// which no SQL value is.
+// UserCell and DatabaseCell are placeholders for the names of the session's user and database, so
+// that all sessions can share one catalog. Table.Cell replaces them. They are NULLs with a number
+// in Int, and so differ from every SQL value.
 var (
 	UserCell     = types.Value{Int: userID}
 	DatabaseCell = types.Value{Int: databaseID}
 )
 
+// userID and databaseID are the positions of UserCell and DatabaseCell in Relations.values.
 const userID, databaseID = 1, 2
 
 // Definitions is the table of what functions such as pg_get_indexdef return. SQL cannot name it.
@@ -46,6 +47,7 @@ func NewRelations() *Relations {
 // Bytes returns about how much memory the relations take, with their indexes.
 func (r *Relations) Bytes() int { return r.bytes }
 
+// id returns the position of a value in r.values, and adds the value if it is new.
 func (r *Relations) id(v types.Value) uint32 {
 	const valueBytes = 256 // in values, in ids, and as the key of some indexes
 	id, known := r.ids[v]
@@ -74,7 +76,9 @@ type Table struct {
 
 type column struct {
 	cells []uint32
-	named bool // a cell stands for a name of the session
+	// named is set if a cell is UserCell or DatabaseCell. Such a column gets no index, because its
+	// values differ between sessions.
+	named bool
 	once  sync.Once
 	index map[uint32][]int32 // the rows of each value, once they are needed
 }
@@ -109,7 +113,8 @@ func (t *Table) Cell(s *Session, row, column int) types.Value {
 	}
 }
 
-// Distinct returns how many values a column has, or 0 if Lookup does not work on it.
+// Distinct returns how many different values a column has, or 0 if Lookup does not work on it. The
+// first call builds the column's index.
 func (t *Table) Distinct(column int) int {
 	if t == nil || t.columns[column].named {
 		return 0

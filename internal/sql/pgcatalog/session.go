@@ -65,7 +65,8 @@ func sessionFunctions() (l list) {
 	return l
 }
 
-// view lists the function that PostgreSQL defines a view with. Here it reads that view.
+// view lists a function on which PostgreSQL defines a view, such as pg_show_all_settings for
+// pg_settings. Here it is the other way round: the function returns the rows of the view.
 func (l *list) view(function, view, namesAndTypes string) {
 	shown := columns(namesAndTypes)
 	l.rows(function+"() record", "the rows of "+view, shown,
@@ -124,7 +125,8 @@ func constant(v value) reader {
 	return func(*Session, *types.Call, []value) (value, error) { return v, nil }
 }
 
-// constantFunctions are about what a ledger does not have: views, triggers, files, replicas.
+// constantFunctions lists the functions whose result never changes. Most are about features that a
+// ledger does not have, such as views, triggers, files and replicas.
 func constantFunctions() (l list) {
 	all := func(v value, doc, declarations string) {
 		previous := ""

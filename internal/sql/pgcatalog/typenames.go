@@ -69,7 +69,9 @@ func modified(name string, modifier value) string {
 
 var typeModifier = regexp.MustCompile(`\([\d\s,]+\)`)
 
-// builtinType returns the oid of one of PostgreSQL's own types by any of its names, or 0.
+// builtinType returns the oid of one of PostgreSQL's own types by any of its names, or 0. It
+// ignores a modifier such as (10), and so does not accept float(n), whose modifier chooses the
+// type.
 func builtinType(text string) uint32 {
 	const longest = 80
 	if len(text) > longest || strings.Contains(strings.ToLower(text), "float(") {
@@ -94,10 +96,12 @@ func builtinType(text string) uint32 {
 	return system.OIDOf(name)
 }
 
+// formatType implements format_type(oid, modifier). As in PostgreSQL, an unknown type is "???".
 func formatType(s *Session, _ *types.Call, a []value) (value, error) {
 	switch name := FormatType(a[0].Int, a[1]); {
 	case a[0].IsNull():
 		return null, nil
+	// A name without parentheses means that FormatType could not show the modifier.
 	case !a[1].IsNull() && a[1].Int >= 0 && !strings.Contains(name, "("):
 		return null, types.Unsupported("the modifier %d of this type", a[1].Int)
 	case name != "":

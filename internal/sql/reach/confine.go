@@ -14,9 +14,11 @@ import (
 // with the state of that key. For example, the postings with account = 'a' change only with the key
 // of the account a. The zero kind is statekey.Account.
 type keyColumn struct {
-	name   string
-	kind   statekey.Kind
-	labels bool   // the column also shows the labels of transfers
+	name string
+	kind statekey.Kind
+	// labels is set if the column also shows the labels of transfers, which are texts that a
+	// transfer may have in place of a reference. See statekey.Labels.
+	labels bool
 	module string // for the kind statekey.Row: the contract's module
 }
 
@@ -25,7 +27,8 @@ var (
 	referenceOrLabel = keyColumn{name: "reference", kind: statekey.Reference, labels: true}
 )
 
-// keyColumns lists the key columns of each table. The first one names the lock of a row.
+// keyColumns lists the key columns of each table. FOR UPDATE locks a row by the key in the first
+// one.
 var keyColumns = map[string][]keyColumn{
 	"accounts": {{name: "name"}},
 	"postings": {referenceOrLabel, {name: "account"}},
@@ -39,9 +42,11 @@ var keyColumns = map[string][]keyColumn{
 	"pending_entries": {reference}, "pending_postings": {reference},
 }
 
-// moduleOfSchema returns the name of a contract's module, given the SQL schema of its tables.
+// moduleOfSchema turns the SQL schema of a contract's tables back into the name of its module.
 var moduleOfSchema = strings.NewReplacer("__", "-", "_", "/", "$", "/")
 
+// keyColumnsOf returns the key columns of a table. A contract's table is named schema.table, and
+// its key column is "key".
 func keyColumnsOf(table string) []keyColumn {
 	schema, _, ofContract := strings.Cut(table, ".")
 	// The module is ambiguous if the schema has three underscores in a row.
@@ -52,7 +57,8 @@ func keyColumnsOf(table string) []keyColumn {
 	return keyColumns[table]
 }
 
-// keys returns the keys for some values of the column. It reports false if a value has no key.
+// keys returns the keys for some values of the column. It leaves out a value that no row can have.
+// It reports false if a row may have a value for which no key can be made.
 func (c keyColumn) keys(values ...string) (all []statekey.Key, ok bool) {
 	for _, v := range values {
 		if c.kind == statekey.ID {
@@ -105,7 +111,8 @@ func columnOf(e *tree.Expr) column {
 	return column{e.Source, e.Index}
 }
 
-// confine returns the keys that conditions confine a table to.
+// confine returns the keys to which the conditions confine a table, or false if they do not confine
+// it. All conditions hold for the rows that matter.
 func (r *reads) confine(table *tree.Source, conditions []*tree.Expr) ([]statekey.Key, bool) {
 	named := make(map[column]keyColumn)
 	for _, k := range keyColumnsOf(table.Table.Name) {
@@ -115,7 +122,9 @@ func (r *reads) confine(table *tree.Source, conditions []*tree.Expr) ([]statekey
 			}
 		}
 	}
-	for _, e := range conditions { // a column that is joined with a key column stands for it
+	// A column that is joined with a key column stands for it. For example, with p.account =
+	// a.name, the condition a.name = 'x' confines p as well.
+	for _, e := range conditions {
 		if e.Op != tree.OpCompare || e.Name != "=" {
 			continue
 		}
@@ -130,7 +139,8 @@ func (r *reads) confine(table *tree.Source, conditions []*tree.Expr) ([]statekey
 	return r.keysOf(&tree.Expr{Op: tree.OpAnd, Args: conditions}, named)
 }
 
-// keysOf returns the keys to which a condition confines the key columns in named.
+// keysOf returns the keys to which a condition confines the key columns in named. ok is false if it
+// does not confine them.
 func (r *reads) keysOf(e *tree.Expr, named map[column]keyColumn) (keys []statekey.Key, ok bool) {
 	confineTo := func(of *tree.Expr, values []string, known bool) {
 		if k, found := named[columnOf(of)]; found && known {
@@ -186,6 +196,8 @@ func (r *reads) texts(list ...*tree.Expr) (texts []string, ok bool) {
 	return texts, true
 }
 
+// argument returns the value of e, and true, if e is a positional parameter whose argument is a
+// text.
 func (r *reads) argument(e *tree.Expr) (string, bool) {
 	if e.Op != tree.OpParam || e.Index >= len(r.args) {
 		return "", false
@@ -217,6 +229,7 @@ func (r *reads) elements(s *tree.Select) (texts []string, ok bool) {
 	return texts, bound && opened && closed
 }
 
+// unlabelled strips the casts from an expression that only change its type, and not its value.
 func unlabelled(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpRelabel {
 		e = e.Args[0]

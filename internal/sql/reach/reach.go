@@ -1,10 +1,18 @@
 // Package reach finds out which keys of the state a query reads.
 //
 // A key (package statekey) names a part of the state, such as an account or a reference. A
-// transaction locks the keys that its queries read, and names them in the preconditions of its
-// commit. The analysis looks for conditions that confine each table to some keys. Of any other
-// query it says that the result may depend on everything, which is always safe. Read reach.go
-// first.
+// reference is a name, such as an invoice number, under which clients record entries. A transaction
+// locks the keys that its queries read, and names them in the preconditions of its commit, so that
+// the commit fails if one of them has changed. The rules version of a ledger decides which kinds of
+// keys a precondition can name.
+//
+// The analysis looks for conditions that confine each table to some keys. For example, WHERE
+// account IN ('a', 'b') confines the table postings to the keys of two accounts, so its rows cannot
+// change unless one of them does. Of any other query the analysis says that the result may depend
+// on everything, which is always safe. Read reach.go first.
+//
+// A contract is a program in the ledger. It is stored as a named module, and has tables of its own.
+// A source is an item of FROM.
 //
 // The package is pure.
 package reach
@@ -30,8 +38,8 @@ type Query struct {
 }
 
 // Parse parses a query. It returns nil if that fails, and leaves it to the ledger to report the
-// error. tables lists the ledger's tables, and is called only if the query names a table of a
-// contract.
+// error. It also returns nil for EXPLAIN. tables lists the ledger's tables, and is called only if
+// the query names a table of a contract.
 func Parse(q juno.Query, tables func() []juno.TableInfo) *Query {
 	r, err := query.Decode(q)
 	if err != nil {
@@ -62,11 +70,11 @@ func (c contracts) Table(name string) (*schema.Table, error) {
 // error.
 func (contracts) Names() []string { return nil }
 
-// Valid reports whether the names of the query are known.
+// Valid reports whether the query could be parsed and resolved. q may be nil.
 func (q *Query) Valid() bool { return q != nil && q.resolved != nil }
 
 // Keys returns keys such that the result cannot change unless one of them changes. It reports false
-// if there is no such list.
+// if there is no such list. For a query that does not read the ledger, the list is empty.
 func (q *Query) Keys() ([]statekey.Key, bool) {
 	if !q.Valid() || !q.resolved.Ledger {
 		return nil, q.Valid()
@@ -80,8 +88,9 @@ func (q *Query) Keys() ([]statekey.Key, bool) {
 // issuance is the account whose balances are the supplies of the currencies.
 const issuance = "sys:issuance"
 
-// Accounts returns the accounts that a query can show, if it reads only currencies and one table
-// that it confines to some accounts.
+// Accounts returns the keys of the accounts whose data a query can show. It reports false unless
+// the query reads at most one table besides currencies, and confines that table to some accounts.
+// Reading the supply of a currency counts as reading the account that issues it.
 func (q *Query) Accounts() ([]statekey.Key, bool) {
 	if !q.Valid() || !q.resolved.Ledger {
 		return nil, q.Valid()
@@ -96,7 +105,7 @@ func (q *Query) Accounts() ([]statekey.Key, bool) {
 
 // Balances returns the accounts of a query whose result depends only on their present state, and
 // not on how many entries led to it. Such a query reads only the table accounts, and neither its
-// version nor a log index.
+// column version nor a log index. For any other query, ok is false.
 func (q *Query) Balances() (accounts []string, ok bool) {
 	keys, ok := q.Keys()
 	if !ok || !q.resolved.Ledger || q.reads.history {

@@ -16,10 +16,12 @@ type reads struct {
 	tables     int  // how many tables it reads
 	everything bool // the result may depend on any key
 	history    bool // it reads more than the present amounts and settings of accounts
-	// currencies is set if the query reads that table, which counts in none of the fields above.
-	// supply is set if it reads that table's column supply, the only one that shows a balance.
+	// currencies is set if the query reads the table currencies, which counts in none of the fields
+	// above. supply is set if it reads that table's column supply, the only one that shows a
+	// balance.
 	currencies, supply bool
-	// byEntry is the tables that are not confined to accounts alone.
+	// byEntry lists the tables that are confined to keys of which some are not accounts, such as
+	// references.
 	byEntry []*tree.Source
 }
 
@@ -31,13 +33,14 @@ func (r *reads) query(q *tree.Query) bool {
 	return true
 }
 
-// source adds a part of FROM. Only its rows that pass the conditions matter.
+// source adds the tables of a part of FROM. Only the rows that pass all the conditions matter.
 func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 	if s == nil {
 		return
 	}
 	if j := s.Join; j != nil {
-		// A row of the outer side stays in the result although it fails ON.
+		// ON does not confine the preserved side of an outer join, such as the left side of a LEFT
+		// JOIN, because its rows stay in the result even if they fail ON.
 		left := conjuncts(slices.Clip(conditions), j.On)
 		right := left
 		if j.Kind == "LEFT" || j.Kind == "FULL" {
@@ -63,14 +66,15 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 
 func isCurrencies(s *tree.Source) bool { return s.Table != nil && s.Table.Name == "currencies" }
 
-// note adds the reads of an expression without its operands.
+// note adds the reads of one expression. The caller visits its operands.
 func (r *reads) note(e *tree.Expr) {
 	switch {
 	case e.Op == tree.OpColumn:
 		c := e.Source.Columns[e.Index]
 		r.history = r.history || c.Name == "version" || c.Kind == juno.LogIndex
 		r.supply = r.supply || isCurrencies(e.Source) && c.Name == "supply"
-		// In an uncommitted posting this column changes with every payment of the account.
+		// In an uncommitted posting, balance_after changes with every payment of the account. A key
+		// such as a reference does not cover that.
 		r.everything = r.everything ||
 			c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
 	case e.Source != nil:

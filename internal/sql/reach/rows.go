@@ -20,12 +20,14 @@ func (q *Query) Lock() (parse.Lock, bool) {
 }
 
 // Rows describes the tables whose rows a query locks with FOR UPDATE or FOR SHARE. A row is locked
-// by its key. To find those keys, the caller runs the query of Naming, which returns them in extra
-// columns, and passes each result row to Append. Without serves SKIP LOCKED.
+// by its key. To find those keys, the caller runs the query that Naming returns, which has them in
+// extra columns, and passes each result row to Append. For SKIP LOCKED, the caller then runs the
+// query that Without returns, which leaves out the rows that others have locked.
 type Rows struct {
 	*Query
 	tables []lockedTable
-	// Keyless is set if a locked table has no keys, or if the result does not list its rows.
+	// Keyless is set if some locked rows cannot be found that way. Either a locked table has no key
+	// column, or the result does not list its rows, as after GROUP BY or for a lock in a subquery.
 	Keyless bool
 }
 
@@ -35,11 +37,12 @@ type lockedTable struct {
 	table, expression string
 }
 
-// Row is the key of a locked row.
+// Row is the key of a locked row, with the name of its table.
 type Row struct {
 	Key   statekey.Key
 	Table string
 	place int // the position of its table in Rows.tables
+	// value is the text of the row's key column.
 	value string
 }
 
@@ -87,7 +90,8 @@ func (r *Rows) add(from *parse.Source, joined bool) {
 	r.tables = append(r.tables, t)
 }
 
-// tableOf returns the table whose present rows a source has, or "".
+// tableOf returns the name of the ledger's table that a source reads. It returns "" if the source
+// is no such table, reads it at an earlier position, or renames its columns.
 func (r *Rows) tableOf(from *parse.Source) string {
 	isCTE := func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, from.Table.Text) }
 	switch {
@@ -104,9 +108,9 @@ func (r *Rows) tableOf(from *parse.Source) string {
 // keys.
 func (r *Rows) Listed() bool { return len(r.tables) > 0 }
 
-// Named returns the keys that the conditions name, whether or not they have rows. all reports
-// whether there is nothing else to lock. For a query that is Listed and reads several tables, it
-// returns no keys.
+// Named returns the keys that the query's conditions name, such as the account in WHERE name = 'a',
+// whether or not rows with them exist. all reports that these keys cover every row that the query
+// can lock. For a query that is Listed and reads several tables, Named returns no keys.
 func (r *Rows) Named() (rows []Row, all bool) {
 	keys, all := r.Keys()
 	if r.Listed() && r.reads.tables > 1 {
@@ -125,8 +129,8 @@ func (r *Rows) Named() (rows []Row, all bool) {
 	return rows, all
 }
 
-// Without returns the query with a condition that leaves out the given rows, and without SKIP
-// LOCKED, which released nodes refuse.
+// Without returns the query with a condition that leaves out the given rows. It also removes SKIP
+// LOCKED, which nodes of earlier releases refuse.
 func (r *Rows) Without(rows []Row) juno.Query { return r.filtered(rows, "NOT IN") }
 
 // Only returns the text of the query restricted to the given rows, or "" if there are no rows or
@@ -138,6 +142,9 @@ func (r *Rows) Only(rows []Row) string {
 	return r.filtered(rows, "IN").Text
 }
 
+// filtered returns the query with the condition "key column operator (values of rows)" for each
+// locked table that has some of the rows. operator is IN or NOT IN. SKIP LOCKED is replaced by
+// spaces, so that the offsets of the parsed query stay valid.
 func (r *Rows) filtered(rows []Row, operator string) juno.Query {
 	out, skip := r.query, r.parsed.Lock.Skip
 	out.Text = out.Text[:skip[0]] + strings.Repeat(" ", skip[1]-skip[0]) + out.Text[skip[1]:]
@@ -187,8 +194,8 @@ func (r *Rows) Naming(without []Row) juno.Query {
 	return out
 }
 
-// Append appends the keys in one result row of the query of Naming, and reports whether each table
-// has given one.
+// Append takes the values of one result row of the query that Naming returns, and appends the keys
+// in its extra columns to rows. complete reports whether each locked table has given a key.
 func (r *Rows) Append(rows []Row, values []juno.Value) (_ []Row, complete bool) {
 	before := len(rows)
 	for place, v := range values[len(values)-len(r.tables):] {

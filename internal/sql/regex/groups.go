@@ -59,18 +59,24 @@ func (n *node) fewer() *node {
 	return n.rest
 }
 
-// lastRound records the groups of a repetition, which come from its last iteration. If at least one
-// iteration is required, the earlier ones choose their length together; otherwise each chooses in
-// turn.
+// lastRound records the groups of the repetition n, which matches the span s. They come from its
+// last iteration, so the task is to find where that iteration begins.
 func (m *matcher) lastRound(n *node, s Span) {
 	sub := n.subs[0]
 	switch {
+	// At least one iteration is required, so x{m,n} is read as x{m-1,n-1}x. The earlier iterations
+	// choose their length together.
 	case n.least > 0:
 		s.From = m.split(n.fewer(), n.prefers, m.starts(sub, s), s, s.From)
+	// The empty text counts as one iteration, if the operand can match it and does not prefer the
+	// shortest match. Otherwise there is no iteration, and the groups stay unset.
 	case s.From == s.To:
 		if sub.prefers == shortest || !m.covers(sub, s) {
 			return
 		}
+	// Each iteration in turn chooses a length of at least one byte that lets the remaining
+	// iterations match, until one reaches the end. starts is kept while the remainder is the same,
+	// as for x*.
 	default:
 		var starts []bool
 		for m.err == nil {
@@ -87,6 +93,7 @@ func (m *matcher) lastRound(n *node, s Span) {
 	m.divide(sub, s)
 }
 
+// covers reports whether n matches exactly the span s.
 func (m *matcher) covers(n *node, s Span) (found bool) {
 	m.ends(n, false, s.From, s.To, func(at int) bool {
 		found = at == s.To
@@ -112,8 +119,9 @@ func (m *matcher) starts(n *node, s Span) []bool {
 	return starts
 }
 
-// split returns the preferred end of a match of n that begins at s.From. The end is at least least,
-// and is a position that the table starts allows.
+// split returns the end of a match of n that begins at s.From: the first possible one if prefers is
+// shortest, and otherwise the last. An end is possible if it is not before the offset least, and
+// the table starts says that the rest of the pattern can match from there.
 func (m *matcher) split(n *node, prefers preference, starts []bool, s Span, least int) int {
 	best := s.To
 	m.ends(n, false, s.From, s.To, func(at int) bool {

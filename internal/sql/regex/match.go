@@ -15,11 +15,14 @@ type automaton struct {
 
 	now, then []thread // the threads at the current and at the previous position
 	stack     []int32
-	round     int // counts positions; a state with this round was reached at this one
+	// round numbers the current position. A state whose own round equals it has been reached at
+	// this position, so no marks need to be cleared between positions.
+	round int
 }
 
 // state is a state of an automaton. If it has a node, it goes to next when that character or
-// constraint matches. Otherwise it goes to both next and other without reading anything.
+// constraint matches. Otherwise it goes to both next and other without reading anything. round is
+// the automaton's round in which the state was last reached.
 type state struct {
 	node        *node
 	next, other int32
@@ -31,6 +34,7 @@ type thread struct {
 	from  int // where its match began
 }
 
+// stateBytes estimates the memory of a state, for the budget.
 const stateBytes = 96
 
 // matcher holds the state of one search with an expression. Once err is set, its results are
@@ -44,6 +48,7 @@ type matcher struct {
 	err   error
 }
 
+// finish charges the work so far to the budget, and returns the first error of the search.
 func (m *matcher) finish() error {
 	if m.err == nil {
 		m.err = m.env.Work(m.steps)
@@ -52,6 +57,8 @@ func (m *matcher) finish() error {
 	return m.err
 }
 
+// automaton returns the automaton of a node, which reads the text from right to left if backward is
+// set. It is built on first use, and kept in the node.
 func (m *matcher) automaton(n *node, backward bool) *automaton {
 	slot := &n.automata[0]
 	if backward {
@@ -86,6 +93,8 @@ func (m *matcher) compile(a *automaton, n *node, next int32) int32 {
 	}
 	switch n.kind {
 	case sequence, group:
+		// Each part needs the first state of the part that is read after it, so compile them in the
+		// reverse order of reading.
 		for i := range n.subs {
 			if !a.backward {
 				i = len(n.subs) - 1 - i
@@ -100,6 +109,9 @@ func (m *matcher) compile(a *automaton, n *node, next int32) int32 {
 		}
 		return first
 	case repetition:
+		// The states are built from the end: first the loop of an unbounded repetition or the
+		// optional copies of a bounded one, and then the required copies. The body of the loop
+		// serves as one required copy.
 		first, copies := next, n.least
 		if n.most == unbounded {
 			loop := add(state{other: next})
@@ -173,6 +185,8 @@ func (m *matcher) search(at int) Span {
 		if best == None {
 			m.enter(a, thread{a.start, at}, at)
 		}
+		// The accepting state was reached. Keep only the threads that can give a better match:
+		// those that began earlier, or at the same offset if the longest match is preferred.
 		if a.states[0].round == a.round && m.err == nil {
 			i := slices.IndexFunc(a.now, func(t thread) bool { return t.state == 0 })
 			best = Span{a.now[i].from, at}
@@ -203,8 +217,9 @@ func (m *matcher) ends(n *node, backward bool, at, limit int, yield func(int) bo
 	}
 }
 
-// holds reports whether a constraint matches at a position. A and Z are the ends of the text, m and
-// M the start and end of a word, y either of these, and Y neither.
+// holds reports whether a constraint matches at a position. A and Z are the ends of the text, ^ and
+// $ the ends of a line, and > and < look ahead and behind. m and M are the start and end of a word,
+// y is either of these, and Y neither.
 func (m *matcher) holds(n *node, at int) bool {
 	switch n.test {
 	case 'A':

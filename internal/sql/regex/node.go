@@ -40,8 +40,11 @@ type node struct {
 	captures bool       // it is or contains a group
 
 	automata [2]*automaton // forward and backward, once they are needed
-	first    *node         // a sequence: its leading part; see cut
-	rest     *node         // a repetition with one round fewer, or a sequence after first
+	// first and rest are derived nodes, which groups.go builds when it needs them. For a sequence
+	// they are its leading part and the remainder (see cut). For a repetition, rest is the same
+	// with one iteration fewer (see fewer).
+	first *node
+	rest  *node
 }
 
 // newNode returns a node with the given parts. If prefers is 0, the node takes the preference of
@@ -58,6 +61,8 @@ func newNode(k kind, prefers preference, subs ...*node) *node {
 	return n
 }
 
+// repeated returns the node for sub{least,most}, where most may be unbounded. x{0} matches only the
+// empty text.
 func repeated(sub *node, least, most int, prefers preference) *node {
 	if most == 0 {
 		return newNode(sequence, 0)

@@ -8,6 +8,7 @@ import (
 	"juno/internal/sql/types"
 )
 
+// repeatsMax is the largest number in a bound such as {2,3}, as in PostgreSQL.
 const repeatsMax = 255
 
 // parser reads a pattern by recursive descent. rest is the text that remains. The options fold
@@ -58,6 +59,8 @@ func (p *parser) option(letter rune) bool {
 		p.posix = true
 	case 'c', 'i':
 		p.fold = letter == 'i'
+	// n and m make a newline special both to the dot and to the anchors. p makes it special only to
+	// the dot, w only to the anchors, and s to neither.
 	case 'm', 'n', 'p', 's', 'w':
 		p.lineDot, p.lineAnchors = letter != 's' && letter != 'w', letter != 's' && letter != 'p'
 	case 'q':
@@ -250,6 +253,8 @@ func (p *parser) addClass(s *set, class func(rune) bool) *set {
 	return s
 }
 
+// complement returns the node for the characters that are not in s. With lineDot it does not match
+// a newline either.
 func (p *parser) complement(s *set) *node {
 	if s.negated = true; p.lineDot {
 		s.add('\n', false)
@@ -257,6 +262,8 @@ func (p *parser) complement(s *set) *node {
 	return oneOf(s)
 }
 
+// parentheses reads what follows an opening parenthesis: a lookahead or lookbehind constraint, a
+// group that captures nothing, or a capture group.
 func (p *parser) parentheses() (n *node) {
 	start := p.rest
 	switch {
@@ -323,6 +330,7 @@ func (p *parser) escape() rune {
 	return r
 }
 
+// digits reads the code of a character, which has from least to most digits in the given base.
 func (p *parser) digits(base, least, most int) rune {
 	n := 0
 	for ; n < min(most, len(p.rest)); n++ {
@@ -340,6 +348,8 @@ func (p *parser) digits(base, least, most int) rune {
 	return rune(code)
 }
 
+// brackets reads what follows the [ of a bracket expression. A ] or - in the first place is an
+// ordinary character.
 func (p *parser) brackets() *node {
 	s, negated := &set{folded: p.fold}, p.take("^")
 	for first := true; p.err == nil && (first || !p.take("]")); first = false {

@@ -9,6 +9,11 @@
 // [Compile] parses a pattern (parse.go) into a tree of nodes (node.go). [Expression.Find] simulates
 // a nondeterministic automaton for the tree (match.go), and [Expression.Groups] then assigns parts
 // of the match to the groups (groups.go).
+//
+// The preference of a node is what PostgreSQL's manual calls its greediness: a* prefers the longest
+// match, a*? the shortest, and a plain character has no preference. A constraint matches the empty
+// text at certain positions, as ^ and \m do. A thread is one of the states in which the automaton
+// is at a position. A span is a range of the text.
 package regex
 
 import (
@@ -68,7 +73,8 @@ func (x *Expression) Is(pattern, flags string) bool {
 	return x.pattern == pattern && x.flags == flags
 }
 
-// UsesLocale reports whether x ignores case, or has classes or word constraints.
+// UsesLocale reports whether x ignores case, or has character classes or word constraints. In
+// PostgreSQL, the matches of such a pattern depend on the collation.
 func (x *Expression) UsesLocale() bool { return x.usesLocale }
 
 // Bytes returns about how much memory x holds. It grows when x is first used.
