@@ -168,8 +168,9 @@ func (r *resolver) isArgument(call, v value) bool {
 	return false
 }
 
-// aggregateLevel returns the scope to which an aggregate belongs. The direct arguments of an
-// ordered-set aggregate do not count, and must not read a query inside that scope.
+// aggregateLevel returns the scope to which an aggregate belongs, which by SQL's rule is the
+// innermost one whose columns it aggregates. The direct arguments of an ordered-set aggregate,
+// which stand before WITHIN GROUP, do not count, and must not read a query inside that scope.
 func (r *resolver) aggregateLevel(call *tree.Expr, sc *scope) *scope {
 	aggregated := *call
 	aggregated.Args = call.Args[call.Func.Direct:]

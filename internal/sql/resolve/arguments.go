@@ -19,7 +19,9 @@ func Arguments(args []juno.Arg) []Argument {
 	return shape
 }
 
-// formOf returns Argument.Form.
+// formOf returns the Argument.Form of a value: Numeric for a text such as "-12.50", Date for one
+// that looks like "2026-01-31", and Timestamptz for a longer one that begins so. For any other
+// value it returns 0. It does not check that a date is valid.
 func formOf(v *juno.Value) types.Type {
 	const date = len("2026-01-31")
 	switch s := v.Text; {

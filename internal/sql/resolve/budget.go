@@ -25,10 +25,14 @@ const (
 	ColumnsMax = 500
 )
 
-// budget is what the resolver has spent. It is also the types.Budget of constants.
+// budget is what the resolver has spent. It is also the types.Budget of the functions that the
+// resolver evaluates for constants. Its methods panic when a limit is exceeded.
 type budget struct {
-	visited  int // the parts that were created, in all passes
-	expanded int // parts that the executor will compile
+	// visited counts the parts that the resolver has created, including those that it has
+	// discarded.
+	visited int
+	// expanded counts the parts that the executor will compile.
+	expanded int
 	steps    int
 	meter    Meter
 }
@@ -89,6 +93,7 @@ func (b *budget) Keep(bytes int) error {
 	return b.meter.Spend(bytes)
 }
 
+// check ends the resolution with err, unless that is nil.
 func check(err error) {
 	if err != nil {
 		parse.Abort(err)

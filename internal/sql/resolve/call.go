@@ -35,7 +35,8 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 }
 
 // applySignature converts the arguments to the parameter types of s, and returns the call with the
-// facts that follow from the arguments.
+// facts that follow from the arguments. It also notes whether the statement reads the ledger or the
+// catalog, and adds the checks that certain functions need.
 func (r *resolver) applySignature(s *types.Signature, at int, args []value) value {
 	r.checkRefused(s, at)
 	if local := r.inLocalTime(s, at, args); local != nil {
@@ -55,7 +56,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	converted := make([]value, len(args))
 	var known facts
 	var elements []value
-	// hopper() calls a function of a contract.
+	// The result of hopper(), which calls a function of a contract, has its numbers as texts.
 	known.contract = s.Native == "hopper"
 	// A function such as lag, which returns one of its polymorphic arguments, returns a log index
 	// if all of those arguments are log indexes.
@@ -93,6 +94,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	case r.WideIntegers && s.Name == "sum" && s.Args[0] == types.Int8:
 		t = types.Int8
 	}
+	// index_at(time) can be answered only once the ledger has reached that time.
 	if s.Name == "index_at" {
 		r.awaited(converted[0])
 	}
@@ -113,7 +115,9 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	return r.finishCall(v, args)
 }
 
-// collated returns the signature that does what s does under a collation.
+// collated returns the signature that does what s does under a collation. That is s itself unless s
+// depends on the collation and assumes the other one. An overload for the type name assumes ASCII,
+// and the others Unicode.
 func (r *resolver) collated(s *types.Signature, c collation) *types.Signature {
 	ascii := c.isASCII()
 	if !texts.DependsOnCollation(s) || ascii == (s.Args[0] == types.Name) {
@@ -124,7 +128,9 @@ func (r *resolver) collated(s *types.Signature, c collation) *types.Signature {
 	})
 }
 
-// argument converts an argument to its declared type.
+// argument converts an argument to its declared type. b has the types that the polymorphic types
+// stand for in this call. If it has none for this one, either the argument has no type yet, or its
+// type has no array type.
 func (r *resolver) argument(a value, declared types.Type, b binding) value {
 	t := b.of(declared)
 	switch {
@@ -180,6 +186,8 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	}
 	r.prepareCall(name, args)
 	var s *types.Signature
+	// The switch chooses the overload. The default is the usual rule, and the other cases are
+	// exceptions for single functions or forms of call.
 	switch {
 	case c.Variadic:
 		s = r.variadic(name, at, args)
@@ -197,7 +205,9 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 		s = r.cheapest(sharedOverloads(name, len(args)), args)
 	case name == "substring" && r.LooseTypes && len(args) > 1 &&
 		(!args[1].isLiteral() || r.canRead(args[1], types.Int8)) && len(args) < 4:
-		s = r.choose("substr", at, args) // a text that is no literal pattern is a position
+		// Unless the second argument is a literal that is no integer, and so a pattern, it is a
+		// position, as in SQLite's substr.
+		s = r.choose("substr", at, args)
 	default:
 		s = r.choose(name, at, args)
 	}
@@ -218,7 +228,8 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	return v
 }
 
-// specialCall resolves the calls that have no signature, and reports whether it is one.
+// specialCall resolves the calls that have no signature, such as coalesce and GROUPING, and reports
+// whether e is one. It also refuses a misplaced or missing *, as in sum(*) and count().
 func (r *resolver) specialCall(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
 	if v, ok := r.setting(name, e.Start); ok && len(e.Args) == 0 {
 		return v, true
@@ -255,7 +266,8 @@ func (r *resolver) isFunctionalCast(name string, args []value) bool {
 // intervalArguments are the names of the arguments of make_interval.
 var intervalArguments = []string{"years", "months", "weeks", "days", "hours", "mins", "secs"}
 
-// callArguments resolves the arguments of a call, by position.
+// callArguments resolves the arguments of a call, and returns them by position. Only make_interval
+// accepts named arguments, and those that a call omits are 0.
 func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value {
 	c, list := e.Call, e.Args
 	// In a function that PostgreSQL lacks, X'…' is a bytea and not a bit string.

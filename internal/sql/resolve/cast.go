@@ -24,6 +24,9 @@ func (r *resolver) conversion(from, to types.Type) (convert types.Scalar, _ type
 	if c := builtin.Cast(r.Profile, from, to); c != nil {
 		return c.Convert, c.Context
 	}
+	// The list has no such cast. An array is converted element by element. Any value can become a
+	// Dynamic, as its text if its stored form is not the one that results show. A cast from or to a
+	// string type, or from Dynamic, goes through the text form.
 	switch {
 	case from.Element() != 0 && to.Element().Array() == to:
 		element, context := r.conversion(from.Element(), to.Element())
@@ -71,7 +74,8 @@ func (r *resolver) isImplicit(from, to types.Type) bool {
 	return c != nil && c.Context == types.Implicit
 }
 
-// typed gives a value without a type the default one.
+// typed gives a value without a type the default one, which is Text. In Juno's dialect a NULL
+// becomes a Dynamic that is known to be NULL, so that it can still take any other type.
 func (r *resolver) typed(v value) value {
 	switch {
 	case !v.unknown():
@@ -100,6 +104,7 @@ func (r *resolver) force(v value, to types.Type) value {
 	case r.LooseTypes && r.isTextParameter(v) && (to == types.Bool || to == types.Int8):
 		// SQLite's cast would read 'true', and any other word, as 0.
 		return v.with(r.scalar("read", throughText(v.Type, to), 0, to, v.Offset, v).Expr)
+	// A boolean is converted to the other numbers by way of an integer.
 	case context == 0 && r.LooseTypes && v.Type == types.Bool:
 		return r.force(relabel(v, types.Int8), to)
 	case context == 0 && v.Type == types.Bool && isNumeric(to):
@@ -113,6 +118,7 @@ func (r *resolver) force(v value, to types.Type) value {
 	}
 	r.visit(v.Offset, 1)
 	call := r.scalar(to.Name(), convert, 0, to, v.Offset, v)
+	// membership must recognize an array parameter under such a cast.
 	if to.Element() != 0 {
 		r.arrayCasts[call.Func] = true
 	}
@@ -193,6 +199,7 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	if v.unknown() {
 		v = r.readModified(v, to, m)
 	}
+	// In PostgreSQL's dialect a log index stays one if the cast does not change its type.
 	index := v.index && v.Type == to && !r.LooseTypes
 	v = r.modify(r.force(v, to), m)
 	v.index, v.declared, v.cast = index, 0, true

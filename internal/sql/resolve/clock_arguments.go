@@ -16,11 +16,15 @@ import (
 // since programs use date(x) to find the texts that are not dates. An invalid modifier or layout is
 // an error if it is a literal, and otherwise gives a warning too.
 
+// decimalForm matches a number without a sign. clockForm matches a time of day, HH:MM[:SS[.fff]],
+// with an optional zone.
 const (
 	decimalForm = `(\d+\.?\d*|\.\d+)(e[+-]?\d+)?`
 	clockForm   = `([01]\d|2[0-4]):[0-5]\d(:[0-5]\d(\.\d+)?)?\s*(z|[+-](0\d|1[0-4]):[0-5]\d)?\s*`
 )
 
+// These match what SQLite can read: a time that is not a number, a modifier such as '+1 day', and a
+// layout of strftime.
 var (
 	timeForm = regexp.MustCompile(
 		`^(?i:now|subsec(ond)?|` + clockForm + `|-?\d{4}-\d\d-\d\d[\sT]*(` + clockForm + `)?)$`)
@@ -34,7 +38,8 @@ var (
 // The Julian days of the years 1 to 9999.
 const julianMin, julianMax = 1721425.5, 5373484.5
 
-// clockArgument is a kind of argument of a time function.
+// clockArgument is a kind of argument of a time function: the time, a modifier or the layout. what
+// names it in messages, and hint is the advice for an invalid one.
 type clockArgument struct {
 	what, hint string
 	// reads reports whether SQLite can read the value. For a time, it also gets the first modifier
@@ -86,6 +91,7 @@ func isUsualTime(text string) bool {
 // isClockTime reports whether SQLite reads v as a plausible time, given the first modifier. A
 // number is a Julian day, unless the modifier says that it counts seconds since 1970.
 func isClockTime(v types.Value, modifier string) bool {
+	// The modifiers unixepoch and julianday need a number.
 	if isUsualTime(v.Text) {
 		return modifier != "unixepoch" && modifier != "julianday"
 	}
@@ -100,6 +106,7 @@ func isClockTime(v types.Value, modifier string) bool {
 	}
 	switch modifier {
 	case "unixepoch", "auto":
+		// The seconds must lie roughly between the years 0 and 9999.
 		return n >= -millisMax/4000 && n <= millisMax/1000
 	case "julianday":
 		return n >= 0 && n < julianMax
@@ -131,9 +138,11 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 	if s.Native == "strftime" {
 		args[0], args = r.checkedClock(s, clockLayout, args[0], none), args[1:]
 	}
+	// written keeps the arguments without the wrappers that the loop adds.
 	written := slices.Clone(args)
 	for i, a := range args {
 		kind, modifier := laterModifier, none
+		// Both arguments of timediff are times. The other functions take a time and then modifiers.
 		switch {
 		case s.Native == "timediff", len(args) == 1:
 			kind = clockTime
@@ -172,9 +181,11 @@ func monthsOf(modifier string) int {
 	return 12*number(m[5]) + number(m[5][:1]+m[6])
 }
 
-// checkedMonths wraps a modifier that may add months. The wrapper warns if the resulting month
-// lacks the day, which SQLite carries into the next month, unless the call chooses a day. before
-// and after are the other arguments of the call.
+// checkedMonths wraps a modifier that may add months. SQLite carries a day that the resulting month
+// lacks into the next month, so that 31 January plus one month is in March. The wrapper warns of
+// that. It is left out if the next modifier chooses a day ('floor' or 'ceiling'), or the previous
+// one has moved to the first day of a month. before and after are the arguments of the call before
+// and after the modifier.
 func (r *resolver) checkedMonths(modifier value, before, after []value) value {
 	at, next := modifier.Offset, constant(types.Text, types.Str(""), -1)
 	if len(after) > 0 {
@@ -198,7 +209,8 @@ func choosesDay(modifier string) bool {
 	return strings.EqualFold(modifier, "floor") || strings.EqualFold(modifier, "ceiling")
 }
 
-// isKnownTime reports whether each text of a value is a time that begins with its day.
+// isKnownTime reports whether a value is a date or a time by its type, or a text that is known to
+// be in the layout of date() or datetime().
 func isKnownTime(v value) bool {
 	return v.Type.Category() == 'D' || v.printed.layout.isTime() && !v.printed.mixed
 }

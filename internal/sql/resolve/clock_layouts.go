@@ -30,28 +30,34 @@ const (
 	timeLayout     layout = "%H:%M:%S"
 	datetimeLayout        = dateLayout + " " + timeLayout
 
+	// inLayoutName is the name of the call that converts a text to a layout.
 	inLayoutName = "in layout"
 	// fieldsByRank has the directives of a layout, from the longest period to the shortest.
 	fieldsByRank = "YGmWVUjdwuHIMS"
 )
 
+// fieldsForm matches a format that is a layout. shorthands expands the directives that stand for
+// several others.
 var (
 	fieldsForm = regexp.MustCompile(`^(%[` + fieldsByRank + `][-/.: T]?)+$`)
 	shorthands = strings.NewReplacer("%F", string(dateLayout), "%T", string(timeLayout),
 		"%R", "%H:%M")
 )
 
+// isTime reports whether the layout has a whole date, so that its texts name points in time.
 func (l layout) isTime() bool { return l == dateLayout || l == datetimeLayout }
 
-// isOrdered reports whether texts in the layout sort as their times do.
+// isOrdered reports whether the fields of the layout go from the longest period to the shortest, as
+// in '%Y-%m' and unlike '%d.%m.%Y'. Only then does the order of the texts follow the calendar.
 func (l layout) isOrdered() bool {
 	return slices.IsSortedFunc([]byte(verbs(string(l))), func(a, b byte) int {
 		return strings.IndexByte(fieldsByRank, a) - strings.IndexByte(fieldsByRank, b)
 	})
 }
 
-// pad returns a text with the leading zeros that the layout has, and how many bytes at the end of
-// the layout the text does not cover. It fails unless the text matches the beginning of the layout.
+// pad returns a text with the leading zeros that the layout has: '2026-3-1' becomes '2026-03-01'.
+// The text may end early, and lacking is the number of bytes at the end of the layout that it does
+// not cover. ok is false unless the text matches the beginning of the layout.
 func (l layout) pad(text string) (padded string, lacking int, ok bool) {
 	b := make([]byte, 0, 32)
 	for rest := string(l); ; {
@@ -103,6 +109,7 @@ func callPrinting(s *types.Signature, args []value) printing {
 		}
 		return printing{}
 	}
+	// The modifier 'subsec' adds fractions of a second, which the layouts do not have.
 	l := map[string]layout{"date": dateLayout, "time": timeLayout, "datetime": datetimeLayout}
 	if l[s.Native] == "" || slices.ContainsFunc(args, func(a value) bool {
 		return strings.HasPrefix(strings.ToLower(a.Value.Text), "subsec")
@@ -138,6 +145,7 @@ func (v value) isIn(l layout) bool {
 // comparedPrinting returns the printing of values that are compared. It returns the zero printing
 // if they are not compared as texts, as when a date meets only literals, or a value is a number.
 func (r *resolver) comparedPrinting(values []value) printing {
+	// texts says that some value is a text that will not be converted to a date.
 	texts := false
 	for _, v := range values {
 		switch {
@@ -154,7 +162,8 @@ func (r *resolver) comparedPrinting(values []value) printing {
 	return commonPrinting(values)
 }
 
-// printAlike converts the texts that are compared with a printed time.
+// printAlike converts, in place, the texts that are compared with a printed time to the layout of
+// that time. For example, '2026-3-1' becomes '2026-03-01' beside date(x).
 func (r *resolver) printAlike(operator string, values []value) {
 	l, ordered := r.comparedPrinting(values).layout, !testsEquality(operator)
 	if l == "" {
@@ -174,8 +183,9 @@ func (r *resolver) printAlike(operator string, values []value) {
 	}
 }
 
-// watchPrinted is like printAlike, for a value that is also a result. It must not be converted, so
-// it only warns.
+// watchPrinted is like printAlike, for a value that is also a result, such as an argument of
+// greatest. It must not be converted, so the wrapper only warns. p is the printing of all the
+// values.
 func (r *resolver) watchPrinted(p printing, ordered bool, v value) value {
 	if !p.mixed || v.isIn(p.layout) || !r.mayBeText(v) {
 		return v
@@ -194,7 +204,8 @@ func (r *resolver) printIn(
 	return v.with(r.fold(call).Expr)
 }
 
-// printElements converts the elements of an array as printAlike has converted their placeholder.
+// printElements serves x = ANY (array). element is the placeholder that stood for the array's
+// elements in the comparison. If printAlike has converted it, the array gets the same conversion.
 func (r *resolver) printElements(array, element value) value {
 	r.walk(element.Expr, func(e *tree.Expr) bool {
 		if isCallOf(e, inLayoutName) && array.Type.Element() == types.Text {
@@ -206,6 +217,7 @@ func (r *resolver) printElements(array, element value) value {
 	return array
 }
 
+// allInLayout applies inLayout to each element of an array.
 func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	list, err := c.List(args[0])
 	each := slices.Clone(args)
@@ -217,7 +229,8 @@ func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 // inLayout converts a text to a layout, and warns if it cannot. In a comparison by order, the text
-// may be a prefix such as '2026-03'. printIn describes the further arguments.
+// may be a prefix such as '2026-03'. The arguments are the text, the layout, and the flags ordered
+// and words of printIn.
 func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	v, l, ordered, words := args[0], layout(args[1].Text), args[2].Int != 0, args[3].Int != 0
 	if v.Class != types.String || v.Text == "" ||
@@ -228,6 +241,7 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	if fits && lacking == 0 {
 		return types.Str(padded), nil
 	}
+	// The text is in another form, so read it as a time and print that.
 	if l.isTime() {
 		at, err := c.Input(types.Timestamptz, v.Text)
 		if err == types.ErrNeedsClock {
@@ -245,6 +259,7 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 		}
 	}
 	switch {
+	// '12:30' means '12:30:00'.
 	case fits && l == timeLayout:
 		return types.Str(padded + "00:00:00"[len(padded):]), nil
 	case fits && ordered:

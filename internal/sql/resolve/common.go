@@ -30,8 +30,8 @@ func (r *resolver) commonType(values []value) (t types.Type, bad int) {
 	return t, slices.IndexFunc(values, func(v value) bool { return !r.isImplicit(v.Type, t) })
 }
 
-// common returns a stand-in value with the common type and the common facts of alternatives.
-// construct names the syntax for an error, such as "CASE".
+// common returns a stand-in value with the common type and the common facts of alternatives. The
+// caller replaces its expression. construct names the syntax for an error, such as "CASE".
 func (r *resolver) common(values []value, construct string) value {
 	r.inferIndexes(values...)
 	t, bad := r.commonType(values)
@@ -109,6 +109,7 @@ func (r *resolver) caseExpr(e *parse.Expr, sc *scope) value {
 			conditions = append(conditions, r.condition(r.expr(when, sc), "CASE/WHEN"))
 		}
 	}
+	// The last branch is the ELSE, which is NULL if it is not written.
 	branches := append(r.list(e.Thens, sc), null(types.Unknown, e.Start))
 	if e.Else != nil {
 		branches[len(e.Thens)] = r.expr(e.Else, sc)
@@ -149,6 +150,7 @@ func (r *resolver) choice(conditions, branches []value) value {
 		}
 		v.Args = append(v.Args, branches[i].Expr)
 	}
+	// The currency of the result is itself a CASE, over the currencies of the branches.
 	ofCase := func(branches []value) currency { return r.caseCurrency(v.Expr, branches) }
 	v.currency, v.former = ofCase(branches), r.commonFormer(branches, ofCase)
 	return v
@@ -180,6 +182,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	case "nullif":
 		return r.noteAmounts(r.nullIf(e.Start, args[0], args[1]), args), true
 	case "iif", "if":
+		// The arguments are pairs of a condition and a result, and then an optional ELSE.
 		var conditions, branches []value
 		for ; len(args) > 1; args = args[2:] {
 			conditions, branches = append(conditions, r.condition(args[0], name)), append(branches,
@@ -197,6 +200,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 		v.currency, v.former = r.anyCurrency(args), r.commonFormer(args, r.anyCurrency)
 		return v, true
 	}
+	// The rest is for greatest, least, min and max.
 	r.prepareExtremes(args)
 	v := r.merge(args, strings.ToUpper(name))
 	v.src, v.currency = e.Args[0], r.extremeCurrency(args)
@@ -219,6 +223,7 @@ func extremum(sign int) types.Scalar {
 	return func(c *types.Call, args []types.Value) (best types.Value, _ error) {
 		for _, v := range args {
 			order := c.Compare(c.Result, v, best)
+			// A Dynamic text and a Dynamic number are compared by value, and not by their classes.
 			if c.Result == types.Dynamic && !v.IsNull() && !best.IsNull() {
 				byValue, err := orderOf(c, []types.Value{v, best, types.Boolean(false)})
 				if err != nil {
@@ -243,19 +248,23 @@ func (r *resolver) nullIf(at int, a, b value) value {
 	column := r.adaptToTextColumn("=", pair)
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
-	// In the first case the conversion serves only the comparison, and a keeps its own type and
-	// value.
+	// The switch chooses the form of a that is returned. In the first case a was converted only for
+	// the comparison, as when a text column or a printed time meets another type, or when = has an
+	// overload for the two types in PostgreSQL. So a keeps its own type and value.
 	switch {
 	case column, printed && t == types.Text, r.LooseTypes && t != types.Numeric,
 		isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
 		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
 		a = r.typed(a)
-	case t == types.Dynamic: // see boundIndexes
+	// boundIndexes has made both operands Dynamic, so return to the type that they are compared in.
+	case t == types.Dynamic:
 		a = r.force(a, comparedType(a.Type, b.Type))
 	default:
 		a = pair[0]
 	}
-	// SQLite must compare what may have a collation, a class of its own, or the subtype of JSON.
+	// A Go function suffices if the result is the compared value itself. Otherwise a CASE leaves
+	// the comparison to SQLite. That is also needed for a Dynamic, and for a text in Juno's
+	// dialect, which may have one of SQLite's collations or the mark of JSON.
 	if a.Expr == pair[0].Expr && t != types.Dynamic && (t != types.Text || !r.LooseTypes) {
 		return a.with(r.scalar("nullif", nullIfEqual, types.TakesNull, t, at, pair...).Expr)
 	}

@@ -43,6 +43,7 @@ func (r *resolver) reuse(o operand) operand {
 // compareWritten resolves a comparison of two expressions, which may be rows.
 func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc *scope) value {
 	left := r.operand(a, sc)
+	// In (a, b) = (SELECT x, y …), each column of the subquery is a field of a row.
 	if left.row && b.Op == parse.OpQuery {
 		rel := r.subquery(b.Query, sc)
 		for i := range min(len(left.values), len(rel.outputs)) {
@@ -51,6 +52,7 @@ func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc 
 		right := operand{values: r.columnsOf(rel, b.Start), row: true}
 		return r.compareOperands(operator, at, left, right)
 	}
+	// X'…' is a bytea if the other operand is one, and otherwise a bit string in PostgreSQL.
 	if !left.row && b.Op == parse.OpBytes {
 		x := left.values[0]
 		return r.compare(operator, at, x, r.listBeside(x, []*parse.Expr{b}, sc)[0])
@@ -90,7 +92,8 @@ func (r *resolver) compareOperands(operator string, at int, a, b operand) value 
 	if n == 0 {
 		r.unsupported(at, "", "a comparison of rows of zero length")
 	}
-	// The first pair that is not equal decides, also if it has a NULL.
+	// A comparison by order is decided by the first pair of fields that is not equal, also if that
+	// pair has a NULL. It becomes a CASE with a branch for each pair.
 	var branches []value
 	for i := range n - 1 {
 		x, y := r.again(a.values[i]), r.again(b.values[i])
@@ -106,7 +109,7 @@ func (r *resolver) compareOperands(operator string, at int, a, b operand) value 
 	if a.values[0].Op != tree.OpColumn {
 		return v
 	}
-	// This condition on the first column follows from the comparison, and a scan can use it.
+	// (a, b) > (x, y) implies a >= x. Add that condition, because a scan can use it.
 	return junction(tree.OpAnd, at,
 		r.compare(operator[:1]+"=", at, a.values[0], r.again(b.values[0])), v)
 }
@@ -133,7 +136,8 @@ func testsEquality(operator string) bool {
 
 // compare compares two values.
 func (r *resolver) compare(operator string, at int, a, b value) value {
-	if equatesNulls(operator) && (a.isNull() || b.isNull()) { // this needs no equality
+	// A test for NULL needs no equality, so it also works on a type such as json.
+	if equatesNulls(operator) && (a.isNull() || b.isNull()) {
 		if a.isNull() {
 			a = b
 		}
@@ -184,6 +188,7 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 		}
 		t = next
 	}
+	// t is now the common type. Some types are compared as another one, as in PostgreSQL.
 	switch {
 	case t == types.Unknown, t == types.Varchar:
 		t = types.Text
@@ -206,7 +211,8 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	}
 }
 
-// comparedType returns the type in which PostgreSQL compares two types, or 0.
+// comparedType returns the type in which PostgreSQL compares two types, or 0 if it cannot compare
+// them.
 func comparedType(a, b types.Type) types.Type {
 	either := func(t types.Type) bool { return a == t || b == t }
 	both := func(f func(types.Type) bool) bool { return f(a) && f(b) }

@@ -59,6 +59,7 @@ func (r *resolver) fieldsOf(v value) []types.Column {
 	return v.fields
 }
 
+// field resolves (record).name. For (record).* it returns the record itself.
 func (r *resolver) field(e *parse.Expr, sc *scope) value {
 	v := r.expr(e.Args[0], sc)
 	if len(e.Names) == 0 {
@@ -74,6 +75,8 @@ func (r *resolver) field(e *parse.Expr, sc *scope) value {
 	return r.fieldAt(v, i)
 }
 
+// fieldAt returns field i of a record whose fields are known. The field may be one of the amounts
+// in the record, so it keeps the record's former currency unless it is an integer.
 func (r *resolver) fieldAt(v value, i int) value {
 	t := v.fields[i].Type
 	field := apply(r.signature(fmt.Sprint("field ", i, t), func() *types.Signature {
@@ -129,7 +132,8 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 	return v
 }
 
-// arrayOfQuery returns the values of a subquery as an array.
+// arrayOfQuery returns the values of a subquery as an array. It builds (SELECT
+// coalesce(array_agg(x), '{}') FROM subquery), because array_agg of no rows is NULL.
 func (r *resolver) arrayOfQuery(e *parse.Expr, rel *relation) value {
 	if len(rel.outputs) != 1 {
 		r.fail(stateSyntax, e.Start, "", "subquery must return only one column")
@@ -190,6 +194,7 @@ func (r *resolver) element(e *parse.Expr, sc *scope) value {
 	return r.force(v, r.widened(v.Type))
 }
 
+// jsonElement resolves v[index] for a jsonb value, where the index is a key or a position.
 func (r *resolver) jsonElement(v, index value) value {
 	switch text := r.isImplicit(index.Type, types.Text); {
 	case !text && !r.isImplicit(index.Type, types.Int4):

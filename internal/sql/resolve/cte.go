@@ -24,12 +24,16 @@ type cte struct {
 	tree     *tree.CTE
 	relation *relation
 	busy     bool // it is being resolved
-	// assumed has the columns that the recursive term reads.
+	// assumed has the columns that the recursive term reads. That term is the right side of the
+	// UNION in a recursive query. Its columns must have types before the whole query has been
+	// resolved, so they are assumed, and checked afterwards.
 	assumed *relation
 	reads   int // the references to it in the recursive term
 	parts   int // the parts of its query, with the WITH queries that it reads
 }
 
+// with resolves the WITH clause of q, and returns the scope of its names. ctes is the enclosing
+// one.
 func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope {
 	w := &cteScope{outer: ctes, scope: outer, recursive: q.Recursive}
 	for _, def := range q.With {
@@ -50,10 +54,12 @@ func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope 
 	return w
 }
 
-// findCTE returns the WITH query of a name, or nil. Without RECURSIVE, a WITH query that is not
-// resolved yet, such as a later one in the same clause, is only a fallback. It is hidden by a table
-// of the ledger with that name, and in PostgreSQL's dialect also by an outer WITH query and by a
-// name that may belong to the catalog.
+// findCTE returns the WITH query of a name, or nil. The innermost one wins if it is already
+// resolved, or if its clause is RECURSIVE.
+//
+// One that is not resolved yet, such as a later one in the same clause, is only a fallback. A table
+// of the ledger with that name hides it. In PostgreSQL's dialect an outer WITH query hides it too,
+// and it is not used for a name that begins with pg_, which may belong to the catalog.
 func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 	for ; w != nil; w = w.outer {
 		r.search(name.Start, name.Text, len(w.entries))
@@ -163,6 +169,8 @@ func (r *resolver) readCTE(
 			"%s is no table of the ledger", name.Text)
 	}
 	rel := e.assumed
+	// If e is being resolved, this is a reference to itself. That is valid only in the recursive
+	// term, for which assumed is set.
 	switch {
 	case !e.busy:
 		r.define(e)

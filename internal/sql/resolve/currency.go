@@ -37,7 +37,8 @@ func once(f currency) currency {
 
 func hasCurrency(v value) bool { return v.currency != nil }
 
-// anyCurrency returns the currency of the first of some values that has one and is not zero.
+// anyCurrency returns the currency of the first of some values that has one and is not zero. A zero
+// fits any currency.
 func (r *resolver) anyCurrency(values []value) currency {
 	if !slices.ContainsFunc(values, hasCurrency) {
 		return nil
@@ -108,7 +109,9 @@ type sum struct {
 	of   currency
 }
 
-// addCurrencies gives the sums of a SELECT their currencies, once its groups are known.
+// addCurrencies gives the sums of a SELECT their currencies, once its groups are known. The
+// executor then refuses to add different ones. A window function over grouped rows gets no check
+// unless the currency is the same within each group.
 func (r *resolver) addCurrencies(sc *scope) {
 	for _, s := range sc.sums {
 		if e := s.of(); e != nil && (s.call.Window == nil || r.isGrouped(sc, e)) {
@@ -117,9 +120,10 @@ func (r *resolver) addCurrencies(sc *scope) {
 	}
 }
 
-// guardsFirst reorders the conditions of HAVING, so that one such as count(DISTINCT currency) = 1
-// drops a group before another uses its sum, which fails on mixed currencies. Only comparisons of
-// constants and of other aggregates move ahead.
+// guardsFirst reorders the conditions of HAVING. A sum fails on mixed currencies, so a condition
+// such as count(DISTINCT currency) = 1 must drop a group before another condition uses its sum.
+// Such a guard moves ahead if it compares only constants, GROUPING and aggregates that cannot fail
+// so.
 func (r *resolver) guardsFirst(having *tree.Expr) *tree.Expr {
 	isSum := func(e *tree.Expr) bool { return e.Aggregate != nil && e.Aggregate.Currency != nil }
 	if having == nil || having.Op != tree.OpAnd || !r.contains(having, isSum) {
@@ -141,7 +145,8 @@ func (r *resolver) guardsFirst(having *tree.Expr) *tree.Expr {
 	return having
 }
 
-// isGrouped reports whether an expression has one value in each row of the result.
+// isGrouped reports whether an expression has one value in each row of the result. That is so if
+// the SELECT has no groups, or if the expression does not differ within a group.
 func (r *resolver) isGrouped(sc *scope, e *tree.Expr) bool {
 	return !sc.grouped || r.ungrouped(sc, e) == nil
 }
@@ -158,7 +163,9 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			r.position(call.Window.Partition, of) >= 0:
 			// The currency is a key of the group or partition, so all rows have the same one.
 			return of
-		case call.Aggregate == nil: // lag, first_value and the like
+		// A window function such as lag takes its value from another row. The same call with the
+		// currency as its argument, and without a default value, gives that row's currency.
+		case call.Aggregate == nil:
 			e := clone(call)
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
@@ -166,7 +173,9 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			// The query may read ungrouped columns. Different currencies then give a mixed
 			// currency, where the last form below gives NULL.
 			return r.currencyOfAll(call, arg)
-		case call.Func.Flags&types.OneCurrency != 0: // it fails or warns unless there is only one
+		// An aggregate such as sum fails or warns unless there is only one currency, so any will
+		// do.
+		case call.Func.Flags&types.OneCurrency != 0:
 			return r.extremeOver("min", call, r.unlessZero(arg)).Expr
 		}
 		// Otherwise the result has a currency only if all rows have the same one.
@@ -194,9 +203,9 @@ func (r *resolver) currencyOfAll(call *tree.Expr, amount value) *tree.Expr {
 	return r.both(r.extremeOver("min", call, of), r.extremeOver("max", call, of)).Expr
 }
 
-// resultCurrency returns an expression for the currency of result i of a SELECT, which could be a
-// further result of it, or nil. An amount that is a key of GROUP BY gets the currency of some row
-// of its group.
+// resultCurrency returns an expression for the currency of result i of a SELECT, or nil. The
+// expression is valid as a further result of that SELECT. An amount that is a key of GROUP BY gets
+// the currency of some row of its group.
 func (r *resolver) resultCurrency(rel *relation, i int, p pick) *tree.Expr {
 	e := p(rel.outputs[i].value).get()
 	if e == nil || rel.scope.hasSets && !r.isGrouped(rel.scope, e) {
@@ -205,19 +214,23 @@ func (r *resolver) resultCurrency(rel *relation, i int, p pick) *tree.Expr {
 	return r.keyed(rel.scope, r.repeat(e))
 }
 
-// subqueryCurrency returns the currency of a scalar subquery: the same query with another result.
+// subqueryCurrency returns the currency of a scalar subquery. It is a copy of the subquery that
+// returns the currency instead of the amount.
 func (r *resolver) subqueryCurrency(rel *relation, at int, p pick) currency {
 	if p(rel.outputs[0].value) == nil {
 		return nil
 	}
 	return once(func() *tree.Expr {
+		// Only a SELECT without DISTINCT keeps its rows when its result is replaced.
 		if s := rel.query.Select; s == nil || s.Distinct {
 			rel = r.settled(r.wrap(rel, at))
 		}
 		s := rel.query.Select
+		// If the result is an aggregate, and there is no HAVING or ORDER BY, nothing reads an
+		// ungrouped column. A query without GROUP BY that may still read one gets no currency.
 		if o := unchecked(rel.outputs[0].Expr); o.Aggregate != nil && o.Window == nil &&
 			s.Having == nil && rel.query.Order == nil {
-			rel.scope.bare = false // nothing reads the row of a min or max
+			rel.scope.bare = false
 		}
 		if s.Grouped && s.GroupBy == nil && rel.scope.bare {
 			return nil
@@ -251,7 +264,8 @@ func (r *resolver) deriveCurrency(c *column, rel *relation, i int) {
 }
 
 // markCurrency notes in a column of a set operation or of VALUES that some of its operands have a
-// currency. The currency itself is found later, by currencyColumn.
+// currency. Only the presence of the function that it stores matters. The currency of each row is
+// found later, by currencyColumn.
 func (r *resolver) markCurrency(column *value, operands ...*value) {
 	for _, v := range operands {
 		switch v.former = r.asAlternative(v.former); {
@@ -293,6 +307,8 @@ func (r *resolver) shownCurrency(rel *relation, i int, p pick) int {
 			return r.position(rel.query.Select.Results[:len(rel.outputs)], e)
 		}
 	case rel.left != nil:
+		// INTERSECT and EXCEPT return rows of their left operand. In a UNION, both operands must
+		// have the currency in the same column.
 		left := r.shownCurrency(rel.left, i, p)
 		if rel.query.SetOp.Op != "UNION" || left == r.shownCurrency(rel.right, i, p) {
 			return left
@@ -305,15 +321,21 @@ func (r *resolver) shownCurrency(rel *relation, i int, p pick) int {
 func isExtensible(rel *relation) bool {
 	q := rel.query
 	switch op := q.SetOp; {
+	// Any VALUES or SELECT can be extended, except DISTINCT with a set-returning call, which the
+	// rewrite to DISTINCT ON would repeat.
 	case op == nil:
 		return q.Select == nil && q.Values != nil ||
 			q.Select != nil && (!q.Select.Distinct || rel.scope.calls.sets == 0)
-	case rel.recursive: // a term that reads the query itself cannot move into a subquery
+	// A term that reads the recursive query itself cannot move into a subquery, so it must be
+	// extensible as it stands.
+	case rel.recursive:
 		s := rel.right.query.Select
 		return op.All && s != nil && !s.Distinct && (!rel.left.recursive || isExtensible(rel.left))
+	// extend cannot rewrite INTERSECT ALL and EXCEPT ALL.
 	case op.All:
 		return op.Op == "UNION"
 	}
+	// The other set operations are rewritten as a SELECT, which needs an ORDER BY of plain columns.
 	return !slices.ContainsFunc(q.Order, func(o tree.Order) bool {
 		return o.Expr.Op != tree.OpOutput
 	})
@@ -396,7 +418,8 @@ func (r *resolver) distinctOnResults(rel *relation) {
 	}
 }
 
-// extend adds a hidden column with the currency of column i, which is NULL where none is known.
+// extend adds a hidden column with the currency of column i, which is NULL where none is known. The
+// sources that already read the relation get the column too. The relation must be isExtensible.
 func (r *resolver) extend(rel *relation, i int, p pick) {
 	r.visit(-1, 1+len(rel.readers))
 	q, unknown := rel.query, null(types.Text, -1).Expr

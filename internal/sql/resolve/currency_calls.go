@@ -9,8 +9,11 @@ import (
 )
 
 // callCurrency returns the currency of the result of a call, and notes an addition of two amounts
-// for watchAmounts. A multiplication or division may be a currency exchange, so its result has no
-// certain currency unless the factor is a sign (see isSign) other than the constant 1.
+// for watchAmounts.
+//
+// A multiplication or division may be a currency exchange. So its result has a certain currency
+// only if the factor is a sign (see isSign), as in amount * -1. The constant 1 does not count,
+// because amount * 1 is the way to turn the checks off.
 func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	switch name := call.Func.Name; {
 	case name == "balance" && len(args) == 3:
@@ -109,6 +112,7 @@ func (r *resolver) areSigns(list []*tree.Expr) bool {
 	return !slices.ContainsFunc(list, func(e *tree.Expr) bool { return !r.isSign(e) })
 }
 
+// isSignColumn reports whether column i of a query, which may be nil, has only signs.
 func (r *resolver) isSignColumn(q *tree.Query, i int) bool {
 	switch {
 	case q == nil:
@@ -170,6 +174,8 @@ func (r *resolver) both(a, b value) value {
 	}, types.TakesNull, types.Text, -1, a, b)
 }
 
+// bothCurrencies combines two currencies, of which NULL means none. If they differ, the result is a
+// mixed currency, a text such as "EUR and USD". One that is mixed already is passed on.
 func bothCurrencies(x, y types.Value) types.Value {
 	switch a, b := x.Text, y.Text; {
 	case b == "", a == b, types.IsMixedCurrency(a):

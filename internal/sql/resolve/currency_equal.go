@@ -19,14 +19,16 @@ type merge struct {
 	operands []*relation
 }
 
-// noteKey notes a key by which a scope finds equal rows, if it is an amount.
+// noteKey notes a key by which a scope finds equal rows, such as one of GROUP BY, if it is an
+// amount. watchEqual and watchGroups look it up later.
 func (r *resolver) noteKey(v value, sc *scope) {
 	if amount := v.in(ofKey); hasCurrency(amount) {
 		r.equalKeys[v.Expr] = meeting{amounts: []value{amount}, scope: sc}
 	}
 }
 
-// watchEqual watches the first amount among the keys of PARTITION BY or DISTINCT ON.
+// watchEqual watches the first amount among the keys of PARTITION BY or DISTINCT ON whose currency
+// is neither pinned nor a key itself.
 func (r *resolver) watchEqual(keys []*tree.Expr) {
 	for i, key := range keys {
 		m, ok := r.equalKeys[key]
@@ -74,7 +76,9 @@ func (r *resolver) leavesOf(operands []*relation, seen map[*relation]bool) (leav
 	return leaves
 }
 
-// watchMerge watches the first column of amounts whose currency is not also a column.
+// watchMerge watches the first column of amounts whose currency is not also a column. One watcher
+// wraps that column in all leaves, with the whole row as its keys. So it warns if two rows are
+// equal although their currencies differ.
 func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 	width := len(rel.outputs)
 	for i, o := range rel.outputs {
@@ -84,6 +88,8 @@ func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 		watch := r.watcher(takenAsEqual)
 		for _, leaf := range leaves {
 			r.watchColumn(leaf, i, ofKey, func(row []*tree.Expr, of *tree.Expr) *tree.Expr {
+				// A pinned currency suffices only for a DISTINCT. The operands of a set operation
+				// may be pinned to different currencies.
 				if leaf == rel && r.isFrom(of, r.pinned.has) || !r.affords(plains(row)...) {
 					return row[i]
 				}
@@ -107,7 +113,9 @@ func (r *resolver) watchGroups(s *tree.Select) {
 		if of == nil {
 			continue
 		}
-		if s.Sets != nil { // a set that lacks the key is meant to have all amounts
+		// With grouping sets, warn only in the sets that have this key, for which GROUPING(key) is
+		// 0. The other sets do not take amounts as equal.
+		if s.Sets != nil {
 			at := plain(groupKey(s.ID, i, key))
 			has := comparison("=", -1, node(tree.OpGrouping, types.Int8, -1, at),
 				constant(types.Int8, types.Int(0), -1))
@@ -130,8 +138,8 @@ func (r *resolver) watchAggregate(call *tree.Expr, m meeting) {
 }
 
 // mixedInGroup returns an expression for the currency of the amounts in a group, which may be
-// types.MixedCurrency. The group consists of the rows that an aggregate call reads, and the
-// parameter like is that call. It returns nil if no check is needed or possible.
+// types.MixedCurrency. like is the call of an aggregate, and the group consists of the rows that it
+// reads. The result is nil if no check is needed or possible.
 func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	amount, sc := m.amounts[0], m.scope
 	if !r.affords(amount) {

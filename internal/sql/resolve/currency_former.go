@@ -21,8 +21,8 @@ type former struct {
 	scaled bool
 }
 
-// pick selects the certain or the former currency of a value, or nil. The following functions are
-// the picks.
+// pick selects the certain or the former currency of a value, or nil. The functions certain,
+// probable, either, ofNumber and ofKey are the picks.
 type pick func(value) currency
 
 func certain(v value) currency { return v.currency }
@@ -37,8 +37,8 @@ func either(v value) currency {
 	return v.former.of
 }
 
-// ofNumber is like either, but gives a former currency only to a number. A text or a record is not
-// the amount that it holds.
+// ofNumber is like either, but gives a former currency only to a scaled amount, a numeric or a
+// float. A text or a record is not the amount that it holds.
 func ofNumber(v value) currency {
 	if v.former.scaled || isFraction(v.Type) {
 		return either(v)
@@ -55,6 +55,7 @@ func ofKey(v value) currency {
 	return v.currency
 }
 
+// isFraction reports whether a type has numbers that are not whole: numeric or a float.
 func isFraction(t types.Type) bool { return t == types.Numeric || isFloat(t) }
 
 // in returns the value with the currency that p picks as its certain one.
@@ -116,6 +117,8 @@ func (r *resolver) productFormer(amount, factor value) former {
 		return former{}
 	case r.isSign(factor.Expr):
 		return amount.former
+	// One factor for all rows makes a scaled amount. Any other factor may be the rate for the row's
+	// currency.
 	case r.isScale(factor.Expr) && ofKey(amount) != nil:
 		return former{either(amount), true}
 	}
@@ -123,7 +126,8 @@ func (r *resolver) productFormer(amount, factor value) former {
 	return former{of: r.unlessConverted(either(amount))}
 }
 
-// isScale reports whether a factor depends on nothing of its row but the side of a posting.
+// isScale reports whether a factor depends on nothing of its row but the column side, which says
+// whether a posting is a debit or a credit. A subquery counts if it reads no outer column.
 func (r *resolver) isScale(factor *tree.Expr) bool {
 	scale := true
 	r.walk(factor, func(part *tree.Expr) bool {
@@ -146,7 +150,8 @@ func (r *resolver) asAlternative(f former) former {
 	return f
 }
 
-// commonFormer returns the former currency of alternatives of which none has a certain one.
+// commonFormer returns the former currency of alternatives, or none if one of them has a certain
+// currency. choose combines the currencies of the alternatives, as anyCurrency does.
 func (r *resolver) commonFormer(values []value, choose func([]value) currency) former {
 	if slices.ContainsFunc(values, hasCurrency) {
 		return former{}
@@ -164,8 +169,8 @@ func (r *resolver) packed(values []value) former {
 }
 
 // unlessConverted returns the currency of a product, unless the statement may look up an exchange
-// rate by that currency. That is known only when the statement is complete, so only watchAmounts
-// may call the result.
+// rate by that currency. That is known only when the statement is complete, so the returned
+// function must not be called before watchAmounts runs.
 func (r *resolver) unlessConverted(of currency) currency {
 	return once(func() *tree.Expr {
 		if e := of(); e != nil && !r.isFrom(e, r.isConsulted) {

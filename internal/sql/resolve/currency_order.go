@@ -28,9 +28,10 @@ func isRanking(s *types.Signature, arg value) bool {
 	return arg.Type == types.Numeric && slices.Contains(rankingNames, s.Name)
 }
 
-// checkRankings adds a sum to each ranking whose groups may have several currencies. The sum does
-// the check, so that the min or max itself is unchanged: it still chooses the row for ungrouped
-// columns, and can still be computed from column blocks.
+// checkRankings makes each ranking warn if its group has several currencies. It wraps the call
+// together with a sum of the same amounts, whose value is dropped and which only does the check. So
+// the min or max itself is unchanged: it still chooses the row for ungrouped columns, and can still
+// be computed from column blocks.
 func (r *resolver) checkRankings(sc *scope) {
 	for _, k := range sc.rankings {
 		of, w := k.amount.currency(), k.call.Window
@@ -64,8 +65,8 @@ func unchecked(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// compareSign removes the currency check of a min or max that is compared with zero, as in
-// min(balance) >= 0. It has the same sign at any exchange rate.
+// compareSign removes the currency check of a, if a is a min or max and b is the constant zero, as
+// in min(balance) >= 0. An amount has the same sign at any exchange rate.
 func (r *resolver) compareSign(a, b value, sc *scope) {
 	if signOf(b.Expr) != "0" {
 		return
@@ -77,8 +78,9 @@ func (r *resolver) compareSign(a, b value, sc *scope) {
 	}
 }
 
-// refuseMixed makes a statement fail where a result certainly adds different currencies. The other
-// meetings are left to watchAmounts.
+// refuseMixed makes a statement fail if one of its results adds amounts of different certain
+// currencies, as a.balance + b.balance may. Such a value is returned to the user, and so is
+// certainly wrong. The other meetings are left to watchAmounts.
 func (r *resolver) refuseMixed(rel *relation) {
 	s := rel.query.Select
 	if s == nil || s.Distinct {
@@ -129,6 +131,8 @@ func (r *resolver) extremeCurrency(args []value) currency {
 	return once(func() *tree.Expr { return r.additionCurrency(args) })
 }
 
+// isExtreme reports whether e is a call of greatest or least, or of min or max as a scalar
+// function.
 func isExtreme(e *tree.Expr) bool {
 	return e.Aggregate == nil && (isCallOf(e, "greatest") || isCallOf(e, "least") ||
 		isCallOf(e, "min") || isCallOf(e, "max"))

@@ -24,14 +24,19 @@ type meeting struct {
 
 // watches is what the resolver notes for watchAmounts.
 type watches struct {
-	meetings   map[*tree.Expr]meeting // comparisons and additions
-	sortKeys   map[*tree.Expr]meeting
+	meetings map[*tree.Expr]meeting // comparisons and additions
+	// sortKeys has the terms of ORDER BY that are amounts.
+	sortKeys map[*tree.Expr]meeting
+	// equalKeys has the amounts by which rows are grouped or partitioned.
 	equalKeys  map[*tree.Expr]meeting
 	aggregates map[*tree.Expr]meeting // the ones that do not refuse different currencies
 	relations  map[*tree.Query]*relation
-	// named has the text columns that the statement compares with something. pinned has the columns
-	// that a WHERE equates with a constant or a parameter. consulted has the columns on which an
-	// exchange rate may depend. currencies has the currency columns of the ledger's tables.
+	// named has the text columns that the statement compares with something. If a currency column
+	// is among them, the statement may handle the currencies itself.
+	//
+	// pinned has the columns that a WHERE equates with a constant or a parameter. consulted has the
+	// columns on which an exchange rate may depend. currencies has the currency columns of the
+	// ledger's tables.
 	named, pinned, consulted, currencies columnSet
 
 	merges     []merge
@@ -110,7 +115,8 @@ func (r *resolver) noteNamed(operands ...value) {
 	r.noteJoined(operands)
 }
 
-// noteKeyed copies the notes of an expression to the copy that keyed has made of it.
+// noteKeyed copies the notes of an expression to the copy that keyed (group.go) has made of it for
+// the grouping sets of sc.
 func (r *resolver) noteKeyed(original, copied *tree.Expr, sc *scope) {
 	for _, notes := range []map[*tree.Expr]meeting{
 		r.meetings, r.sortKeys, r.equalKeys, r.aggregates,
@@ -202,7 +208,8 @@ func (r *resolver) affords(values ...value) bool {
 	return r.watchParts <= watchPartsMax
 }
 
-// isFrom reports whether all columns that a currency can come from are in a set.
+// isFrom reports whether all columns that a currency can come from are in a set. The currency of a
+// call of balance comes from the ledger, and so from no set.
 func (r *resolver) isFrom(of *tree.Expr, set func(column *tree.Expr) bool) bool {
 	switch r.step(-1, 1); {
 	case of.Op == tree.OpColumn:
@@ -229,9 +236,11 @@ func (r *resolver) inSets(m meeting, of *tree.Expr) *tree.Expr {
 	return r.keyed(m.sets, of)
 }
 
-// watchMeeting watches a comparison or an addition of amounts. If the statement also compares their
-// currency columns, it is assumed to handle the currencies itself, unless all those columns are
-// pinned, and so may be pinned to different currencies.
+// watchMeeting watches a comparison or an addition of amounts whose currencies may differ.
+//
+// If the statement also compares their currency columns with something, as in a.currency =
+// b.currency, it is assumed to handle the currencies itself. The exception is that all those
+// columns are pinned, because they may be pinned to different currencies.
 func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 	if !r.affords(m.amounts...) {
 		return
@@ -247,6 +256,8 @@ func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 	if isAddition(e) {
 		done = "added up"
 	}
+	// call wraps e in a function that warns if the currencies differ and matters holds for its
+	// value.
 	call := func(name string, matters func(*types.Value) bool) value {
 		warn := func(c *types.Call, args []types.Value) (types.Value, error) {
 			if types.IsMixedCurrency(args[1].Text) && matters(&args[0]) {
@@ -280,6 +291,7 @@ type watcher func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr
 // rowWatcher returns what replaces the amount in a row of results.
 type rowWatcher func(row []*tree.Expr, of *tree.Expr) *tree.Expr
 
+// at returns the rowWatcher that wraps column i of a row, under the given keys.
 func (w watcher) at(i int, keys []*tree.Expr) rowWatcher {
 	return func(row []*tree.Expr, of *tree.Expr) *tree.Expr { return w(row[i], of, keys...) }
 }
@@ -323,12 +335,14 @@ func (r *resolver) watcher(done string) watcher {
 	}
 }
 
+// ranked is the word of the warning for an order. watchKeysMax bounds the keys of one watcher.
 const (
 	ranked       = "ranked"
 	watchKeysMax = 16
 )
 
-// watchOrder watches the term that orders the rows of each partition, if it is an amount.
+// watchOrder watches the term that orders the rows of each partition, if it is an amount. That is
+// the first term that is not itself a key of the partition.
 func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
 	i := slices.IndexFunc(order, func(o tree.Order) bool {
 		return r.position(partition, o.Expr) < 0
@@ -365,6 +379,7 @@ func (r *resolver) watchChoice(q *tree.Query) {
 	}) {
 		return
 	}
+	// A correlated subquery chooses its rows separately for each row of the outer query.
 	partition = append(partition, r.outerColumns(rel)...)
 	if first.Op == tree.OpOutput {
 		r.watchColumn(rel, first.Index, ofNumber, r.watcher(ranked).at(first.Index, partition))
@@ -393,7 +408,9 @@ func (r *resolver) outerColumns(rel *relation) (columns []*tree.Expr) {
 	return columns
 }
 
-// watchQuantified watches IN, ANY or ALL with a subquery. The meeting has the left operands.
+// watchQuantified watches IN, ANY or ALL with a subquery. The meeting has the left operands. One
+// watcher wraps an operand and the matching column of the subquery, so that it sees the currencies
+// of both.
 func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 	rel := r.relations[e.Query]
 	for i, v := range m.amounts {
@@ -405,7 +422,8 @@ func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 			continue
 		}
 		watch, keys := r.watcher("compared"), r.outerColumns(rel)
-		if e.Name == "=" && e.Op == tree.OpAny { // only equal amounts meet
+		// With = ANY only equal amounts meet, so the amount is a key of the watcher too.
+		if e.Name == "=" && e.Op == tree.OpAny {
 			wrap := watch
 			watch = func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr {
 				return wrap(v, of, append([]*tree.Expr{v}, keys...)...)
@@ -418,6 +436,7 @@ func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 
 // watchDropped watches the amounts in a column of a query that cannot pass on their currency.
 func (r *resolver) watchDropped(d dropped) {
+	// A stand-in for a recursive WITH query has no rows of its own, so watch that query instead.
 	if d.rel.assumes != nil {
 		if d.rel = d.rel.assumes.relation; r.shownCurrency(d.rel.left, d.column, d.pick) >= 0 {
 			return // the recursion has the currency, and can keep them apart itself

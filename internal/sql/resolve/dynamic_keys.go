@@ -9,11 +9,13 @@ import (
 )
 
 // This file handles keys of the type Dynamic. SQLite keeps the number 10 and the text '10' apart
-// when it groups or sorts, whereas = finds them equal. So each Dynamic key is replaced by the form,
-// number or text, in which its value first occurred. That changes no key that occurs in only one
-// form. Texts and numbers have no common order, so sorting both gives a warning. So does sorting
-// numbers that are stored as texts, as in tags, if the order of the texts differs from their
-// numeric order.
+// when it groups or sorts, whereas = finds them equal. So each Dynamic key of a grouping is
+// replaced by the form, number or text, in which its value first occurred. That changes no key that
+// occurs in only one form.
+//
+// Sort keys are only watched. Texts and numbers have no common order, so sorting both gives a
+// warning. So does sorting numbers that are stored as texts, as in tags, if the order of the texts
+// may differ from their numeric order.
 
 const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
@@ -103,17 +105,21 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 		}
 		r.watchTimeOrder(key)
 		// chooses is true if the term decides which rows a LIMIT keeps. Only then is a reference,
-		// such as 'INV-9', watched as a serial number.
+		// such as 'INV-9', watched as a serial number. An ascending page of pending entries is
+		// exempt; see isPagedByReference.
 		chooses := i == 0 && q.Limit != nil && (o.Descending || !isPagedByReference(key))
 		switch {
+		// The key cannot hold numbers, so it needs no wrapper.
 		case !r.mayBeNumber(key) && !r.mayBeNumber(e) && !(chooses && isSerial(key)):
+		// The term is not among the results. The second such case is for a term with COLLATE.
 		case at < 0 && e == o.Expr:
 			q.Order[i].Expr = r.ordering()(e)
 		case at < 0:
 			r.wrapOrder(q.Order[i : i+1])
 		case e.Op == tree.OpOutput:
 			r.wrapColumn(q, at, r.ordering())
-		default: // it stays one expression, which is computed once
+		// The term and the result stay one expression, which is computed once.
+		default:
 			r.wrapColumn(q, at, r.ordering())
 			q.Order[i].Expr = q.Select.Results[at]
 		}
@@ -129,6 +135,8 @@ func (r *resolver) wrapOrder(order []tree.Order) {
 	}
 }
 
+// wrapKeys wraps each Dynamic key in place. wrapper is called for each, so that each has a place of
+// its own.
 func (r *resolver) wrapKeys(keys []*tree.Expr, wrapper func() keyWrapper) {
 	for i, e := range keys {
 		if e.Type == types.Dynamic {
@@ -144,7 +152,8 @@ func (r *resolver) wrapColumn(q *tree.Query, i int, wrap keyWrapper) {
 		r.wrapColumn(q.SetOp.Right, i, wrap)
 		return
 	}
-	if q.Select == nil { // the rows stay constants, of which there may be many
+	// Select from the VALUES, so that one wrapper serves all its rows, of which there may be many.
+	if q.Select == nil {
 		rows := &tree.Source{Query: &tree.Query{Values: q.Values, Columns: q.Columns}}
 		rows.Columns = q.Columns
 		q.Values, q.Select = nil, &tree.Select{From: rows}
@@ -175,6 +184,7 @@ func SortKeyOf(e *tree.Expr) *tree.Expr {
 	return e.Args[0]
 }
 
+// ordering returns a wrapper for a new place that watches sort keys with sortKey.
 func (r *resolver) ordering() keyWrapper { return r.keyWrapper(sortKeyName, sortKey) }
 
 // keyWrapper returns the wrapper of a new place, which calls f with the key and the number of the
@@ -231,6 +241,9 @@ func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
 	// printed is the key under which the place remembers the first form: the number 10 and the text
 	// '10' both print as 10.
 	printed, _ := printNumber(c, args)
+	// -place remembers whether this key has had texts or numbers. Seeing both gives the warning,
+	// but a text counts only if it spells a number in an unusual way, such as '010' or '1.50', or
+	// if there is no memory left for its first form.
 	if v.Class != types.String {
 		warnOfClasses(c, -place, v, groupedByType)
 	} else if d, ok := parseNumber(v.Text); !ok {

@@ -13,7 +13,7 @@ import (
 // several of them: a Group or an SQL transaction does. A join by log_index alone is right until the
 // first such command, and then pairs each row with the rows of the command's other journal entries.
 // Three payments of 1 in one transaction then add up to 9. This file warns of such joins. The same
-// holds for pending entries, which their reference tells apart.
+// holds for pending entries, which are not posted yet, and which their reference tells apart.
 
 // entryKeys are the columns that, beside log_index, tell the journal entries of one command apart.
 var entryKeys = []string{"entry", "op", "transfer_id", "reference"}
@@ -38,11 +38,13 @@ type entryOf struct {
 	reversed bool
 }
 
+// entry returns the entry that the column helps to identify.
 func (c entryColumn) entry() entryOf {
 	return entryOf{c.table, strings.HasPrefix(c.name, "reverses")}
 }
 
-// key returns the name that the column has in the row of the entry that it identifies.
+// key returns the name that the column has in the row of the entry that it identifies. That is
+// log_index for reverses, entry for reverses_entry, and otherwise the column's own name.
 func (c entryColumn) key() string {
 	if c.name == "reverses" {
 		return "log_index"
@@ -55,10 +57,11 @@ type entryJoins struct {
 	// byIndex has the pairs of log indexes that the statement equates.
 	byIndex [][2]entryColumn
 	// An entry is keyed if the statement compares one of its entryKeys with the same key of another
-	// table. It is pinned if its position is compared with anything else, as in entry = 0.
+	// table. It is pinned if its column entry is compared with anything else, as in entry = 0.
 	keyed, pinned map[entryOf]bool
 }
 
+// findEntryJoins collects the statement's comparisons of columns that identify entries.
 func (r *resolver) findEntryJoins(all *parts) entryJoins {
 	j := entryJoins{keyed: map[entryOf]bool{}, pinned: map[entryOf]bool{}}
 	for _, e := range all.exprs {
@@ -119,10 +122,11 @@ func (r *resolver) watchEntryJoins(all *parts) {
 	}
 }
 
-// meansCommands reports whether a join is evidently about whole commands. That is so if both sides
-// are merged. It is also so if a side merges a table that has one row for each entry, as a search
-// for the commands with several entries does. To merge postings is usually an attempt to get a
-// total for each entry.
+// meansCommands reports whether a join is evidently about whole commands, so that it needs no
+// warning. That is so if both sides are merged (see entryColumn). It is also so if a side merges a
+// table that has one row for each entry, as a search for the commands with several entries does.
+// One merged side of postings does not suffice, because it is usually an attempt to get a total for
+// each entry.
 func meansCommands(pair [2]entryColumn) bool {
 	mergesEntries := func(c entryColumn) bool {
 		name := c.table.Table.Name
@@ -131,6 +135,8 @@ func meansCommands(pair [2]entryColumn) bool {
 	return (pair[0].merged && pair[1].merged) || slices.ContainsFunc(pair[:], mergesEntries)
 }
 
+// warnOfEntryJoin gives the warning for a join by the two log indexes in pair, with the condition
+// that the join lacks.
 func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
 	index, key, entries := "log_index", "entry", "journal entries"
 	if isPending(pair[0].table) {

@@ -16,6 +16,7 @@ func (r *resolver) expr(e *parse.Expr, sc *scope) value {
 	r.visit(e.Start, 1)
 	r.scan(e.Start, e.Text)
 	v := r.operation(e, sc)
+	// The text form of these types is a name in the catalog.
 	if v.src = e; v.Type == types.Regclass || v.Type == types.Regnamespace ||
 		v.Type == types.Regrole || v.Type == types.Regprocedure {
 		r.needCatalog(e.Start, v.Type.String())
@@ -40,13 +41,15 @@ func (r *resolver) typedList(list []*parse.Expr, sc *scope) []value {
 	return values
 }
 
-// needCatalog notes that the statement reads the catalog or the session.
+// needCatalog notes that the statement reads the catalog or the session, and refuses that in Juno's
+// dialect. what names the function or type for the error.
 func (r *resolver) needCatalog(at int, what string) {
 	if r.out.Catalog = true; r.SQLiteTokens {
 		r.unsupported(at, "only the PostgreSQL port has the catalog and a session", "%s", what)
 	}
 }
 
+// operation resolves an expression according to its kind of node.
 func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 	switch e.Op {
 	case parse.OpNull:
@@ -111,15 +114,18 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 	return r.predicate(e, sc)
 }
 
-// number resolves a numeric literal. The empty case is for the numbers that are read as Numeric:
-// decimals, integers beyond 64 bits, and in Juno's dialect -9223372036854775808, for which n == -n.
+// number resolves a numeric literal. negated says that a minus precedes it. An integer gets the
+// type Int4 if it fits and the profile has that type, and otherwise Int8.
 func (r *resolver) number(e *parse.Expr, negated bool) value {
 	text := e.Text
 	if negated {
+		// A hexadecimal literal may be negative already.
 		text = strings.TrimPrefix("-"+text, "--")
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	switch {
+	// These are read as Numeric below: decimals, integers beyond 64 bits, and in Juno's dialect
+	// -9223372036854775808, which is the only number but 0 with n == -n.
 	case e.Op == parse.OpDecimal, err != nil, r.WideIntegers && n == -n && n != 0 && negated:
 	case n == int64(int32(n)):
 		return constant(r.widened(types.Int4), types.Int(n), e.Start)
@@ -142,7 +148,8 @@ func (r *resolver) failAt(err error, at int) {
 	check(err)
 }
 
-// widened returns the type that the profile has for a type.
+// widened returns the type that the profile uses in place of t. In Juno's dialect all integers are
+// Int8, and all floats Float8.
 func (r *resolver) widened(t types.Type) types.Type {
 	switch {
 	case r.WideIntegers && isInteger(t):
@@ -172,7 +179,8 @@ func (r *resolver) word(e *parse.Expr) value {
 	return v
 }
 
-// setting returns the value of a function without arguments that the settings give.
+// setting returns the value of a function such as current_user, if the statement's settings give
+// it. Otherwise ok is false.
 func (r *resolver) setting(name string, at int) (_ value, ok bool) {
 	var text string
 	switch name {
@@ -235,7 +243,8 @@ func (r *resolver) binary(e *parse.Expr, sc *scope) value {
 	return r.invoke(e.Text, e.At, args...)
 }
 
-// condition converts a value that is used as a condition to a boolean.
+// condition converts a value that is used as a condition to a boolean. clause names the place for
+// an error, such as "WHERE". Both dialects accept an integer, which is true unless it is 0.
 func (r *resolver) condition(v value, clause string) value {
 	switch {
 	case v.Type == types.Bool:

@@ -27,13 +27,16 @@ func (r *resolver) isTextParameter(v value) bool {
 		isCollatable(r.declared[v.Index])
 }
 
-// isClockText reports whether a value is the text that SQLite's functions make of a time.
+// isClockText reports whether a value is the text that one of SQLite's time functions returns, such
+// as date(x).
 func isClockText(v value) bool {
 	return v.Op == tree.OpCall && v.Type == types.Text && v.Func.Native != "" &&
 		slices.Contains(clockFunctions, v.Func.Name)
 }
 
-// adapts reports whether a value is read as the type that it meets, if its own does not fit.
+// adapts reports whether a value is read as the type that it meets, if its own does not fit. That
+// holds for a parameter that is declared as a text, and in PostgreSQL's dialect also for a Dynamic
+// and for the text of a time function.
 func (r *resolver) adapts(v value) bool {
 	return r.isTextParameter(v) && v.Type.Element() == 0 ||
 		!r.LooseTypes && (v.Type == types.Dynamic || isClockText(v))
@@ -50,6 +53,7 @@ func adaptedType(t types.Type) types.Type {
 
 // adaptCompared converts the values of a comparison that adapt, and booleans among numbers.
 func (r *resolver) adaptCompared(values []value) {
+	// The target is the type of the first value that has a type and does not adapt, or else Text.
 	i := slices.IndexFunc(values, func(v value) bool { return !v.unknown() && !r.adapts(v) })
 	if i < 0 {
 		i = slices.IndexFunc(values, func(v value) bool { return v.Type == types.Text })
@@ -91,7 +95,8 @@ var ownFunctions = strings.Fields("date time json_object json_array_length round
 // arguments are converted, or nil.
 func (r *resolver) chooseStrictly(name string, at int, args []value) *types.Signature {
 	shared := r.overloads(name, len(args))
-	for i, a := range args { // Juno's own functions know only one type of integers
+	// Juno's own functions take integers only as Int8, so widen a narrower one for them.
+	for i, a := range args {
 		if a.Type != types.Int8 && isInteger(a.Type) && !isOperator(name) &&
 			takes(shared, i, types.Int8) && !takes(shared, i, types.Int4) &&
 			!isPostgresFunction(name, len(args)) {
@@ -105,6 +110,8 @@ func (r *resolver) chooseStrictly(name string, at int, args []value) *types.Sign
 	if s := r.bestMatch(name, at, shared, args); s != nil || r.isFunctionalCast(name, args) {
 		return s
 	}
+	// PostgreSQL's rules have found nothing. Try its overloads with further conversions, and then
+	// the overloads of Juno's dialect for the ownFunctions.
 	var s *types.Signature
 	if name != "min" && name != "max" { // they return one of the values, unconverted
 		s = r.nearestOverload(shared, args)
@@ -114,6 +121,7 @@ func (r *resolver) chooseStrictly(name string, at int, args []value) *types.Sign
 		(len(args) != 1 || isClassic(args[0].Type)) {
 		s = r.nearestOverload(builtin.Overloads(types.Juno, name, len(args)), args)
 	}
+	// The chosen overload may need conversions that are not the ordinary casts.
 	for i := 0; s != nil && i < len(args); i++ {
 		switch a, t := args[i], parameterType(s, i); {
 		case a.Type == types.Bool && isNumeric(t):
@@ -174,8 +182,9 @@ func (r *resolver) extensionCost(name string, v value, to types.Type) int {
 	return impossible
 }
 
-// boundPrefix makes a prefix empty if its computed length is negative, as in substr(s, 1, instr(s,
-// ':') - 1). With any other start position SQLite counts backward, so a negative length remains an
+// boundPrefix makes a call of substr return the empty text if it starts at 1 and its computed
+// length is negative, as SQLite does. An example is substr(s, 1, instr(s, ':') - 1) for a text
+// without a colon. With any other start SQLite counts backward, so a negative length remains an
 // error there.
 func (r *resolver) boundPrefix(s *types.Signature, args []value) {
 	if r.LooseTypes || s.Name != "substr" && s.Name != "substring" || len(args) != 3 {

@@ -106,7 +106,8 @@ func (r *resolver) newItem(source *tree.Source, sc *scope, at int) *item {
 	return it
 }
 
-// derive returns the item of a source that reads a settled relation.
+// derive returns the item of a source that reads a settled relation, such as a subquery. Its
+// columns take the facts and the currencies of the relation's results.
 func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int) *item {
 	source.Columns = slices.Clone(rel.query.Columns)
 	rel.readers = append(rel.readers, source)
@@ -124,7 +125,7 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 }
 
 // numberDuplicates renames columns that have the name of an earlier one to name:1, name:2 and so
-// on.
+// on, as SQLite does.
 func (r *resolver) numberDuplicates(columns []*column, at int) {
 	seen := make(map[string]int, len(columns))
 	for _, c := range columns {
@@ -143,6 +144,7 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	e, name := s.Call, parse.ImpliedName(s.Call)
 	var call value
 	if e.Op == parse.OpCall {
+		// The ledger's own table-valued functions are resolved as tables.
 		if source, it := r.tableFunction(s, sc); it != nil {
 			return source, it
 		}
@@ -159,6 +161,8 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 		call = r.typed(r.expr(e, sc))
 	}
 	source := &tree.Source{Call: call.Expr, Ordinality: s.Ordinality}
+	// scalar says that the function has no columns of its own. Its one column is then named after
+	// the alias, or else after the function.
 	scalar := call.Op != tree.OpCall || len(call.Func.Columns) == 0
 	if scalar {
 		if call.Type == types.Record {

@@ -33,6 +33,7 @@ func Functions(p *types.Profile) []juno.FunctionInfo {
 			s.Only != nil && s.Only != p {
 			continue
 		}
+		// The help text of the profile's own signature takes precedence over a shared one.
 		info := juno.FunctionInfo{Name: s.Name}
 		for _, other := range builtin.Named(s.Name) {
 			if other.Usage != "" && (other.Only == p || other.Only == nil && info.Usage == "") {

@@ -10,8 +10,12 @@ import (
 
 // grouping is what a scope knows of its groups.
 type grouping struct {
+	// grouped is set if the SELECT has GROUP BY, HAVING or an aggregate.
 	grouped bool
-	keys    []*tree.Expr
+	// keys has the distinct expressions of GROUP BY. A grouping set is a sorted list of positions
+	// in it.
+	keys []*tree.Expr
+	// hasSets is set if there are several grouping sets, as with ROLLUP.
 	hasSets bool
 	// repeated is an item of GROUP BY that refers to a result that equals an earlier result, or
 	// nil.
@@ -36,6 +40,7 @@ const (
 func (r *resolver) groupBy(s *parse.Select, rel *relation) {
 	sc := rel.scope
 	sc.clause = clause{name: "GROUP BY"}
+	// The sets of the whole clause are the cross product of the sets of its items.
 	sets := [][]int{nil}
 	for _, e := range s.GroupBy {
 		own := r.groupingSets(e, rel)
@@ -98,6 +103,8 @@ func (r *resolver) groupingSets(e *parse.Expr, rel *relation) (sets [][]int) {
 	if e.Text == "cube" && len(e.Args) > cubeItemsMax {
 		r.fail(stateTooManyColumns, e.Start, "", "CUBE is limited to %d elements", cubeItemsMax)
 	}
+	// Each item of CUBE is added to all sets so far. Each item of ROLLUP is added only to the
+	// largest, which comes first.
 	sets = [][]int{nil}
 	for _, a := range e.Args {
 		keys, smaller := r.groupKeys(a, rel), sets
@@ -114,7 +121,8 @@ func (r *resolver) groupingSets(e *parse.Expr, rel *relation) (sets [][]int) {
 	return sets
 }
 
-// groupKeys returns the positions among the keys of an expression, or of a list of them.
+// groupKeys resolves an expression of GROUP BY, or a list of them in parentheses. It adds new ones
+// to the scope's keys, and returns their positions there.
 func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 	if e.Op == parse.OpRow && e.Text == "" {
 		for _, a := range e.Args {
@@ -197,6 +205,7 @@ func (r *resolver) checkGroups(rel *relation) {
 			}
 			call.Args[i] = groupKey(sc.id, key, a)
 		}
+		// With a single grouping set every key is part of it, so GROUPING is always 0.
 		if !sc.hasSets {
 			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
 		}
@@ -282,11 +291,13 @@ func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (foun
 	var visit func(*tree.Expr) bool
 	visit = func(part *tree.Expr) bool {
 		switch {
+		// A grouping expression is the same in all rows of a group, whatever it reads.
 		case found != nil, r.position(sc.keys, part) >= 0:
 		case part.Op == tree.OpColumn:
 			if r.owners[part.Source] == sc && !r.isDetermined(sc, part) {
 				found = part
 			}
+		// Only the direct arguments of an aggregate, before WITHIN GROUP, must be grouped.
 		case sc.aggregates(part):
 			r.walkList(visit, part.Args[:part.Func.Direct]...)
 		case part.Query != nil && !everywhere:

@@ -7,11 +7,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// This file decides from which row of a group Juno's dialect reads an ungrouped column.
+// This file decides from which row of a group Juno's dialect reads an ungrouped column. As in
+// SQLite, SELECT rate, max(date) FROM … takes rate from the row with the greatest date. Without a
+// min or max, the row is arbitrary.
 
-// chooseRow records the min or max whose row supplies the ungrouped columns. Of several, the last
-// one does, as in SQLite: the order is results, ORDER BY, HAVING, and a repeated call counts where
-// it first appears. A call with a FILTER may have no row, so any call without one takes precedence.
+// chooseRow records the min or max whose row supplies the ungrouped columns. If there are several,
+// the last one does, as in SQLite. They are counted in the results, in ORDER BY and then in HAVING,
+// and a repeated call counts where it first appears. A call with a FILTER may have no row, so any
+// call without one takes precedence.
 func (r *resolver) chooseRow(rel *relation) {
 	sc, s := rel.scope, rel.query.Select
 	var parts, extrema []*tree.Expr
@@ -46,7 +49,7 @@ func (r *resolver) chooseRow(rel *relation) {
 	}
 }
 
-// noteAnyRow notes results and conditions of a grouped query that read some row of a group.
+// noteAnyRow warns if a result or the HAVING of a grouped query reads an arbitrary row of a group.
 func (r *resolver) noteAnyRow(rel *relation) {
 	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
 	if reads(rel.query.Select.Having) ||
@@ -54,6 +57,7 @@ func (r *resolver) noteAnyRow(rel *relation) {
 		r.unlike.certain = true
 		r.warn(types.AnyRowWarning)
 	}
+	// In SELECT sum(amount) AS amount … HAVING amount > 0, the name means the table's column.
 	c := r.ungrouped(rel.scope, rel.query.Select.Having)
 	for _, o := range rel.outputs {
 		if c != nil && o.calls.aggregates > 0 &&
@@ -64,7 +68,8 @@ func (r *resolver) noteAnyRow(rel *relation) {
 	}
 }
 
-// hasOneExtremum reports whether a min or max decides which row of a group is read.
+// hasOneExtremum reports whether the scope has a min or max, and all such calls are equal. That
+// call then decides which row of a group is read.
 func (r *resolver) hasOneExtremum(sc *scope) bool {
 	return len(sc.extrema) > 0 && !slices.ContainsFunc(sc.extrema[1:], func(e *tree.Expr) bool {
 		return r.position(sc.extrema[:1], e) < 0

@@ -9,11 +9,13 @@ const (
 		"JOIN postings USING (log_index, entry)"
 )
 
+// tableHints has the hints for tables that do not exist.
 var tableHints = map[string]string{
 	"transactions": entriesHint, "entries": entriesHint, "journal_entries": entriesHint,
 	"payments": entriesHint, "ledger": entriesHint, "lines": entriesHint,
 }
 
+// columnHints has the hints for columns that do not exist, by table.column.
 var columnHints = map[string]string{
 	"journal.amount": postingsHint, "journal.account": postingsHint,
 	"journal.currency": postingsHint, "journal.debit": postingsHint, "journal.credit": postingsHint,

@@ -10,16 +10,18 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A comparison such as side = 'debit' is valid, but finds nothing in any ledger. This file lists
-// such conditions in the statement. The warning is left to the execution, which knows the
-// arguments.
+// A comparison such as side = 'debit' is valid, but finds nothing in any ledger, because side is
+// always 'D' or 'C'. This file lists such conditions in the statement, as tree.DomainTest. The
+// warning is left to the execution, which knows the arguments.
 
-// watchEquality looks at a comparison of the first value with the others.
+// watchEquality lists the domain test for an equality of the first value with the others, as in =
+// and IN. It also warns of x -> 'key' = 'text', which compares JSON with a plain text.
 func (r *resolver) watchEquality(operator string, values []value) {
 	if !testsEquality(operator) || len(values) < 2 {
 		return
 	}
 	subject, others := values[0], values[1:]
+	// In $1 = side, the column is the second operand.
 	if len(values) == 2 && values[1].Op != tree.OpConst && isGiven(subject.Expr) {
 		subject, others = values[1], values[:1]
 	}
@@ -39,7 +41,8 @@ func (r *resolver) watchEquality(operator string, values []value) {
 	}
 }
 
-// watchArguments looks at a call, which may match a pattern, or be balance with a currency.
+// watchArguments lists the domain test for a call that matches a pattern, as in side LIKE 'debit%',
+// or that passes a currency to balance. It ignores other calls.
 func (r *resolver) watchArguments(s *types.Signature, args []value) {
 	if len(args) < 2 { // ~ is also the complement of an integer
 		return
@@ -101,7 +104,8 @@ func isGiven(e *tree.Expr) bool {
 	return (e.Op == tree.OpRelabel || pure) && !slices.ContainsFunc(e.Args, varies)
 }
 
-// mayBeJSONOf reports whether a constant can be a member of a JSON document. Tags are all strings.
+// mayBeJSONOf reports whether the constant v can be the JSON text of a member of a document. In the
+// ledger's columns of tags all members are strings, so there it must begin with a quote.
 func mayBeJSONOf(document *tree.Expr, v types.Value) bool {
 	e := relabelledOrigin(document)
 	if e.Op == tree.OpColumn && e.Source.Table != nil &&

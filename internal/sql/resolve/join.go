@@ -7,11 +7,14 @@ import (
 	"juno/internal/sql/tree"
 )
 
+// join resolves a join, and adds the items of both its sides to the scope.
 func (r *resolver) join(s *parse.Source, sc *scope) *tree.Source {
 	j := &tree.Join{Kind: s.Join}
 	if j.Kind == "CROSS" && !r.SQLiteTokens {
 		j.Kind = "INNER" // only in SQLite does it fix the order
 	}
+	// The left side's items and columns begin at firstItem and first, and the right side's at
+	// middleItem and middle.
 	firstItem, first := len(sc.items), len(sc.columns)
 	j.Left = r.source(s.Left, sc)
 	middleItem, middle := len(sc.items), len(sc.columns)
@@ -50,6 +53,7 @@ func (r *resolver) join(s *parse.Source, sc *scope) *tree.Source {
 	return &tree.Source{Join: j}
 }
 
+// extendWithNulls marks the items on the side of an outer join for which it can add a row of NULLs.
 func (r *resolver) extendWithNulls(items []*item) {
 	r.step(-1, len(items))
 	for _, it := range items {
@@ -79,6 +83,7 @@ func (r *resolver) using(
 ) []*column {
 	names := s.Using
 	r.step(s.Start, len(left)+len(right))
+	// NATURAL joins by all visible columns that both sides have.
 	for _, c := range left {
 		if !s.Natural || c.hidden || !r.has(c.release) {
 			continue
@@ -129,7 +134,9 @@ func (r *resolver) using(
 
 // joinColumn returns the column of one side of a join that USING names.
 func (r *resolver) joinColumn(columns []*column, name parse.Ident) *column {
-	if r.LooseNames { // The first one counts, so those after it cannot be ambiguous.
+	// In Juno's dialect the first column of that name counts, so those after it cannot make it
+	// ambiguous.
+	if r.LooseNames {
 		r.search(name.Start, name.Text, len(columns))
 		first := slices.IndexFunc(columns,
 			func(c *column) bool { return r.sameName(c.name, name.Text) && r.has(c.release) })

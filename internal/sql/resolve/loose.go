@@ -57,8 +57,9 @@ func looseLiteralError(text string, t types.Type, err error) error {
 	return q
 }
 
-// unifyLoosely is unifyCompared for Profile.LooseTypes. If one value is an amount, all become
-// amounts, and if one is a time, all become times. Texts and numbers are compared by value.
+// unifyLoosely is unifyCompared for Profile.LooseTypes. It converts the values in place. If one
+// value is an amount, all normally become amounts, and if one is a time, all become times. Texts
+// and numbers are compared by value.
 func (r *resolver) unifyLoosely(operator string, values []value) {
 	r.readFractions(values)
 	r.beginDays(values)
@@ -100,8 +101,8 @@ func (r *resolver) unifyLoosely(operator string, values []value) {
 }
 
 // comparedAmounts returns the type in which values are compared if one of them is a Numeric. That
-// is Float8 if a float only meets numbers that are written with decimals. A float beside an amount
-// is refused.
+// is normally Numeric. It is Float8 if a float meets no amount, but only literals such as 1.5. A
+// float, a blob, a date or a time beside an amount is refused.
 func (r *resolver) comparedAmounts(values []value) types.Type {
 	if hasType(values, types.Timestamptz) {
 		r.fail(stateMismatch, values[1].start(), "", "cannot compare an amount with a time")
@@ -127,8 +128,9 @@ func hasAmount(values []value) bool {
 }
 
 // comparedTimes returns the type in which values are compared if one of them is a date or a time.
-// It reads the literals that meet a date in place.
+// It also converts, in place, the literals and parameters that meet a date.
 func (r *resolver) comparedTimes(values []value) types.Type {
+	// Without a date, or with a time that differs between rows, all values become times.
 	if !hasType(values, types.Date) || slices.ContainsFunc(values, func(v value) bool {
 		return v.Type == types.Timestamptz && !r.isFixed(v.Expr)
 	}) {
@@ -149,6 +151,7 @@ func (r *resolver) comparedTimes(values []value) types.Type {
 			t = v.Type
 		}
 	}
+	// A date and a text that is no literal are compared as they are stored.
 	if t == types.Date && hasType(values, types.Text, types.Dynamic) {
 		return types.Dynamic
 	}
@@ -186,15 +189,21 @@ func (r *resolver) comparedOthers(values []value) types.Type {
 	for _, v := range values {
 		switch {
 		case !v.unknown() || v.isNull() || r.isOpen(v):
+		// A literal beside a blob or a Dynamic stays a text.
 		case t == types.Bytea, t == types.Dynamic:
 			return types.Dynamic
 		case r.canRead(v, t):
+		// So does one that is neither valid for t nor a number, and any invalid one beside a
+		// boolean.
 		case t == types.Bool || !r.canRead(v, types.Numeric) &&
 			(v.Op != tree.OpParam || r.formOf(v.Index) != types.Numeric):
 			return types.Dynamic
+		// A number such as '1.5' beside an integer makes both numerics, unless that would convert a
+		// column.
 		case t == types.Int8 && !hasColumn(values):
 			t = types.Numeric
-		case t == types.Int8: // a column converts the text itself, and keeps its index
+		// A column converts the text itself, so that its index can still be used.
+		case t == types.Int8:
 			return types.Dynamic
 		}
 	}
@@ -223,7 +232,8 @@ func (r *resolver) beginDays(values []value) {
 	}
 }
 
-// inMillis converts an integer that is compared with a time, and may count seconds.
+// inMillis prepares an integer that is compared with a time. It wraps it in toMillis, because it
+// may count seconds. Other values, and log indexes, are returned unchanged.
 func (r *resolver) inMillis(v value) value {
 	if v.Type != types.Int8 && v.Type != types.Dynamic || v.index || v.null {
 		return v
@@ -273,6 +283,7 @@ func (r *resolver) instant(v value) value {
 	return r.force(v, types.Timestamptz)
 }
 
+// fromMillis returns the conversion of milliseconds since 1970 to a time. label begins its error.
 func fromMillis(label string) types.Scalar {
 	return func(_ *types.Call, args []types.Value) (types.Value, error) {
 		n := args[0].Int
@@ -283,8 +294,9 @@ func fromMillis(label string) types.Scalar {
 	}
 }
 
-// looseCommonType returns the type of alternatives: Numeric for amounts among integers, and Dynamic
-// for a mixture.
+// looseCommonType returns the type of alternatives in Juno's dialect. If one is a Numeric, integers
+// and literals that are numbers count as Numeric too. A mixture that has no common type, such as a
+// text and a number, is Dynamic.
 func (r *resolver) looseCommonType(values []value) types.Type {
 	amounts := hasType(values, types.Numeric)
 	t := types.Unknown
@@ -366,8 +378,10 @@ func (r *resolver) prepareCast(e *parse.Expr, v value, to types.Type) value {
 		r.fail(stateMismatch, e.Start, "approx("+r.written(e.Args[0])+")",
 			"CAST AS %s would make floating point of an amount",
 			strings.ToUpper(r.in.Text[e.Type.Start:e.Type.End]))
+	// The cast of a text would read only its leading digits, so read an amount exactly first.
 	case to == types.Int8 && v.money:
 		return r.force(v, types.Numeric)
+	// A literal is cast as a text, by SQLite's rules, under which CAST('12abc' AS integer) is 12.
 	case v.unknown() && !v.isNull() && !r.isOpen(v) &&
 		(to == types.Int8 || to == types.Float8 || to == types.Bytea):
 		return r.typed(v)

@@ -127,7 +127,9 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 	return nil
 }
 
-// calculation returns which argument is a time or a blob where a number is wanted, or -1.
+// calculation returns the position of an argument that is a time or a blob where a number is
+// wanted, or -1. all are the overloads of the call, and chosen is the best one or nil. An overload
+// for Dynamic would accept such an argument, and so does not count as a fit.
 func (r *resolver) calculation(all []*types.Signature, chosen *types.Signature, args []value) int {
 	for i, a := range args {
 		if (a.Type == types.Bytea || a.Type.Category() == 'D') && takes(all, i, types.Numeric) &&
@@ -154,9 +156,11 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 		for i, a := range args {
 			t := parameterType(s, i)
 			total += r.cost(a, t)
+			// Where an overload for Numeric exists, a Numeric must not lose its fraction by
+			// becoming an integer, and a float must not pass for an exact number.
 			if (isInteger(t) && a.Type == types.Numeric || isFloat(a.Type) && t != types.Any &&
 				!isFloat(t)) && takes(candidates, i, types.Numeric) {
-				total = impossible // it would lose its fraction, or pass for exact
+				total = impossible
 			}
 		}
 		if total >= least {
@@ -169,7 +173,8 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 	return found
 }
 
-// prepareOperands prepares the operands of a binary operator.
+// prepareOperands converts the operands of a binary operator in place, and refuses some that make
+// no sense, before the overload is chosen.
 func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 	if slices.Contains([]string{"&", "|", "<<", ">>"}, e.Text) && (args[0].money || args[1].money) {
 		r.fail(stateNoFunction, e.At, "", "%s works on the bits of integers, not on amounts",
@@ -242,7 +247,9 @@ func (r *resolver) prepareCall(name string, args []value) {
 }
 
 // inLocalTime returns the arguments with which one of SQLite's functions prints a timestamptz in
-// local time, as casts do. It returns nil if the call chooses a zone itself or prints an instant.
+// the statement's zone, as casts do: it adds the modifier 'localtime'. It returns nil if nothing
+// needs to change. That is so in UTC, for an argument that is neither a timestamptz nor 'now', and
+// for a call that chooses a zone itself or prints a number without a zone.
 func (r *resolver) inLocalTime(s *types.Signature, at int, args []value) []value {
 	// n is the position of the time among the arguments. A call without a time means now.
 	n, prints := map[string]int{"date": 0, "time": 0, "datetime": 0, "strftime": 1}[s.Native]
@@ -288,11 +295,14 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
 			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
 				"%s would read an amount as a floating-point number", s.Name)
+		// One of SQLite's own scalar functions reads a text or a Dynamic by its own rules, so the
+		// value is only relabelled. An amount that would be read as a float is left to the cases
+		// below.
 		case s.Native != "" && s.Only != nil && s.Role == types.ScalarRole &&
 			isClassic(r.widened(t)) &&
 			(a.Type == types.Dynamic || a.Type == types.Text || a.isLiteral() && isFloat(t)) &&
 			(!a.money || !isFloat(t)):
-			args[i] = relabel(r.typed(a), t) // SQLite's function reads the value by its own rules
+			args[i] = relabel(r.typed(a), t)
 		// The remaining cases refuse an amount that is passed as a float. This one accepts all
 		// else.
 		case !isFloat(t) || !a.money || a.isNumber():
@@ -305,6 +315,8 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 				"%s would read an amount as a floating-point number", s.Name)
 		}
 	}
+	// SQLite's printf would read an amount as a float or an integer for a directive such as %f or
+	// %d.
 	if (s.Name == "printf" || s.Name == "format") && s.Native != "" &&
 		slices.ContainsFunc(args[1:], func(v value) bool { return v.money }) {
 		if !args[0].isLiteral() || strings.ContainsAny(verbs(args[0].Value.Text), "dixXofFeEgGu*") {
@@ -335,12 +347,14 @@ func verbs(format string) string {
 	return string(out)
 }
 
-// finishCall gives the result of a call the type that the profile has for it.
+// finishCall gives the result of a call the type that the profile has for it. It changes nothing in
+// PostgreSQL's dialect.
 func (r *resolver) finishCall(v value, args []value) value {
 	if !r.LooseTypes {
 		return v
 	}
 	s := v.Func
+	// The two special cases below are for arithmetic, which has an overload for Numeric.
 	if len(args) == 0 || !takes(r.overloads(s.Name, len(args)), 0, types.Numeric) {
 		return r.force(v, r.widened(v.Type))
 	}

@@ -23,7 +23,8 @@ const (
 	asMillisName = "as milliseconds"
 )
 
-// readsByValue reports whether e is one of the conversions that do more than a cast.
+// readsByValue reports whether e is one of the conversions that do more than a cast: those above,
+// or the conversion to a layout.
 func readsByValue(e *tree.Expr) bool {
 	return isCallOf(e, asNumberName) || isCallOf(e, asTextName) || isCallOf(e, asMillisName) ||
 		isCallOf(e, inLayoutName)
@@ -48,6 +49,7 @@ func (r *resolver) compareByValue(operator string, values []value) {
 		r.readNumbers(values, !testsEquality(operator))
 		return
 	}
+	// Printing is needless if the other values are all literals that are not numbers.
 	mayMatch := func(v value) bool { return !v.isLiteral() || r.canRead(v, types.Numeric) }
 	if !testsEquality(operator) || !slices.ContainsFunc(values[1:], mayMatch) ||
 		slices.ContainsFunc(values, holdsAmounts) {
@@ -60,7 +62,8 @@ func (r *resolver) compareByValue(operator string, values []value) {
 	}
 }
 
-// printNumber returns equal numbers as one text, and other values as they are.
+// printNumber returns a number as a text, so that equal numbers such as 10 and 10.0 have the same
+// one. It returns other values as they are.
 func printNumber(_ *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; v.Class {
 	case types.Integer:
@@ -75,9 +78,9 @@ func printNumber(_ *types.Call, args []types.Value) (types.Value, error) {
 	}
 }
 
-// readNumbers converts the texts among some numbers. A text that is not a number equals no number.
-// It is an error if the comparison is by order, or if the text is a printed time, which could never
-// be equal.
+// readNumbers converts, in place, the texts among some numbers. ordered says that the comparison is
+// by order. A text that is not a number is then an error. In a test of equality it just equals no
+// number, but a printed time is an error there too, because it could never be equal.
 func (r *resolver) readNumbers(values []value, ordered bool) {
 	floats, truths := hasType(values, types.Float8), hasType(values, types.Bool)
 	for i, v := range values {
@@ -137,6 +140,7 @@ func comparableWithIntegers(d numbers.Decimal) types.Value {
 	case whole.Cmp(d) == 0:
 		return types.Int(n)
 	}
+	// If the nearest float is a whole number, it has lost the fraction, so take the middle instead.
 	if x := d.Float64(); x != math.Trunc(x) {
 		return types.Real(x)
 	}
@@ -169,7 +173,8 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 	return comparison(operator, at, order, constant(types.Int8, types.Int(0), at)), true
 }
 
-// orderOf compares its first two arguments. If the third is true, a text that is not a number is
+// orderOf compares its first two arguments, and returns -1, 0 or 1. A text beside a number is read
+// as a number, and it is an error if it is none. But if the third argument is true, such a text is
 // compared with the digits of the number, so that account BETWEEN 1000 AND 1999 skips accounts with
 // names instead of failing.
 func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
@@ -218,7 +223,8 @@ func (r *resolver) prepareExtremes(args []value) {
 	}
 }
 
-// readFractions reads 1%3 beside an amount as the fraction that Juno prints so, not as a remainder.
+// readFractions reads 1%3 beside an amount as one third, which Juno prints in that way, and not as
+// the remainder of a division. It must be written without spaces.
 func (r *resolver) readFractions(values []value) {
 	if !hasAmount(values) {
 		return

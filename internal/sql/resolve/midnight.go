@@ -40,7 +40,7 @@ func (r *resolver) splitShifts(e *tree.Expr) (t shiftedTime) {
 	}
 }
 
-// add adds an expression with the given sign, and reports whether it is a constant interval.
+// add adds e to t with the given sign if e is a constant interval, and reports whether it is.
 func (t *shiftedTime) add(e *tree.Expr, sign int64) bool {
 	e = relabelledOrigin(e)
 	if e.Op != tree.OpConst || e.Type != types.Interval {
@@ -76,6 +76,7 @@ func (r *resolver) standsForDay(v value) bool {
 		// bound.
 		addsDayOrWeeks := t.days == 1 || (t.days > 0 && t.days%7 == 0)
 		return !addsDayOrWeeks
+	// A shift by whole months gives the start of another month, which is a correct bound too.
 	case t.months != 0:
 		return false
 	case t.base.Op == tree.OpConst:
@@ -92,6 +93,7 @@ func (r *resolver) isMidnight(e *tree.Expr) bool {
 	case e.Op == tree.OpConst && !e.Value.IsNull():
 		clock := r.force(plain(e), types.Time)
 		return clock.Op == tree.OpConst && clock.Value == types.Int(0)
+	// A series has only midnights if it begins at one and its step is whole days or months.
 	case e.Op == tree.OpColumn && isCallOf(e.Source.Call, "generate_series"):
 		args := e.Source.Call.Args
 		first := r.splitShifts(args[0])

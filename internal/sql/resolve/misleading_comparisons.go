@@ -35,14 +35,16 @@ func (r *resolver) watchNull(operator string, v, other value) {
 	r.nulls.warning = "a comparison with NULL is never true: write " + r.written(v.src) + test
 }
 
-// warnOfNulls runs last, when it is known whether the statement reads the ledger.
+// warnOfNulls gives the warning that watchNull or watchList has noted, if the statement reads the
+// ledger. It must run after the statement is resolved, when that is known.
 func (r *resolver) warnOfNulls() {
 	if r.nulls.warning != "" && !r.nulls.optional && r.out.Ledger {
 		r.warn(r.nulls.warning)
 	}
 }
 
-// watchComparison looks at a comparison before its operands are converted.
+// watchComparison looks for a comparison with NULL, and for one of a time with a day. It must run
+// before the operands are converted.
 func (r *resolver) watchComparison(operator string, a, b value) {
 	r.watchNull(operator, a, b)
 	r.watchNull(operator, b, a)
@@ -54,7 +56,8 @@ func (r *resolver) watchComparison(operator string, a, b value) {
 	}
 }
 
-// watchList looks at x IN (items), or x NOT IN (items) if negated is set.
+// watchList looks for the same two mistakes in x IN (items), or in x NOT IN (items) if negated is
+// set.
 func (r *resolver) watchList(x value, items []value, negated bool) {
 	for _, item := range items {
 		r.watchLastDay(x, item, false)

@@ -4,8 +4,10 @@ import "slices"
 
 // nameAsDefined gives each result that is a column without an alias the spelling with which that
 // column is defined. This matters in Juno's dialect, where names match in any case: the result of
-// SELECT MEMO is called memo. Unless some result is in parentheses, it also records the statement's
-// spelling in Column.Written, which the executor prefers for some plain listings of a table.
+// SELECT MEMO is called memo.
+//
+// It also records the statement's own spelling, MEMO, in Column.Written, unless some result is in
+// parentheses. The executor prefers that spelling for some plain listings of a table.
 func (rel *relation) nameAsDefined() {
 	bare := !slices.ContainsFunc(rel.outputs, func(o output) bool {
 		return o.src != nil && o.src.Parens

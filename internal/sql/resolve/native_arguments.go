@@ -46,7 +46,9 @@ func isJSONCall(e *tree.Expr) bool {
 		e.Func.Native == "->")
 }
 
-// mayBeJSON reports whether an expression passes on the mark types.JSONText.
+// mayBeJSON reports whether the value of an expression may have the mark types.JSONText, by which
+// SQLite's JSON functions embed a text as JSON instead of quoting it. Those functions set the mark,
+// and min, max and expressions such as CASE pass it on.
 func (r *resolver) mayBeJSON(e *tree.Expr) bool {
 	r.step(-1, 1)
 	switch {

@@ -35,11 +35,12 @@ func (ref *reference) ignore(c *column, in *scope) {
 	}
 }
 
-// noteColumn records that a name means a column, and warns if the name ignores a newer one.
+// noteColumn records that the name e means the column c, and warns if the name ignores a newer one.
 func (r *resolver) noteColumn(e *parse.Expr, c *column, ref reference) {
 	switch {
 	case ref.ignored != nil && len(e.Names) > 1:
 		r.warnOfIgnored(r.written(e), "an older column", ref, "give each table its own alias")
+	// A visible column has won over a hidden newer one of the same SELECT.
 	case ref.ignored != nil && ref.ignored.hidden && !c.hidden && ref.ignoredIn == ref.scope:
 		r.noteYielded(e, c, ref)
 		// The hidden column yields in every release, so trying a later one would not help.

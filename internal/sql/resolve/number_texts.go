@@ -74,8 +74,9 @@ func isSerial(e *tree.Expr) bool {
 	return isStoredAs(e, "", "reference") && !isStoredAs(e, "entry_references", "reference")
 }
 
-// isPagedByReference reports whether a text is the reference of a pending entry. Their tables have
-// that order, so a page reads only its own rows unless a warning needs all of them.
+// isPagedByReference reports whether a text is the reference of a pending entry. Those tables are
+// stored in the order of the reference, so ORDER BY reference LIMIT n reads only n rows. A watch on
+// that key would have to read all of them.
 func isPagedByReference(e *tree.Expr) bool {
 	return isStoredAs(e, "pending_entries", "reference") ||
 		isStoredAs(e, "pending_postings", "reference")
@@ -88,7 +89,8 @@ func isReferenceBound(pair []*tree.Expr) bool {
 		slices.ContainsFunc(pair, func(e *tree.Expr) bool { return e.Op == tree.OpConst })
 }
 
-// watchNumberTexts makes a comparison by order, greatest or least warn if it has two such texts.
+// watchNumberTexts wraps a comparison by order, or a call of greatest or least, whose two operands
+// are texts that may spell numbers. The wrapper warns if their numeric order is the other one.
 func (r *resolver) watchNumberTexts(e *tree.Expr) {
 	if len(e.Args) != 2 || !isExtreme(e) && (e.Op != tree.OpCompare || testsEquality(e.Name)) ||
 		!slices.ContainsFunc(e.Args, r.mayHoldNumbers) && !isReferenceBound(e.Args) {
@@ -116,7 +118,7 @@ func WithoutTextWatches(e *tree.Expr) *tree.Expr {
 	case e == nil:
 	case isCallOf(e, watchedTexts) && isReferenceBound(e.Args[0].Args):
 		return e.Args[0]
-	// CASE comes from a row comparison
+	// A comparison of rows becomes a CASE, whose branches have the bounds.
 	case e.Op == tree.OpAnd || e.Op == tree.OpOr || e.Op == tree.OpCase:
 		copied := *e
 		copied.Args = nil
@@ -155,10 +157,12 @@ func TextOrderWarning(a, b types.Value) string {
 	return ""
 }
 
-// serialPlaces bounds the prefixes that one key remembers.
+// serialPlaces is the number of slots in which one sort key remembers prefixes.
 const serialPlaces = 256
 
-// warnOfSerials warns once a key has had two texts such as 'INV-9' and 'INV-10'.
+// warnOfSerials warns once a sort key has had two texts with the same prefix and numbers of
+// different lengths, such as 'INV-9' and 'INV-10'. It may miss a pair whose slot another prefix has
+// taken.
 func warnOfSerials(c *types.Call, place int64, v types.Value) {
 	prefix := trimDigits(v.Text)
 	if v.Class != types.String || prefix == v.Text || len(v.Text) > spellingBytesMax {

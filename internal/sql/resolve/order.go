@@ -71,7 +71,9 @@ func (r *resolver) refuseParameter(e *parse.Expr, clause string) {
 	}
 }
 
-// sortable returns a result as one that is sorted or grouped by.
+// sortable returns result i with a type, for sorting or grouping by it. In PostgreSQL's dialect the
+// result itself gets that type too. operator is "an ordering" or "an equality", for the error if
+// the type has none.
 func (r *resolver) sortable(rel *relation, i int, operator string) value {
 	o := &rel.outputs[i]
 	if !r.LooseTypes {
@@ -82,7 +84,8 @@ func (r *resolver) sortable(rel *relation, i int, operator string) value {
 	return v
 }
 
-// findOutput returns the result that a term names or numbers, or -1.
+// findOutput returns the position of the result that a term names or numbers, as in ORDER BY total
+// or ORDER BY 2. It returns -1 for any other term. clause names the clause for errors.
 func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 	if r.LooseNames && e.Op == parse.OpUnary && e.Text == "+" && e.Args[0].Op == parse.OpInteger {
 		e = e.Args[0]
@@ -123,6 +126,7 @@ func (r *resolver) direction(t parse.OrderTerm, v value) tree.Order {
 	if amount := v.in(ofNumber); hasCurrency(amount) {
 		r.sortKeys[v.Expr] = meeting{amounts: []value{amount}}
 	}
+	// By default NULL is the greatest value, and with Profile.NullsFirst the least.
 	first := t.Desc != r.NullsFirst
 	if t.Nulls != "" {
 		first = t.Nulls == "first"
@@ -143,7 +147,8 @@ func (r *resolver) needSortable(v value) {
 	}
 }
 
-// needOrder refuses a value whose type has neither order nor equality.
+// needOrder refuses a value whose type has neither order nor equality, such as json. operator is
+// "an ordering" or "an equality", for the message.
 func (r *resolver) needOrder(v value, operator string) {
 	bad := v.Type
 	if v.shape.unordered != 0 {

@@ -9,6 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// overloads returns the signatures that the statement's dialect has for a name and a number of
+// arguments.
 func (r *resolver) overloads(name string, args int) []*types.Signature {
 	return builtin.Overloads(r.Profile, name, args)
 }
@@ -26,7 +28,9 @@ func isPolymorphic(t types.Type) bool {
 		t == types.AnyCompatible || t == types.AnyCompatibleArray
 }
 
-// binding has the types that the polymorphic types of a call stand for; 0 if they are unknown.
+// binding has the types that the polymorphic types of a call stand for, or 0 where they are
+// unknown. element is for anyelement and anyarray, whose arguments must agree exactly. compatible
+// is for the anycompatible types, whose arguments are converted to a common type.
 type binding struct{ element, compatible types.Type }
 
 // of returns the actual type of a declared one.
@@ -49,6 +53,8 @@ func (r *resolver) bind(s *types.Signature, args []value) (b binding, ok bool) {
 	var compatible []value
 	for i, a := range args {
 		declared, t := parameterType(s, i), a.Type
+		// The first switch finds the type t that the argument asks for, which for an array is the
+		// type of its elements. The second one records it.
 		switch {
 		case !isPolymorphic(declared):
 			continue
@@ -263,6 +269,8 @@ func (r *resolver) failCall(name string, at int, args []value) {
 	hasName := slices.ContainsFunc(named, func(s *types.Signature) bool {
 		return s.Only == nil || s.Only == r.Profile
 	})
+	// A function that PostgreSQL has and Juno lacks is "not supported". In all other cases the call
+	// is wrong, and the message says whether its types, its number of arguments or its name is.
 	switch {
 	case isOperator(name) && (hasName || isComparison(name) || !isPostgresFunction(name, n)):
 		r.fail(stateNoFunction, at, hint, "operator does not exist: %s",

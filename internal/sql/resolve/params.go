@@ -23,6 +23,7 @@ func (r *resolver) bindParameters() {
 	// parameters are numbered, stand-ins for these are appended below, so that parse.Bind does not
 	// report them as unused.
 	optional := min(len(r.declared), count)
+	// Without values, the number of arguments follows from the parameters and the declared types.
 	if r.options.Describe {
 		for i, e := range params {
 			if count = max(count, e.Number); !numbered {
@@ -82,7 +83,7 @@ func (r *resolver) kindOf(argument int) juno.ValueKind {
 	return juno.Null
 }
 
-// formOf returns Argument.Form.
+// formOf returns the Argument.Form of an argument, or 0 if there is no such argument.
 func (r *resolver) formOf(argument int) types.Type {
 	if argument < len(r.options.Args) {
 		return r.options.Args[argument].Form
@@ -120,8 +121,9 @@ func (r *resolver) parameter(e *parse.Expr) value {
 	return v
 }
 
-// readParameter gives a parameter a type. Its argument is bound once, as the type of its first use.
-// In Juno's dialect a text stays a text, and each use reads it as a literal would be read.
+// readParameter gives a parameter without a type the type to. Its argument is converted only once,
+// to the type of its first use, and later uses cast that value. In Juno's dialect a text argument
+// stays a text, and each use reads it as a literal would be read.
 func (r *resolver) readParameter(v value, to types.Type) value {
 	bound := to
 	if r.LooseTypes && !r.isOpen(v) {
@@ -157,7 +159,8 @@ func (r *resolver) isOpen(v value) bool {
 	return v.Op == tree.OpParam && v.unknown() && r.kindOf(v.Index) == juno.Null
 }
 
-// inferred records the type of an argument. The first use decides.
+// inferred records the type of an argument, and whether it is a log index. The first use decides,
+// but one as a Dynamic does not count.
 func (r *resolver) inferred(argument int, t types.Type, index bool) {
 	if r.out.Params[argument] != 0 || t == types.Dynamic {
 		return

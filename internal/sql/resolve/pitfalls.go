@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Two valid forms of SQL give a plausible result that is rarely the one that was meant. This file
+// Two valid forms of SQL give a plausible result that is rarely the one that was meant: NOT IN with
+// a subquery that returns a NULL, and a total over a join with accounts by name alone. This file
 // warns of them.
 
 // watchNotIn makes x IN (query), which will be negated, warn if it is NULL although x is not. That
@@ -39,8 +40,10 @@ func isNeverNull(q *tree.Query) bool {
 		e.Source.Columns[e.Index].NotNull
 }
 
-// watchAccountJoins looks for totals over a join with accounts by name, in a statement that uses
-// neither the currency nor an amount of those rows.
+// watchAccountJoins looks for a sum, count or avg over a join with accounts by name. That table has
+// a row for each currency of an account, so the join can repeat rows. There is no warning if the
+// query reads the currency or an amount of that table. The executor gives the warning only if the
+// ledger has several currencies.
 func (r *resolver) watchAccountJoins(all *parts) {
 	for _, q := range all.queries {
 		s := q.Select
@@ -87,6 +90,7 @@ func accountColumn(e *tree.Expr) string {
 	return e.Source.Columns[e.Index].Name
 }
 
+// isIn reports whether the source s is from, or one of the tables that from joins.
 func isIn(s, from *tree.Source) bool {
 	return s == from || from.Join != nil && (isIn(s, from.Join.Left) || isIn(s, from.Join.Right))
 }

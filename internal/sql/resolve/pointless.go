@@ -35,7 +35,9 @@ func (r *resolver) rejectOuterResults(results []parse.Result, sc *scope) {
 	for _, result := range results {
 		found.add(result.Expr)
 	}
-	// Any other aggregate or window function of the SELECT reads its rows, as count(*) does.
+	// An aggregate or window function of the SELECT reads its rows, as count(*) does. The
+	// aggregates that filteredValues recognizes do not count, because their values are among
+	// found.refs.
 	readsRows := sc.calls.aggregates > found.filtered || sc.calls.windows > 0
 	readsOwn := slices.ContainsFunc(found.refs, func(ref reference) bool { return ref.scope == sc })
 	ignoresOwn := slices.ContainsFunc(found.refs,

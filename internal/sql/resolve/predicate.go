@@ -15,6 +15,7 @@ func (r *resolver) predicate(e *parse.Expr, sc *scope) value {
 	switch e.Op {
 	case parse.OpIs:
 		return r.is(e, sc)
+	// IS DISTINCT FROM is the tree's IS NOT, and IS NOT DISTINCT FROM its IS.
 	case parse.OpDistinct:
 		operator := "IS NOT"
 		if e.Not {
@@ -40,6 +41,7 @@ func (r *resolver) predicate(e *parse.Expr, sc *scope) value {
 	return value{}
 }
 
+// is resolves IS [NOT] NULL, TRUE, FALSE and UNKNOWN.
 func (r *resolver) is(e *parse.Expr, sc *scope) value {
 	v := r.expr(e.Args[0], sc)
 	if e.Text == "null" {
@@ -73,7 +75,8 @@ func (r *resolver) nullTest(v value, negated bool) value {
 	return test
 }
 
-// allFields reports whether all fields of a record are NULL, or whether none is.
+// allFields takes a record and a boolean. If that is true, it reports whether all fields are NULL,
+// and otherwise whether none is. A NULL record counts as one whose fields are all NULL.
 func allFields(c *types.Call, args []types.Value) (types.Value, error) {
 	want := args[1].Int != 0
 	if args[0].IsNull() {
@@ -99,6 +102,8 @@ func (r *resolver) like(e *parse.Expr, args []value) value {
 	case "ilike":
 		operator = "~~*"
 	}
+	// Without an overload that takes the escape character, the pattern is rewritten, as in
+	// PostgreSQL.
 	if len(args) == 3 && len(r.overloads(operator, 3)) == 0 {
 		args = []value{args[0], r.invoke("like_escape", e.At, args[1:]...)}
 	}
@@ -165,7 +170,9 @@ func isComparison(operator string) bool {
 	return slices.Contains([]string{"=", "<>", "<", "<=", ">", ">="}, operator)
 }
 
-// placeholder stands for the values of a column or an array while types are found.
+// placeholder returns a value of type t that stands for the values of a column or the elements of
+// an array while their conversion is chosen. It has the facts of the value of, apart from its
+// former currency.
 func placeholder(of value, t types.Type, at int) value {
 	of.Expr, of.former = &tree.Expr{Op: tree.OpOutput, Type: t, Offset: at}, former{}
 	of.money = of.money && holdsText(t) || t == types.Numeric
@@ -208,14 +215,18 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	return notIf(negated, v)
 }
 
-// unifyWithQuery converts values, and returns the query that they are compared with, converted too.
-// The conversions are found with a placeholder for each column. If they are all plain casts, the
-// query's columns are retyped. Otherwise the query is wrapped in a SELECT that applies them.
+// unifyWithQuery prepares values IN (query) and the like. It converts the values in place, and
+// returns the query with its columns converted to match. The conversions are found with a
+// placeholder for each column. If they are all plain casts, the query's columns are retyped.
+// Otherwise the query is wrapped in a SELECT that applies them.
 func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relation) *relation {
+	// want has the converted placeholder of each column, and places the placeholder inside it.
+	// byValue says that some conversion does more than a cast.
 	want, places := make([]value, len(values)), make([]*tree.Expr, len(values))
 	byValue := false
 	for i, o := range rel.outputs {
-		// This rule depends on where a column comes from, which its placeholder hides.
+		// adaptToNames depends on which table a column comes from, which its placeholder hides. So
+		// it gets the real column first.
 		printed := []value{values[i], plain(queryColumn(rel.query, i, o.Type))}
 		printed[1].file = o.file
 		r.adaptToNames(op, printed)
@@ -300,7 +311,8 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	return v
 }
 
-// membership returns x = ANY (array) in a form that a scan can use, if there is one.
+// membership rewrites x = ANY (array) as an IN, which a scan can use. It does so for a constant,
+// for ARRAY[…], for a parameter, and for an uncorrelated ARRAY(query). Otherwise ok is false.
 func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) {
 	values, at := []value{x}, e.At
 	ofQuery := e.Args[1].Op == parse.OpArray && e.Args[1].Query != nil // which is never NULL
@@ -318,7 +330,9 @@ func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) 
 		for _, a := range array.Args {
 			values = append(values, plain(a))
 		}
-	case !r.contains(array.Expr, func(e *tree.Expr) bool { // a parameter, which is never NULL
+	// The array is a parameter, possibly with casts. It is never NULL, because a NULL argument is
+	// resolved as a constant.
+	case !r.contains(array.Expr, func(e *tree.Expr) bool {
 		return e.Op != tree.OpParam && (e.Op != tree.OpCall || !r.arrayCasts[e.Func])
 	}):
 		return r.inArray(x, array, at), true

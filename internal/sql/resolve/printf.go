@@ -27,6 +27,7 @@ func (r *resolver) checkDirectives(s *types.Signature, args []value) {
 	}
 }
 
+// knownDirectives returns a format unchanged, or fails if it has a directive that SQLite lacks.
 func knownDirectives(c *types.Call, args []types.Value) (types.Value, error) {
 	if d := unknownDirective(args[0].Text); d != "" {
 		err := types.Errorf("22023", "unrecognized format directive %.20q", d)

@@ -33,6 +33,8 @@ func printAmounts(c *types.Call, args []types.Value) (_ types.Value, err error) 
 			return written
 		}
 		first := next
+		// size returns a width or precision. For a * it consumes an argument, which is a text or an
+		// integer.
 		size := func(s string) int {
 			if s == "*" && next < len(args) {
 				s = args[next].Text
@@ -52,6 +54,8 @@ func printAmounts(c *types.Call, args []types.Value) (_ types.Value, err error) 
 		if d, err = numbers.Of(c.Env, args[at]); err != nil {
 			return ""
 		}
+		// Amounts are printed here for %f, and for %d and %i without a precision. Any other verb is
+		// left to SQLite.
 		switch {
 		case verb == "f" && parts[3] == "":
 			places = 6
@@ -85,6 +89,8 @@ func checkApproximation(verb, text string, d numbers.Decimal) error {
 	return nil
 }
 
+// printAmount formats an amount exactly, with the flags, the width and the decimal places of a
+// directive. A negative width aligns it to the left.
 func printAmount(d numbers.Decimal, flags string, width, places int) string {
 	has := func(flag string) bool { return strings.Contains(flags, flag) }
 	rounded := d.Round(places)

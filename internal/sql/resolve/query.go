@@ -20,11 +20,13 @@ type relation struct {
 	scope       *scope    // for a SELECT
 	left, right *relation // for a set operation
 	columns     [][]value // for VALUES
-	recursive   bool
-	readers     []*tree.Source // the sources that read it
-	currencyAt  map[int]int    // the results of currencyColumn, by column
-	outer       *scope         // the scope around the query
-	assumes     *cte           // the WITH query for which it stands in the recursive term
+	// recursive is set for the UNION of a recursive WITH query, and for the stand-in that its
+	// recursive term reads.
+	recursive  bool
+	readers    []*tree.Source // the sources that read it
+	currencyAt map[int]int    // the results of currencyColumn, by column
+	outer      *scope         // the scope around the query
+	assumes    *cte           // the WITH query for which it stands in the recursive term
 	// choosesFirst is true if the query is written with DISTINCT ON.
 	choosesFirst bool
 }
@@ -56,9 +58,12 @@ func (r *resolver) query(q *parse.Query, outer *scope, ctes *cteScope, defining 
 	if q.Body.Select != nil {
 		rel = r.selection(q.Body, q.Order, outer, ctes)
 	} else {
+		// Juno's dialect finds the types of a set operation at once. In PostgreSQL's that is left
+		// to setOperation.
 		if rel = r.body(q.Body, outer, ctes, defining); rel.left != nil && r.LooseTypes {
 			r.unifyAll(rel)
 		}
+		// The ORDER BY of VALUES may have expressions, so a SELECT around it does the sorting.
 		if rel.left == nil && len(q.Order) > 0 {
 			rel = r.wrap(rel, q.Start)
 			rel.scope.outer, rel.scope.ctes = outer, ctes
@@ -112,6 +117,7 @@ func (r *resolver) body(b *parse.Body, outer *scope, ctes *cteScope, defining *c
 	return r.values(b, &scope{outer: outer, ctes: ctes, clause: clause{name: "VALUES"}})
 }
 
+// values resolves VALUES. Each column gets the common type of its expressions.
 func (r *resolver) values(b *parse.Body, sc *scope) *relation {
 	width := len(b.Values[0])
 	r.checkWidth(b.Start, width)
@@ -207,7 +213,7 @@ func (r *resolver) rowCount(e *parse.Expr, name string, outer *scope, ctes *cteS
 	return r.count(v, "LIMIT").Expr
 }
 
-// count converts a number of rows to Int8.
+// count converts a number of rows to Int8. what names the clause for errors.
 func (r *resolver) count(v value, what string) value {
 	switch {
 	case v.isNull(), r.isOpen(v), isInteger(v.Type), r.adapts(v):
@@ -251,7 +257,8 @@ func (r *resolver) queryNode(
 	return v
 }
 
-// scalarQuery resolves a subquery that stands for one value.
+// scalarQuery resolves a subquery that stands for one value. It also returns the name of its
+// column.
 func (r *resolver) scalarQuery(e *parse.Expr, sc *scope) (value, string) {
 	rel := r.subquery(e.Query, sc)
 	if len(rel.outputs) != 1 {

@@ -137,8 +137,9 @@ func (r *resolver) filter(e *parse.Expr, sc *scope) value {
 	return v
 }
 
-// endBatches converts the fixed indexes that are compared with as_of. One inside an atomic batch
-// stands for the end of the batch, which is the value that the column has.
+// endBatches converts the log indexes that are compared with as_of, unless they depend on the row.
+// An index inside an atomic batch stands for the end of the batch, which is the value that the
+// column has.
 func (r *resolver) endBatches(operands []*tree.Expr) {
 	for i, e := range operands {
 		if r.isUncorrelated(e) {
@@ -147,6 +148,7 @@ func (r *resolver) endBatches(operands []*tree.Expr) {
 	}
 }
 
+// batchEnd returns the last index of the atomic batch that contains a log index.
 var batchEnd = &types.Signature{
 	Name: "batch_end", Native: "batch_end", Args: []types.Type{types.Dynamic},
 	Result: types.Dynamic, Flags: types.ReadsLedger,
@@ -169,7 +171,8 @@ func joined(op tree.Op, at int, a, b value) value {
 	return v
 }
 
-// junctionMax bounds what joined copies.
+// junctionMax bounds the operands that joined copies, so that a long chain of AND or OR does not
+// take quadratic time.
 const junctionMax = 16
 
 // admit counts calls in a scope, and refuses those that its clause does not allow.
@@ -230,8 +233,8 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	}
 }
 
-// checkDistinctSets refuses the set-returning calls that PostgreSQL would run after DISTINCT ON. It
-// does so in a sorted query whose keys contain no such call.
+// checkDistinctSets refuses the set-returning calls that PostgreSQL would run after DISTINCT ON.
+// PostgreSQL postpones them in a query with ORDER BY whose keys contain no such call.
 func (r *resolver) checkDistinctSets(s *parse.Select, rel *relation) {
 	q := rel.query
 	if len(s.DistinctOn) == 0 || len(q.Order) == 0 || rel.scope.calls.sets == 0 {
