@@ -198,8 +198,8 @@ func defines(q *parse.Query, name string) bool {
 		func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, name) })
 }
 
-// defineView adds the WITH query of a view, after those of the views and files that it reads,
-// unless the view has been added already.
+// defineView adds the WITH query of a view, unless it has been added already. The views and files
+// that it reads are defined before it.
 func (e *expander) defineView(v *View) {
 	if slices.Contains(e.defined, v) {
 		return

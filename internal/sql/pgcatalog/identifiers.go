@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// kind says where the catalog lists the objects of one kind, such as those of the type regclass.
+// kind says where the catalog lists the objects of one kind, such as relations or schemas.
 type kind struct {
 	// table is the relation that lists the objects. name and namespace are its columns for an
 	// object's name and schema; namespace is empty for objects that have no schema.
