@@ -18,11 +18,14 @@ func (r *resolver) setOperation(
 	if b.SetOp != "UNION" {
 		defining = nil
 	}
-	var first *cte // SQLite allows several recursive terms
+	// Juno's dialect allows several recursive terms, as SQLite does. In a UNION b UNION c the left
+	// operand is itself a UNION whose term b may read the WITH query, so it gets defining too.
+	var first *cte
 	if r.LooseNames {
 		first = defining
 	}
 	rel := &relation{left: r.body(b.Left, outer, ctes, first)}
+	// In such a chain the innermost UNION has already set the column types.
 	if defining != nil && defining.assumed == nil {
 		defining.assume(r, rel.left)
 	}
@@ -35,6 +38,7 @@ func (r *resolver) setOperation(
 	}
 	r.warnOfOmitted(rel.left, b.SetOp)
 	r.warnOfOmitted(rel.right, b.SetOp)
+	// The result has the column names of the left operand, and so also its newer columns.
 	rel.newer = rel.left.newer
 	if rel.outputs = rel.left.outputs; !r.LooseTypes {
 		r.unifyAll(rel)
@@ -57,6 +61,7 @@ func (r *resolver) unifyAll(rel *relation) {
 		}
 		r.visit(-1, len(columns))
 		for i, o := range operand.outputs {
+			// A column that is always NULL must not influence the choice of the type.
 			if o.null {
 				o.value = null(types.Unknown, o.Offset)
 			}
@@ -83,6 +88,7 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		rel.left, rel.right = r.watchedOperand(rel.left, want), r.watchedOperand(rel.right, want)
 	}
 	op.Left, op.Right = rel.left.query, rel.right.query
+	// Every operation but UNION ALL compares rows, so the columns need an equality.
 	merges := !op.All || op.Op != "UNION"
 	if merges {
 		r.merges = append(r.merges, merge{rel, []*relation{rel.left, rel.right}})
@@ -92,6 +98,7 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		if merges {
 			r.needOrder(v, "an equality")
 		}
+		// INTERSECT and EXCEPT may compare a text with a number in a Dynamic column.
 		r.unlike.compares = r.unlike.compares || op.Op != "UNION" && v.Type == types.Dynamic
 		left, right := &rel.left.outputs[i], &rel.right.outputs[i]
 		r.markCurrency(&v, &left.value, &right.value)
@@ -100,7 +107,9 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 	return r.settled(rel)
 }
 
-// watchedOperand returns an operand of INTERSECT or EXCEPT that warns of times in another layout.
+// watchedOperand wraps an operand of INTERSECT or EXCEPT in a query that warns of times that are
+// printed in another layout, which would never be equal to those in the other operand. That is only
+// needed for a column in which some of the texts, but not all, are known to be printed times.
 func (r *resolver) watchedOperand(rel *relation, want []value) *relation {
 	if !slices.ContainsFunc(want, func(v value) bool { return v.printed.mixed }) {
 		return rel

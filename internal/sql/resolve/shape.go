@@ -2,13 +2,16 @@ package resolve
 
 import "juno/internal/sql/types"
 
-// shape sums up the field types of a record, or of the records in an array, at all depths. Records
-// can be compared only if these are the same and all have an order.
+// shape summarizes the field types of a record, or of the records in an array, including nested
+// records. The type Record alone does not tell ROW(1, 'a') from ROW(1, 2). Two records can be
+// compared only if their field types are the same, and all of those types have an order.
 type shape struct {
-	hash      uint64     // 0: not known
+	// hash is a hash of the field types, or 0 if they are not known.
+	hash      uint64
 	unordered types.Type // a field type without an order, or 0
 	mixed     bool       // the types differ from one value to the next
-	parts     []facts    // of the fields
+	// parts has the shape and the collation of each field.
+	parts []facts
 }
 
 func holdsRecords(t types.Type) bool { return t == types.Record || t.Element() == types.Record }
@@ -28,7 +31,8 @@ func shapeOf(fields []value) shape {
 	return s
 }
 
-// or returns the shape of a value that has one of two shapes.
+// or returns the shape of a value that has one of two shapes, such as the result of a CASE. max
+// selects a hash or a type that is not 0.
 func (s shape) or(other shape) shape {
 	if s.parts == nil {
 		s.parts = other.parts

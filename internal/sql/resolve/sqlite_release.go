@@ -24,16 +24,19 @@ func (r *resolver) followsSQLite() bool {
 	return !r.has(eb8a9c4)
 }
 
-// aliasHidesOuter reports whether a name stands for a result of a subquery, although an outer query
-// may have such a column.
+// aliasHidesOuter reports whether a name is a result alias of the subquery s that takes precedence
+// over a column of that name in an outer query. That is SQLite's rule. PostgreSQL prefers the outer
+// column.
 func (r *resolver) aliasHidesOuter(name string, s *scope) bool {
 	named := func(o output) bool { return o.aliased && o.name == name }
 	return s.outer != nil && !r.out.Catalog && slices.ContainsFunc(s.aliases, named) &&
 		r.followsSQLite()
 }
 
-// nameAsSQLite resolves a name that PostgreSQL's rules do not find: an alias of an outer query, or
-// a name in another case. Otherwise the column of a later release would take its place.
+// nameAsSQLite resolves by SQLite's rules a name that PostgreSQL's rules do not find: an alias of
+// an outer query, or a name in another letter case. If the name were an error instead, the
+// statement would be tried with a later release, where a new column of that name could change its
+// meaning.
 func (r *resolver) nameAsSQLite(e *parse.Expr, sc *scope) (value, string) {
 	strict, loose := r.Profile, *r.Profile
 	loose.LooseNames, loose.SQLiteTokens = true, true
@@ -42,11 +45,12 @@ func (r *resolver) nameAsSQLite(e *parse.Expr, sc *scope) (value, string) {
 	return r.name(e, sc)
 }
 
-// digitsFormat matches the formats of strftime that print a number. Only its end has a fraction.
+// digitsFormat matches the formats of strftime that print a number, such as '%Y%m'. %f and %J print
+// a fraction, so they may only come last.
 var digitsFormat = regexp.MustCompile(`^(%[dGgHIjMmSsUuVWwY])*%[dfGgHIJjMmSsUuVWwY]$`)
 
-// printsDigits reports whether a value is a strftime that is meant as a number. A date without
-// separators is one only in ddd072e.
+// printsDigits reports whether a value is a call of strftime whose result is meant as a number. A
+// format that begins with '%Y%m%d' counts only in ddd072e.
 func (r *resolver) printsDigits(v value) bool {
 	if !isClockText(v) || v.Func.Name != "strftime" {
 		return false
@@ -87,7 +91,9 @@ func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Si
 	return nil
 }
 
-// readingPaths returns the signature of a call, in which a key after -> or ->> may be a JSON path.
+// readingPaths returns the signature to use for a call. That is s, except for -> and ->> in
+// PostgreSQL's dialect: ddd072e reads a key such as '$.a.b' as a JSON path, as SQLite does. A
+// constant key that is no path has the same meaning in all releases.
 func (r *resolver) readingPaths(s *types.Signature, args []value) *types.Signature {
 	if r.LooseTypes || s.Name != "->" && s.Name != "->>" || s.Args[1] != types.Text ||
 		args[1].Op == tree.OpConst && !jsons.IsPath(args[1].Value.Text) || !r.followsSQLite() {

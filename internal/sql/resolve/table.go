@@ -67,6 +67,8 @@ func (r *resolver) findTable(qualifier, name string, at int) *schema.Table {
 	return t
 }
 
+// failTable fails with the error for an unknown table, and with the most specific hint that
+// applies.
 func (r *resolver) failTable(qualifier, table string, at int) {
 	name, known := table, schema.LedgerNames()
 	if qualifier != "" && !r.isDefaultSchema(qualifier) {
@@ -104,11 +106,15 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 		r.fail(types.FeatureNotSupported, s.Call.Start,
 			"use juno shell or juno receipt, or send the rows as VALUES",
 			"read_csv is not supported here: a node or gateway opens no file for a query")
+	// With neither a table nor a function of this name, Juno's dialect reports a missing table.
 	case t == nil && !listed && r.LooseNames && !isPostgresFunction(name, len(s.Call.Args)):
 		r.failTable(call.Schema, call.Name.Text, s.Call.Start)
+	// The call is left to the ordinary function, if there is one, in these cases:
+	//   - The ledger has no such table, or the name means a relation of the catalog.
+	//   - The call has WITH ORDINALITY, which the function supports and the table does not.
+	//   - In PostgreSQL's dialect, the function is not a scalar one, and the table takes arguments.
 	case t == nil, t.Flags&schema.Catalog != 0, s.Ordinality && listed,
 		listed && !r.LooseNames && len(t.Args) > 0 && !hasScalar(name):
-		// The call is left to the ordinary function, if there is one.
 		return nil, nil
 	case s.Ordinality:
 		r.unsupported(s.Start, "use row_number() OVER ()", "%s WITH ORDINALITY", name)
@@ -155,6 +161,8 @@ func hasScalar(name string) bool {
 	return false
 }
 
+// readTable returns the source and the item of FROM for the table t, which s names. args are the
+// resolved arguments of a table-valued function.
 func (r *resolver) readTable(
 	t *schema.Table, s *parse.Source, args []value, sc *scope,
 ) (*tree.Source, *item) {
@@ -162,6 +170,7 @@ func (r *resolver) readTable(
 	r.out.Catalog, r.out.Ledger = r.out.Catalog || catalog, r.out.Ledger || !catalog
 	r.out.Local = r.out.Local || t.Flags&schema.Local != 0
 	source := &tree.Source{Table: &tree.Table{Name: t.Name, ArgsMax: len(t.Args), Catalog: catalog}}
+	// money says that an argument may contain an amount.
 	money := false
 	for i, a := range args {
 		if money = money || a.money; t.Flags&schema.Past != 0 {
@@ -187,6 +196,7 @@ func (r *resolver) readTable(
 	for i, c := range it.columns {
 		c.release, c.index = t.Columns[i].Release, t.Columns[i].Kind == juno.LogIndex
 		c.newerThanTable = c.release > t.Release
+		// A table that SQLite implements, such as json_each, may return such an amount as a text.
 		c.money = c.money || money && t.Flags&schema.Foreign != 0 && holdsText(t.Columns[i].Type)
 	}
 	if catalog {
@@ -205,6 +215,7 @@ func (r *resolver) giveCurrencies(it *item, source *tree.Source, args []value) {
 	}
 	for _, c := range it.columns {
 		switch {
+		// A column that holds no amounts has no currency.
 		case !c.money:
 		case t.Flags&schema.Amounts != 0:
 			c.currency = at(t.CurrencyColumn())
@@ -225,7 +236,8 @@ func systemColumn(name string, n uint32) *column {
 	}
 }
 
-// tableArgument converts an argument of a table-valued function of the ledger.
+// tableArgument converts an argument of a table-valued function of the ledger. takes says what the
+// function expects there. A text that is given for a date or a time is passed on as a text.
 func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value) value {
 	refuse := func(hint, want string) {
 		r.fail(stateMismatch, v.start(), hint, "%s wants %s here, not %s", t.Name, want,
@@ -252,6 +264,7 @@ func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value
 		} else if !textual {
 			refuse(t.Usage, "an index or a time")
 		}
+	// In the remaining cases the function expects an integer.
 	case v.money:
 		r.fail(stateMismatch, v.start(), "", "%s takes integers", t.Name)
 	case r.isOpen(v), v.unknown() && !r.LooseTypes, r.isTextParameter(v):
@@ -289,8 +302,12 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 		r.fail(stateMismatch, e.Start, "AS OF TIMESTAMP '2026-03-31 23:59:59'",
 			"AS OF TIMESTAMP wants a time")
 	}
+	// day says that the end of the day is meant. Otherwise a date stands for its midnight.
 	day := a.Day || !a.Time && moment == types.Date
-	if !a.Time && v.Type == types.Date && r.isFixed(v.Expr) { // releases differ only in this form
+	// The releases disagree only about a fixed value of the type date that follows AS OF without
+	// DATE or TIMESTAMP. Since the rules version RulesAtomic it means the end of the day, and
+	// before that the start.
+	if !a.Time && v.Type == types.Date && r.isFixed(v.Expr) {
 		day = r.followsRules(juno.RulesAtomic)
 		r.warn(query.BareDateWarning(day) +
 			": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
@@ -311,6 +328,8 @@ func (r *resolver) pointArgument(v value) *tree.Expr {
 	return r.logIndex(v, "cast it: append ::date or ::timestamptz").Expr
 }
 
+// isNow reports whether an expression is now() or current_timestamp. After AS OF these mean the
+// newest entry.
 func (r *resolver) isNow(e *parse.Expr) bool {
 	return e.Op == parse.OpWord && e.Text == "current_timestamp" ||
 		e.Op == parse.OpCall && r.folded(e.Call.Name.Text) == "now"
@@ -346,6 +365,8 @@ func (r *resolver) momentType(v value) types.Type {
 // awaited lists a time in Statement.Moments if it is known before the statement runs, and returns
 // it unchanged. The executor waits for the ledger to reach those times before it reads.
 func (r *resolver) awaited(v value) value {
+	// A time is known in advance if it consists of constants, parameters and simple conversions of
+	// them, which are calls of Go functions with one argument and no flags.
 	if v.Type == types.Timestamptz && !r.contains(v.Expr, func(e *tree.Expr) bool {
 		return e.Op != tree.OpConst && e.Op != tree.OpParam && e.Op != tree.OpRelabel &&
 			(e.Op != tree.OpCall || len(e.Args) != 1 || e.Func.Scalar == nil || e.Func.Flags != 0)
@@ -369,7 +390,8 @@ func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Str(juno.Millis(next.UnixMilli() - 1).String()), nil
 }
 
-// logIndex refuses what cannot be a log index. The hint is for a value that may be a time.
+// logIndex converts a value to a log index, and refuses one that cannot be an index. timeHint is
+// the hint of the error if the value may have been meant as a time.
 func (r *resolver) logIndex(v value, timeHint string) value {
 	r.warnOfUnquotedDate(v)
 	hint := ""
@@ -400,7 +422,8 @@ func (r *resolver) logIndex(v value, timeHint string) value {
 var unquotedDate = regexp.MustCompile(
 	`^\(*(\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/]\d\d?[-/]\d{2,4})\)*$`)
 
-// warnOfUnquotedDate checks a log index. It refuses nothing, because 2026-12-31 is a valid one.
+// warnOfUnquotedDate warns of a log index that is written like a date. It is not an error, because
+// 2026-12-31 is also a subtraction whose result, 1983, is a valid index.
 func (r *resolver) warnOfUnquotedDate(v value) {
 	if written := r.written(v.src); unquotedDate.MatchString(written) {
 		r.out.IndexHint = written + " is arithmetic that gives a log index: " +

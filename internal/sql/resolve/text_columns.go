@@ -11,8 +11,11 @@ import (
 )
 
 // This file has the rule of both dialects for a text column that is tested for equality with an
-// integer, as in reference = 1001. If the column holds names, the integer is printed as a text, so
-// that '01001' does not match. If it holds values, as in tags, its texts are read as numbers.
+// integer, as in reference = 1001. PostgreSQL itself would refuse that comparison.
+//
+// Most text columns hold names. The integer is then printed as a text, so that '01001' does not
+// match. A few columns, such as the value of a tag, hold values that may be numbers (see
+// holdsValues). Their texts are read as numbers, so that '01001' does match.
 
 // isTextColumn reports whether a value is a text column of a table. In PostgreSQL's dialect, which
 // reads no text as a number, a cast to text counts too.
@@ -76,6 +79,8 @@ func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
 		case e.Op == tree.OpCoalesce:
 			next = append(next, e.Args...)
 		case e.Op == tree.OpCase, e.Op == tree.OpSwitch:
+			// The last argument is the ELSE. The results of the WHEN branches are every second
+			// argument before it.
 			last := len(e.Args) - 1
 			next = append(next, e.Args[last])
 			for i := last - 1; i > 0; i -= 2 {
@@ -89,7 +94,8 @@ func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
 	return all
 }
 
-// passesTextColumn reports whether a value is a text column, also one with a default.
+// passesTextColumn reports whether a value is a text column, or chooses among text columns and
+// fixed values, as coalesce(reference, ”) does.
 func (r *resolver) passesTextColumn(v value) bool {
 	if v.Type != types.Text && v.Type != types.Dynamic {
 		return false
@@ -116,16 +122,20 @@ func (r *resolver) equatesTextColumn(operator string, values []value) bool {
 	return slices.ContainsFunc(others, r.adaptsToText) && r.passesTextColumn(first)
 }
 
-// adaptsToText reports whether a value is an integer that is converted when it is compared with a
-// text column. Juno's dialect follows SQLite: the text is converted instead only if the integer is
-// a column of a table. A placeholder may stand for such a column, and a file counts as a table.
+// adaptsToText reports whether a value is an integer that is converted to a text when it is
+// compared with a text column. In PostgreSQL's dialect, only a constant or a parameter is.
+//
+// Juno's dialect follows SQLite, and converts any integer that is not itself a column of a table. A
+// column of a client's file counts as such a column. So does an OpOutput, which is a placeholder
+// for the result of a subquery, and may stand for one.
 func (r *resolver) adaptsToText(v value) bool {
 	return r.isFixedInteger(v) ||
 		r.LooseTypes && isInteger(v.Type) && v.Op != tree.OpOutput && !isStored(v.Expr) && !v.file
 }
 
-// adaptToTextColumn converts the operands of such a comparison in PostgreSQL's dialect, and reports
-// whether it is one. A comparison by order would use the order of texts, and so stays an error.
+// adaptToTextColumn converts the operands, in place, if the dialect is PostgreSQL's and
+// equatesTextColumn holds. It reports whether it has done so. A comparison by order would use the
+// order of texts, and so stays an error.
 func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 	if r.LooseTypes || !r.equatesTextColumn(operator, values) {
 		return false
@@ -134,6 +144,8 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 		r.printIntegers(values)
 		return true
 	}
+	// The column holds values. readNumbers gives them the type Dynamic, so the integers get that
+	// type too. false says that the comparison is not by order.
 	r.readNumbers(values, false)
 	for i, v := range values {
 		if r.isFixedInteger(v) {
@@ -143,7 +155,8 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 	return true
 }
 
-// adaptToNames converts the operands of such a comparison only if its column holds names.
+// adaptToNames prints the integers of a comparison as texts, in place, if equatesTextColumn holds
+// and the column holds names.
 func (r *resolver) adaptToNames(operator string, values []value) {
 	if r.equatesTextColumn(operator, values) && !slices.ContainsFunc(values, r.holdsValues) {
 		r.printIntegers(values)
@@ -161,7 +174,8 @@ func (r *resolver) printIntegers(values []value) {
 	}
 }
 
-// watchLeadingZeros warns of an integer whose text is not the one that was written.
+// watchLeadingZeros warns of an integer that is written with leading zeros, as in reference = 007.
+// It is compared as '7', which is probably not meant.
 func (r *resolver) watchLeadingZeros(v value) {
 	written := r.written(v.src)
 	if len(written) > 1 && written[0] == '0' && strings.Trim(written, "0123456789") == "" {
@@ -170,6 +184,8 @@ func (r *resolver) watchLeadingZeros(v value) {
 	}
 }
 
+// isFixedInteger reports whether a value is an integer constant or parameter. In Juno's dialect,
+// any fixed expression of an integer type counts.
 func (r *resolver) isFixedInteger(v value) bool {
 	return isInteger(v.Type) &&
 		(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr))

@@ -16,6 +16,7 @@ var (
 	// templateFields translates the numeric fields of to_char to the directives of strftime.
 	templateFields = strings.NewReplacer("YYYY", "%Y", "YY", "%Y", "MM", "%m", "DD", "%d",
 		"HH24", "%H", "MI", "%M", "SS", "%S")
+	// prefixFunctions can cut a printed time down to its beginning, as in substr(t, 1, 10).
 	prefixFunctions = []string{"substr", "substring", "left"}
 	// namedFields matches the fields of to_char that print words.
 	namedFields = regexp.MustCompile(`MON|DAY|DY`)
@@ -36,6 +37,9 @@ func printedAs(e *tree.Expr) (format string, l layout) {
 }
 
 // watchTimeOrder warns of a key whose texts are not in the order of the times that they print.
+// That is the case if the format prints a name, as 'Mon YYYY' does, or has its numbers in another
+// order than year, month, day, as 'DD.MM.YYYY' has. Only a statement that reads the ledger is
+// checked.
 func (r *resolver) watchTimeOrder(key *tree.Expr) {
 	format, l := printedAs(key)
 	if r.out.Ledger && (namedFields.MatchString(string(l)) ||
@@ -48,15 +52,17 @@ func (r *resolver) warnOfTimeOrder(format string) {
 	r.warn("times in the layout '" + format + "' are compared as texts: compare the times")
 }
 
-// watchTimeBound warns where a printed time is compared by order, and either its own layout or the
-// layout of the constant beside it makes the result misleading. printAlike does the same for
-// strftime.
+// watchTimeBound warns where a printed time is compared by order, as in to_char(t, 'DD.MM.YYYY') <
+// '01.04.2026'. The other operand is the bound. The result misleads if the format does not sort
+// like time, or if the bound is not written in that format. printAlike does the same for strftime.
 func (r *resolver) watchTimeBound(e *tree.Expr) {
 	if e.Op != tree.OpCompare || len(e.Args) != 2 || testsEquality(e.Name) || !r.out.Ledger {
 		return
 	}
 	for i, a := range e.Args {
 		bound := e.Args[1-i]
+		// A time that is cast to a text has a T before the hour, which sorts after the space in a
+		// bound such as '2026-03-31 17:00'.
 		if a.Type == types.Text && r.isCastInstant(a) && r.hasSpace(bound) {
 			r.warnOfTimeOrder("%Y-%m-%dT%H:%M:%fZ")
 		}
@@ -69,6 +75,7 @@ func (r *resolver) watchTimeBound(e *tree.Expr) {
 			!fieldsForm.MatchString(string(l)) {
 			continue
 		}
+		// The bound must match the beginning of the layout, including its leading zeros.
 		if padded, _, fits := l.pad(bound.Value.Text); !fits || padded != bound.Value.Text {
 			r.warnOfTimeOrder(format)
 		}

@@ -12,9 +12,14 @@ import (
 // that is compared with a number, and a column from an arbitrary row of a group. A value of mixed
 // types may be compared far from where it is made, so the flags cover the statement as a whole.
 type unlike struct {
-	certain  bool // some finding suffices by itself
-	mixes    bool // alternatives have texts and numbers
-	compares bool // a value of no fixed type meets a number or a time
+	// certain says that some finding suffices by itself.
+	certain bool
+	// mixes says that the alternatives of some expression, such as a CASE, have no common type but
+	// Dynamic, as a text and a number do.
+	mixes bool
+	// compares says that a Dynamic value is compared, for example with a number or a time. It
+	// counts only together with mixes.
+	compares bool
 }
 
 func (u *unlike) found() bool { return u.certain || u.mixes && u.compares }
@@ -45,6 +50,8 @@ func (r *resolver) noteCompared(operator string, values []value) {
 		values = slices.DeleteFunc(slices.Clone(values), r.adaptsToText)
 	}
 	time := hasType(values, types.Timestamptz, types.Date)
+	// An integer that can be a time in milliseconds fits a time, so it does not count as a number
+	// beside one.
 	number := slices.ContainsFunc(values, func(v value) bool {
 		return (isNumeric(v.Type) || v.Type == types.Bool) && (!time || !mayBeMillis(v))
 	})

@@ -21,8 +21,10 @@ type facts struct {
 	index bool // it is a log index
 	// money is true if it is an amount or may contain one, for example as a part of a text. With
 	// Profile.ExactNumbers nothing reads it as a float.
-	money     bool
-	contract  bool           // a Dynamic from hopper(), in which a number is a text
+	money bool
+	// contract marks a Dynamic that comes from hopper(), the SQL function that calls a contract.
+	// Such a value has its numbers as texts.
+	contract  bool
 	null      bool           // a column that is always NULL, with Profile.LooseTypes
 	declared  uint32         // see tree.Column.Declared
 	fields    []types.Column // the fields of a record, if they are known
@@ -117,6 +119,7 @@ func (v value) column(name string) tree.Column {
 	return c
 }
 
+// plain returns the value of an expression about which nothing but its type is known.
 func plain(e *tree.Expr) value {
 	return value{
 		Expr:  e,
@@ -140,10 +143,12 @@ func exprs(values []value) []*tree.Expr {
 	return list
 }
 
+// node returns a new expression of the type t with the given operands.
 func node(op tree.Op, t types.Type, at int, args ...value) value {
 	return plain(&tree.Expr{Op: op, Type: t, Offset: at, Args: exprs(args)})
 }
 
+// apply returns a call of the function s, whose result has the type t.
 func apply(s *types.Signature, t types.Type, at int, args ...value) value {
 	v := node(tree.OpCall, t, at, args...)
 	v.Func = s
@@ -159,7 +164,7 @@ func notIf(negated bool, v value) value {
 	return v
 }
 
-// junction returns the AND or OR of conditions.
+// junction returns the AND or OR of conditions. Without any, AND is true and OR is false.
 func junction(op tree.Op, at int, conditions ...value) value {
 	switch len(conditions) {
 	case 0:
@@ -220,6 +225,8 @@ func (r *resolver) scalar(
 // fold evaluates a call whose arguments are constants. An error is left to the executor, which may
 // never reach the call.
 func (r *resolver) fold(v value) value {
+	// A function with flags may be volatile, need the ledger or the session, or take NULL
+	// arguments. Only KeepsCurrency makes no difference here.
 	if v.Op != tree.OpCall || v.Func.Scalar == nil || v.Func.Flags&^types.KeepsCurrency != 0 {
 		return v
 	}

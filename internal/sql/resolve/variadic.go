@@ -7,8 +7,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// variadic returns the signature of a call whose last argument follows VARIADIC, and is an array of
-// the arguments that the function repeats.
+// variadic returns the signature of a call whose last argument follows the keyword VARIADIC. That
+// argument is an array of the arguments that the function repeats. For example, concat(VARIADIC
+// ARRAY['a', 'b']) means concat('a', 'b').
 func (r *resolver) variadic(name string, at int, args []value) *types.Signature {
 	last, overloads := len(args)-1, sharedOverloads(name, len(args))
 	i := slices.IndexFunc(overloads, func(s *types.Signature) bool {
@@ -20,6 +21,7 @@ func (r *resolver) variadic(name string, at int, args []value) *types.Signature 
 	case i < 0:
 		r.fail(stateNoFunction, at, "", "%s does not exist with VARIADIC", shown(name, args))
 	}
+	// array is the type of the last argument. A function that takes any type accepts any array.
 	s, array := overloads[i], args[last].Type
 	if s.Args[last] != types.Any {
 		array = s.Args[last].Array()
@@ -39,7 +41,8 @@ func (r *resolver) variadic(name string, at int, args []value) *types.Signature 
 	return spread
 }
 
-// spreading calls a function with the elements of the last argument in its place.
+// spreading returns an implementation that calls s with the elements of its last argument, which is
+// an array, as separate arguments.
 func spreading(s *types.Signature) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		last := len(args) - 1

@@ -106,7 +106,7 @@ func (r *resolver) equalWindows(a, b *tree.Window) bool {
 		slices.EqualFunc(a.Order, b.Order, r.equalOrders)
 }
 
-// position returns the place of the first expression of a list that equals e, or -1.
+// position returns the index of the first expression of a list that equals e, or -1.
 func (r *resolver) position(list []*tree.Expr, e *tree.Expr) int {
 	return slices.IndexFunc(list, func(other *tree.Expr) bool { return r.equal(other, e) })
 }

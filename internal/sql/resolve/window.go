@@ -10,7 +10,8 @@ import (
 type namedWindow struct {
 	parse.NamedWindow
 	resolved *tree.Window
-	busy     bool
+	// busy is set while the window is being resolved, so that one that refers to itself is refused.
+	busy bool
 }
 
 func (r *resolver) declareWindows(list []parse.NamedWindow, sc *scope) {
@@ -32,6 +33,7 @@ func (r *resolver) findWindow(name parse.Ident, sc *scope) *namedWindow {
 	return nil
 }
 
+// namedWindow resolves an item of a WINDOW clause, unless that has been done.
 func (r *resolver) namedWindow(w *namedWindow, sc *scope) *tree.Window {
 	if w.resolved == nil {
 		w.busy = true
@@ -45,6 +47,8 @@ func (r *resolver) window(d *parse.Window, sc *scope) *tree.Window {
 	defer sc.enter(clause{name: "window definitions", aggregates: true})()
 	r.visit(d.Start, 1)
 	w := &tree.Window{}
+	// A definition may name another window. OVER w, without parentheses, is Bare and uses that
+	// window as it is. OVER (w ORDER BY x) copies it, and adds to it.
 	if name := d.Base; name != nil {
 		named := r.findWindow(*name, sc)
 		if named == nil || named.busy {
@@ -69,6 +73,7 @@ func (r *resolver) window(d *parse.Window, sc *scope) *tree.Window {
 	for _, t := range d.Order {
 		w.Order = append(w.Order, r.direction(t, r.typed(r.expr(t.Expr, sc))))
 	}
+	// Units is empty if the definition has no frame.
 	if w.Units, w.Exclude = d.Units, d.Exclude; w.Units == "" {
 		return w
 	}
@@ -85,6 +90,7 @@ func (r *resolver) bound(b parse.Bound, w *tree.Window, sc *scope) tree.Bound {
 		return tree.Bound{Words: b.Words}
 	}
 	defer sc.enter(clause{name: "window " + w.Units})()
+	// sc.references counts the uses of columns and aliases, so it grows if the offset has one.
 	before, at := sc.references, b.Offset.Start
 	v := r.expr(b.Offset, sc)
 	switch {
@@ -119,6 +125,7 @@ func (r *resolver) distance(v value, w *tree.Window) value {
 		r.unsupported(v.start(), "", "RANGE with offset PRECEDING/FOLLOWING for column type %s",
 			key)
 	}
+	// Juno's dialect does not turn an amount into a float, unless it is written as a plain number.
 	if !r.isImplicit(v.Type, t) || r.ExactNumbers && isFloat(t) && v.money && !v.isNumber() {
 		r.unsupported(v.start(), "",
 			"RANGE with offset PRECEDING/FOLLOWING for column type %s and offset type %s",

@@ -12,9 +12,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// declare converts the arguments to their declared types, for a node that cannot be told those
-// types. names has the name of each parameter's type. A time stays a text, which a node compares to
-// the microsecond. Such a node has no arrays either, so declare also expands array parameters.
+// declare converts the arguments to their declared types, for a node that accepts no settings and
+// so cannot learn those types. names has the name of each parameter's type. A time stays a text,
+// which a node compares to the microsecond. Such a node has no arrays either, so declare also
+// expands array parameters.
 func (e *editor) declare(names []string) {
 	declared := make([]types.Type, len(e.args))
 	for i, name := range names[:min(len(names), len(declared))] {
@@ -23,7 +24,9 @@ func (e *editor) declare(names []string) {
 	given := slices.Clone(e.args)
 	(&parse.Walker{Source: func(s *parse.Source) {
 		if a := s.AsOf; a != nil && !a.Time && !a.Moment.Parens {
-			// Under the rules versions of these nodes, a date is the start of its day.
+			// Without its type, a parameter after AS OF would be read as a log index, so TIMESTAMP
+			// is added. That is right for a date too: under the rules versions of these nodes, a
+			// date means the start of its day.
 			if i := e.argument(a.Moment); i >= 0 && hasDate(declared[i]) {
 				e.insert(a.Moment.Start, " TIMESTAMP ")
 			}
@@ -69,7 +72,9 @@ func (e *editor) spread(x *parse.Expr, arg int, array juno.Value, element types.
 			list = append(list, literal(v))
 		}
 	}
-	opened := strings.Count(e.Text[x.Start:x.Args[0].Start], "(") // around the comparison
+	// If the whole comparison is in parentheses, x.End includes the closing ones. They are replaced
+	// along with the array, and must be written again.
+	opened := strings.Count(e.Text[x.Start:x.Args[0].Start], "(")
 	text := when(x.Op == parse.OpAll, " NOT") + " IN (" + strings.Join(list, ", ") +
 		strings.Repeat(")", 1+opened)
 	e.edits = append(e.edits, edit{x.Args[0].End, x.End, text})

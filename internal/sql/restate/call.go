@@ -12,8 +12,8 @@ import (
 // ofArguments stands for the type that the arguments of a function have in common.
 const ofArguments = types.AnyElement
 
-// sameCalls are the functions that both dialects spell alike, by the types of their results. The
-// type 0 means that it is not known in advance.
+// sameCalls maps the functions that both dialects spell alike to the types of their results. The
+// type 0 means that the type is not known in advance.
 var sameCalls = byName(map[types.Type]string{
 	types.Int8: `count row_number rank dense_rank last_index index_at unixepoch to_integer instr
 		unicode`,
@@ -33,6 +33,7 @@ var sameCalls = byName(map[types.Type]string{
 		datetime add sub mul neg`,
 })
 
+// byName inverts a table whose values are lists of names, separated by white space.
 func byName(lists map[types.Type]string) map[string]types.Type {
 	all := map[string]types.Type{}
 	for t, names := range lists { // order: each name occurs once
@@ -50,8 +51,8 @@ var renamedCalls = map[string]string{
 	"transaction_timestamp": "now", "substring": "substr",
 }
 
-// templates has the functions that the dialect juno computes in another way, by name and number of
-// arguments. The text of each term is a template for fill.
+// templates has the functions that the dialect juno computes in another way. A key is the name and
+// the number of arguments. The text of each term is a template for fill.
 var templates = map[string]term{
 	"left/2": {"substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))", types.Text},
 	"right/2": {
@@ -90,12 +91,14 @@ func (w *writer) call(x *parse.Expr) term {
 	t, templated := templates[name+"/"+strconv.Itoa(len(args))]
 	typ, same := sameCalls[name]
 	switch {
-	case name == "substr" && len(args) > 1 && x.Args[1].Op == parse.OpString: // a pattern
+	// substring(text FROM 'pattern') matches a regular expression, which substr cannot do.
+	case name == "substr" && len(args) > 1 && x.Args[1].Op == parse.OpString:
 		w.refuseForm(x)
 	case templated:
 		return fill(resultType(t.typ, args), t.text, args...)
 	case name == "sha256" && len(args) == 1:
-		// The dialect juno returns the hash in hexadecimal, and PostgreSQL returns bytes.
+		// The dialect juno returns the hash in hexadecimal, and PostgreSQL returns bytes. The
+		// result is converted only if the argument is one that PostgreSQL's sha256 would take.
 		if x.Args[0].Op == parse.OpString || args[0].typ == types.Bytea {
 			return fill(types.Bytea, "unhex(sha256($1))", args...)
 		}
@@ -132,6 +135,7 @@ func extreme(name string, args []term) term {
 	return t
 }
 
+// resultType returns t, unless that is ofArguments and so stands for the common type of args.
 func resultType(t types.Type, args []term) types.Type {
 	if t == ofArguments {
 		return commonType(args)

@@ -11,8 +11,9 @@ import (
 )
 
 var (
-	// sqliteClocks lists the functions that read the clock unless they have the given number of
-	// arguments. The last of those arguments is a time.
+	// sqliteClocks maps SQLite's time functions to the number of arguments up to and including the
+	// time. With one argument fewer they read the clock: date() means date('now'), and
+	// strftime(format) means strftime(format, 'now').
 	sqliteClocks = map[string]int{
 		"date": 1, "time": 1, "datetime": 1, "julianday": 1, "unixepoch": 1, "strftime": 2,
 	}
@@ -106,8 +107,10 @@ func (e *editor) reading(x *parse.Expr) string {
 	} else if len(x.Args) > 0 {
 		return ""
 	}
+	// cast returns the caller's time as another type, with the precision that x may have, as in
+	// localtime(3).
 	cast := func(to string) string {
-		// Such a node reads a cast to any of these types as a cast to a number.
+		// A node without settings reads a cast to any of these types as a cast to a number.
 		if e.node == WithoutSettings {
 			refuse(x.Start, name)
 		}
@@ -127,6 +130,7 @@ func (e *editor) reading(x *parse.Expr) string {
 	case "current_date":
 		return e.day("+0")
 	case "current_time":
+		// Only the dialect juno has a current_time that is SQLite's time().
 		return when(e.Profile.LooseTypes, "time("+e.now()+")")
 	case "localtimestamp":
 		return cast("timestamp")
@@ -208,6 +212,7 @@ func isTime(x *parse.Expr) bool {
 	return slices.Contains([]string{"now", "instant", "date_trunc"}, callName(x))
 }
 
+// isClockWord reports whether a keyword reads the clock, as current_date and localtimestamp do.
 func isClockWord(word string) bool {
 	return word == "current_date" || strings.Contains(word, "time")
 }

@@ -16,6 +16,16 @@
 // and needs no resolver, so that network clients stay small. The type of an expression is therefore
 // known only as far as its form shows it, and the type 0 means unknown.
 //
+// A template is SQL text of the dialect juno in which $1, $2 … stand for translated operands; fill
+// puts them in. The templates use these functions of that dialect, besides SQLite's own: exact(x)
+// converts to an exact number, approx(x) to a float, to_integer(x) to an integer, and instant(x) to
+// a time. Profile.SQLiteTokens and Profile.LooseTypes are set in the dialect juno and clear in the
+// dialect postgres.
+//
+// AS OF reads a table as it was at an earlier entry of the ledger's log. Its moment is the log
+// index or the time that follows those words. The rules version of a ledger is the version of its
+// state machine. A scope limits a query to some accounts.
+//
 // Read node.go first. An editor (editor.go) changes pieces of a statement in place, and a writer
 // (query.go) translates a whole one.
 package restate

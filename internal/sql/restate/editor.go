@@ -54,6 +54,8 @@ func (e *editor) keepNames() {
 	slices.Sort(starts)
 	(&parse.Walker{Query: func(q *parse.Query) {
 		for _, r := range resultsOf(q.Body) {
+			// An edit lies in this result if the first one at or after its start begins before its
+			// end.
 			i, _ := slices.BinarySearch(starts, r.Expr.Start)
 			if r.Alias != nil || i == len(starts) || starts[i] >= r.Expr.End {
 				continue
@@ -67,7 +69,8 @@ func (e *editor) keepNames() {
 	}}).WalkQuery(e.Query)
 }
 
-// resultsOf returns the results that name the columns of a query.
+// resultsOf returns the results that name the columns of a query. For a set operation, they come
+// from its leftmost operand.
 func resultsOf(b *parse.Body) []parse.Result {
 	for b.Left != nil {
 		b = b.Left
@@ -86,6 +89,7 @@ func (e *editor) argument(x *parse.Expr) int {
 	if name := parse.ParamName(x); name != "" {
 		return slices.IndexFunc(e.args, func(a juno.Arg) bool { return a.Name == name })
 	}
+	// A plain ? has no number, and is counted by its position among the parameters.
 	if n := cmp.Or(x.Number, slices.Index(e.Params, x)+1); n <= len(e.args) {
 		return n - 1
 	}

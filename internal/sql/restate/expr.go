@@ -105,6 +105,8 @@ func (w *writer) expr(x *parse.Expr) term {
 	case parse.OpParam:
 		return w.param(x)
 	case parse.OpName:
+		// The writer knows no tables. The type of a name comes from an earlier alias, or else is
+		// guessed from the name itself.
 		name := x.Names[len(x.Names)-1].Text
 		t, alias := w.named[name]
 		if !alias {
@@ -126,6 +128,7 @@ func (w *writer) expr(x *parse.Expr) term {
 	case parse.OpCall:
 		return w.call(x)
 	case parse.OpQuery:
+		// A scalar subquery has the type of its first column. The appended 0 serves if of is empty.
 		text, of := w.query(x.Query)
 		return term{"(" + text + ")", append(of, 0)[0]}
 	case parse.OpRow:
@@ -144,6 +147,7 @@ func (w *writer) expr(x *parse.Expr) term {
 			return fill(t.typ, "("+x.Text+"$1)", t)
 		}
 	case parse.OpZone:
+		// SQLite's times are in UTC, so AT TIME ZONE 'UTC' changes only the type.
 		if x.Args[1].Op == parse.OpString && isUTC(x.Args[1].Text) {
 			t := w.expr(x.Args[0])
 			return term{text: t.text, typ: otherInstant[t.typ]}
@@ -165,6 +169,7 @@ func (w *writer) refuseForm(x *parse.Expr) {
 // predicate translates a test such as EXISTS, BETWEEN, LIKE or IN, and refuses any other
 // expression.
 func (w *writer) predicate(x *parse.Expr) string {
+	// <> ALL is written as NOT IN.
 	not := when(x.Not || x.Op == parse.OpAll, " NOT")
 	switch {
 	case x.Op == parse.OpExists:
@@ -174,6 +179,7 @@ func (w *writer) predicate(x *parse.Expr) string {
 		return w.expr(x.Args[0]).text + " IS" + not + " " +
 			strings.Replace(x.Text, "unknown", "null", 1)
 	case x.Op == parse.OpDistinct:
+		// IS DISTINCT FROM is SQLite's IS NOT, and IS NOT DISTINCT FROM is its IS.
 		return fill(0, "$1 IS"+when(!x.Not, " NOT")+" $2", w.compared(x.Args)...).text
 	case x.Op == parse.OpBetween && x.Text == "":
 		return fill(0, "$1"+not+" BETWEEN $2 AND $3", w.compared(x.Args)...).text
@@ -181,6 +187,7 @@ func (w *writer) predicate(x *parse.Expr) string {
 		// This is BETWEEN SYMMETRIC.
 		return fill(0, "$1"+not+" BETWEEN min($2, $3) AND max($2, $3)", w.compared(x.Args)...).text
 	case x.Op == parse.OpLike && x.Text == "like":
+		// SQLite's LIKE ignores case, so the function like_case is used.
 		return not + fill(0, " like_case($1, $2, $3)", w.pattern(x.Args)...).text
 	case x.Op == parse.OpLike && x.Text == "ilike":
 		return fill(0, "$1"+not+" ILIKE $2 ESCAPE $3", w.pattern(x.Args)...).text
@@ -387,11 +394,13 @@ func (w *writer) cast(x *parse.Expr) term {
 	case to == types.Varchar:
 		return fill(to, "substr($1, 1, "+strconv.Itoa(modifier[0])+")", t)
 	}
+	// numeric(p, s) rounds to s decimal places, and numeric(p) to none.
 	return fill(to, "round($1, "+strconv.Itoa(append(modifier[1:], 0)[0])+")", t)
 }
 
 // convert writes an expression as a value of a type, or refuses the conversion.
 func (w *writer) convert(x *parse.Expr, to types.Type) term {
+	// word is the folded text of x if that is a quoted literal, and otherwise empty.
 	t, word := w.expr(x), when(x.Op == parse.OpString, folded(x.Text))
 	switch {
 	case x.Op == parse.OpNull, t.typ == to && x.Op != parse.OpParam:
@@ -405,6 +414,7 @@ func (w *writer) convert(x *parse.Expr, to types.Type) term {
 		// A date or timestamp converts to none of the remaining types.
 	case isInteger(to) && (isInteger(t.typ) || t.typ == types.Bool):
 		return fill(to, "CAST($1 AS integer)", t)
+	// PostgreSQL rounds a number to an integer, but refuses a quoted literal with a fraction.
 	case isInteger(to) && !strings.Contains(word, "."):
 		return fill(to, "to_integer(round(exact($1)))", t)
 	case to == types.Numeric:

@@ -24,8 +24,8 @@ const (
 	WithoutSettings
 )
 
-// Refuser returns the kind of node that an error comes from, if it is the refusal of a prefix, and
-// otherwise Current.
+// Refuser returns the kind of node that an error comes from, if the node has refused the prefix of
+// a query. For any other error it returns Current.
 func Refuser(err error) Node {
 	switch {
 	case query.RefusesClock(err):
@@ -49,6 +49,8 @@ func ForNode(q query.Request, node Node) (_ query.Request, err error) {
 	if err != nil {
 		return q, err
 	}
+	// with holds the settings that the node will get, and start is where the statement begins after
+	// its prefix.
 	with, start := q.Settings(), len(text)-len(q.Statement())
 	q.Args = slices.Clone(q.Args)
 	if node == WithoutSettings {
@@ -91,8 +93,8 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 	return parse.Parse(t.Text, nil)
 }
 
-// checkCasts refuses casts to times in the dialect juno, because SQLite keeps only the year of such
-// a cast.
+// checkCasts refuses casts to times in the dialect juno. SQLite knows no such types and casts to a
+// number instead, which keeps only the year.
 func checkCasts(s *parse.Statement) {
 	(&parse.Walker{Expr: func(x *parse.Expr) bool {
 		if x.Op == parse.OpCast && isTimeType(x.Type.Name) {

@@ -72,8 +72,8 @@ func (w *writer) columnList(names []parse.Ident, of []types.Type) string {
 	return when(len(names) > 0, "("+identifiers(names, ", ")+")")
 }
 
-// query translates a query, and returns the types of its first columns as Translation.Types has
-// them. So do body, selection and results.
+// query translates a query. It also returns the types of its first columns, in the form of
+// Translation.Types. The methods body, selection and results return the same.
 func (w *writer) query(q *parse.Query) (string, []types.Type) {
 	var with []string
 	for _, c := range q.With {
@@ -85,7 +85,9 @@ func (w *writer) query(q *parse.Query) (string, []types.Type) {
 		text = "WITH " + when(q.Recursive, "RECURSIVE ") + strings.Join(with, ", ") + " " + text
 	}
 	text += w.order(q.Order, isIndexed(q.Body) && w.sources == 1)
-	for i, r := range resultsOf(q.Body) { // only now, because an alias may have a column's name
+	// The types of the aliases are noted only now, because an alias may have the name of a column
+	// that the query itself reads.
+	for i, r := range resultsOf(q.Body) {
 		if r.Alias != nil && i < len(of) {
 			w.named[r.Alias.Text] = of[i]
 		}
@@ -94,14 +96,16 @@ func (w *writer) query(q *parse.Query) (string, []types.Type) {
 		refuse(q.Start, "WITH TIES")
 	}
 	if q.Limit != nil || q.Offset != nil {
+		// SQLite has no OFFSET without a LIMIT, so the largest integer stands for no limit.
 		const all = "9223372036854775807"
 		text += " LIMIT " + w.count(q.Limit, all) + " OFFSET " + w.count(q.Offset, "0")
 	}
 	return text, of
 }
 
-// count writes the number of a LIMIT, an OFFSET or a frame's bound, or none if that is absent or
-// NULL. It refuses a number with a sign, because SQLite takes a negative limit for no limit.
+// count writes the number of a LIMIT, an OFFSET or a frame's bound. If x is absent or NULL, it
+// returns the text none. It refuses a number with a sign, because SQLite takes a negative limit for
+// no limit.
 func (w *writer) count(x *parse.Expr, none string) string {
 	switch {
 	case x == nil || x.Op == parse.OpNull:
@@ -132,8 +136,9 @@ func isIndexed(b *parse.Body) bool {
 }
 
 // order writes ORDER BY with an explicit position of NULL, because the dialects have opposite
-// defaults. If indexed is set, a column of keys gets none, so that the node can still read the
-// table in its order without sorting.
+// defaults. indexed says that the names in keys mean columns that are never NULL. Those get no
+// NULLS FIRST or NULLS LAST, so that the node can still read the table in its order without
+// sorting.
 func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	var all []string
 	for _, t := range terms {
@@ -259,6 +264,7 @@ func (w *writer) results(results []parse.Result, merges bool) (_ string, of []ty
 	return strings.Join(all, ", "), of
 }
 
+// clause writes a condition after its keywords, such as " WHERE ", or returns "" if x is nil.
 func (w *writer) clause(words string, x *parse.Expr) string {
 	if x == nil {
 		return ""
@@ -266,6 +272,7 @@ func (w *writer) clause(words string, x *parse.Expr) string {
 	return words + w.condition(x).text
 }
 
+// source translates an item of FROM.
 func (w *writer) source(s *parse.Source) (text string) {
 	var of []types.Type
 	switch {
@@ -306,10 +313,12 @@ func (w *writer) moment(a *parse.AsOf) string {
 	// The node's rules version decides what a date means here.
 	case !a.Time && t.typ == types.Date && w.node == Current:
 		return "(CAST(" + t.text + " AS date))"
+	// AS OF now() means the newest entry, so it must not be converted to a time.
 	case t.text == "now()":
 		return t.text
 	case a.Time || hasDate(t.typ):
 		return "TIMESTAMP instant(" + t.text + ")"
+	// A quoted number is a log index.
 	case isQuotedNumber(a.Moment):
 		return a.Moment.Text
 	}

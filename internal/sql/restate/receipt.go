@@ -8,9 +8,9 @@ import (
 )
 
 // Receipt gets the receipt of a query, which is its result signed by the nodes, for a human reader.
-// If the query has warnings, it is asked again with them as comments, so that the nodes sign them
-// and verifiers of every release show them. Programs must not use Receipt: they compare the
-// statement, and need it back unchanged.
+// prove sends a query to the nodes. If the query has warnings, it is sent again with the warnings
+// as comments in its text, so that the nodes sign them and verifiers of every release show them.
+// Programs must not use Receipt: they compare the statement, and need it back unchanged.
 func Receipt(
 	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
 ) (*juno.QueryReceipt, error) {

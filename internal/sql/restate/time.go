@@ -63,6 +63,7 @@ var truncations = map[string]string{
 	"year":    "date($1, 'start of year')",
 }
 
+// secondFraction continues a template, and adds the fraction of the second. %f prints SS.SSS.
 const secondFraction = " + exact('0' || substr(strftime('%f', $1), 3))"
 
 // extractions has the templates of extract, by field.
@@ -73,6 +74,7 @@ var extractions = map[string]string{
 	"isoyear": part("G"), "quarter": "(" + part("m") + " + 2) / 3",
 }
 
+// part returns a template for the number that one directive of strftime prints.
 func part(directive string) string { return "CAST(strftime('%" + directive + "', $1) AS integer)" }
 
 // timePatterns converts the patterns of to_char to the directives of strftime. A percent sign
@@ -90,6 +92,7 @@ func (w *writer) timeCall(x *parse.Expr, name string) (term, bool) {
 		return term{"date(" + joined(w.terms(x.Args)) + ")", types.Text}, true
 	case "date_trunc":
 		template := w.unit(x, truncations)
+		// PostgreSQL truncates a date as a timestamptz. Only a timestamp keeps its type.
 		t := w.expr(x.Args[1])
 		if t.typ != types.Timestamp {
 			t.typ = types.Timestamptz
@@ -117,6 +120,7 @@ func (w *writer) unit(x *parse.Expr, templates map[string]string) string {
 	return template
 }
 
+// extract translates the arguments of extract or date_part to the value of the field.
 func (w *writer) extract(x *parse.Expr) term {
 	template, of := w.unit(x, extractions), x.Args[1]
 	// A translation has no values of the type interval, so the epoch of a difference of two times
@@ -173,7 +177,7 @@ func span(x *parse.Expr) (months, days, seconds int64) {
 }
 
 // plusInterval adds or subtracts the parts of an interval one after the other, as PostgreSQL does.
-// With floor, a month after 31 January is the last day of February.
+// With SQLite's modifier 'floor', a month after 31 January is the last day of February.
 func plusInterval(t term, sign string, interval *parse.Expr) term {
 	months, days, seconds := span(interval)
 	if sign == "-" {

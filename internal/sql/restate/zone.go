@@ -41,6 +41,7 @@ func checkZone(s *parse.Statement, args []juno.Arg) {
 	}
 	(&parse.Walker{
 		Source: func(t *parse.Source) {
+			// AS OF DATE means the end of a day, which depends on the zone.
 			if t.AsOf != nil && t.AsOf.Day {
 				needUTC(s, t.AsOf.Start)
 			}
@@ -77,6 +78,7 @@ func isLocal(x *parse.Expr) bool {
 			months, days, _ := span(x)
 			return months != 0 || days != 0
 		}
+		// A cast to a date or to a time without a zone is local, and so is any cast of a time.
 		return isTimeType(x.Type.Name) && x.Type.Name != "timestamptz" || isTime(x.Args[0])
 	}
 	return slices.Contains(localCalls, callName(x))

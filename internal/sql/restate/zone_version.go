@@ -22,6 +22,7 @@ func withZoneVersion(
 	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
 ) (*juno.QueryReceipt, error) {
 	r, err := query.Decode(q)
+	// r.Writes has the uncommitted writes of a transaction. Such a request is sent unchanged.
 	if err != nil || r.Writes != nil {
 		return prove(q)
 	}
@@ -31,6 +32,7 @@ func withZoneVersion(
 		slices.ContainsFunc(r.Args, func(a juno.Arg) bool {
 			return namesZone.MatchString(a.Value.Text)
 		})
+	// A zone with @ names its version already, as in Europe/Berlin@2026c.
 	if !local || strings.Contains(zone, "@") {
 		return prove(q)
 	}

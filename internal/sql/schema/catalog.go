@@ -19,6 +19,8 @@ var relations = sync.OnceValue(func() map[string]*Table {
 			column.Kind = KindOf(column.Type)
 			t.Columns = append(t.Columns, column)
 		}
+		// An ordinary table, which has the kind "r", is unique by its oid if that is its first
+		// column.
 		if t.Column("oid") == 0 && r.Kind == "r" {
 			t.Unique = [][]string{{"oid"}}
 		}

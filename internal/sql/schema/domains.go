@@ -29,8 +29,8 @@ var (
 		"current year earnings, exchange difference, unclassified, liabilities and equity")
 )
 
-// domains has the domains of the columns other than currency, by table.column. The whole-product
-// test compares them with the tables' rows.
+// domains has the domains of the columns that are not named currency, by table.column. An
+// end-to-end test compares them with the tables' rows.
 var domains = map[string]*Domain{
 	"account_changes.field": {
 		values:   strings.Fields("status kind owner guard currencies floor"),

@@ -5,6 +5,11 @@
 // can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
 // db/sql generates from their implementations; releases.txt says which release added each column.
 // Callers must not modify the descriptions. Read schema.go first.
+//
+// A contract is a program that is deployed in the ledger as a module; its tables are named
+// module.table. A hidden column is left out of *. AS OF reads a table as it was at a log index,
+// which is the number of an entry in the ledger's log. The rules version of a ledger is the version
+// of its state machine.
 package schema
 
 import (
@@ -79,7 +84,8 @@ func (t *Table) Column(name string) int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
 }
 
-// CurrencyColumn returns the position of the column that names the currency of a row, or -1.
+// CurrencyColumn returns the position of the column that names the currency of a row's amounts, or
+// -1.
 func (t *Table) CurrencyColumn() int {
 	switch t.Name {
 	case "currencies":
@@ -165,7 +171,8 @@ func (l contractList) Table(name string) (*Table, error) {
 // Names implements Contracts.
 func (l contractList) Names() []string { return slices.Sorted(maps.Keys(l)) }
 
-// Contract describes the table of a contract, and adds its hidden columns.
+// Contract describes the table of a contract. It adds the hidden columns as_of and set_index, which
+// is the log index of the entry that wrote the row.
 func Contract(info *juno.TableInfo) *Table {
 	t := &Table{Name: strings.ToLower(info.Name), Flags: Past}
 	t.Usage = t.Name + " AS OF index"

@@ -125,6 +125,7 @@ func convert(c *types.Call, a []value) (value, error) {
 	return result(c, s)
 }
 
+// encodedLength implements length(bytea, encoding), which counts characters.
 func encodedLength(c *types.Call, a []value) (value, error) {
 	v, err := convert(c, a)
 	return types.Int(int64(utf8.RuneCountInString(v.Text))), err

@@ -15,6 +15,7 @@ func isASCII(c *types.Call) bool { return c.Args[0] == types.Name }
 // DependsOnCollation reports whether the result of a function depends on the case or the class of
 // characters, and so on the collation.
 func DependsOnCollation(s *types.Signature) bool {
+	// Overloads of one dialect and functions that the executor implements are never collated.
 	if s.Only != nil || s.Native != "" || len(s.Args) == 0 || s.Args[0].Category() != 'S' {
 		return false
 	}
@@ -22,6 +23,7 @@ func DependsOnCollation(s *types.Signature) bool {
 	case "lower", "upper", "initcap", "~", "!~", "~*", "!~*", "~~*", "!~~*":
 		return true
 	case "substring":
+		// Only substring(text FROM pattern) matches a pattern.
 		return s.Args[1] == text
 	}
 	return strings.HasPrefix(s.Name, "regexp_")
@@ -34,6 +36,7 @@ func Collated(s *types.Signature, ascii bool) *types.Signature {
 	if ascii {
 		first = types.Name
 	}
+	// The implementation learns the collation from the type of its first argument; see isASCII.
 	collate := func(c *types.Call) *types.Call {
 		if c.Args[0] != first {
 			c.Args = slices.Concat([]types.Type{first}, c.Args[1:])

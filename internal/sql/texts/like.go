@@ -7,6 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// likes returns the operators LIKE (~~) and ILIKE (~~*), their negations, and the functions that
+// convert patterns.
 func likes() list {
 	return all(
 		predicate("~~", likeOperator(false, true)).
@@ -110,6 +112,8 @@ func likeEscape(c *types.Call, a []value) (value, error) {
 		return null, badEscape(longEscape)
 	}
 	b := builder{call: c}
+	// escaped says that the previous character was the escape character. That character becomes a
+	// backslash, and a backslash that is not escaped is doubled, so that it matches itself.
 	for escaped := false; pattern != ""; {
 		one := pattern[:u.offset(pattern, 1)]
 		pattern = pattern[len(one):]
@@ -151,6 +155,7 @@ func similarTo(c *types.Call, a []value) (value, error) {
 			}
 			one, marks, escaped = marks[0], marks[1:], false
 		case escaped:
+			// An escaped character is a member of any open bracket expression; see brackets.read.
 			one, escaped, set.read = `\`+one, false, "x"
 		case one == escape:
 			one, escaped = "", true
@@ -165,14 +170,19 @@ func similarTo(c *types.Call, a []value) (value, error) {
 	return b.value()
 }
 
+// similarWildcards translates the wildcards of SIMILAR TO, and escapes the characters that are
+// special only in a regular expression. A parenthesis must not begin a capture group.
 var similarWildcards = map[string]string{
 	"%": ".*", "_": ".", "(": "(?:", `\`: `\\`, ".": `\.`, "^": `\^`, "$": `\$`,
 }
 
-// brackets tracks the bracket expressions while a SIMILAR TO pattern is translated.
+// brackets tracks the bracket expressions, such as [a-z], while a SIMILAR TO pattern is translated.
 type brackets struct {
+	// depth is the number of open brackets. It is 2 inside the class name in [[:alpha:]].
 	depth int
-	read  string // "[" or "[^" while a closing bracket would be a member; then "x"
+	// read is "[" or "[^" if that is all that has been read of the bracket expression. A closing
+	// bracket is then a member, as in []a]. After the first member, read is "x".
+	read string
 }
 
 // step takes the next character of a bracket expression, and returns its translation.

@@ -17,6 +17,7 @@ import (
 //go:embed keywords.txt
 var Keywords string
 
+// reserved has the keywords that must be quoted as names.
 var reserved = sync.OnceValue(func() map[string]bool {
 	words := map[string]bool{}
 	for line := range strings.Lines(Keywords) {
@@ -52,6 +53,7 @@ func QuoteIdent(s string) string {
 	return `"` + strings.ReplaceAll(s, `"`, `""`) + `"`
 }
 
+// quoteLiteral quotes a text. With a backslash in it, PostgreSQL writes the escape form E'…'.
 func quoteLiteral(s string) string {
 	s = "'" + strings.ReplaceAll(s, "'", "''") + "'"
 	if strings.Contains(s, `\`) {
@@ -121,7 +123,8 @@ func (f *formatter) number() (n int, found bool) {
 	return int(n64), digits != ""
 }
 
-// position reads n$, and returns 0 if something else follows.
+// position reads an argument's position in the form n$. If something else comes next, it reads
+// nothing and returns 0.
 func (f *formatter) position() int {
 	start := f.rest
 	n, found := f.number()
@@ -186,6 +189,8 @@ func (f *formatter) specifier() {
 	if width == math.MinInt32 {
 		f.fail(types.Errorf("22003", "number is out of range"))
 	}
+	// A negative width aligns to the left. The limit keeps a huge width from allocating more than
+	// is needed for add to report the error.
 	missing := min(max(width, -width)-utf8.RuneCountInString(s), types.TextBytesMax+1)
 	if fill := strings.Repeat(" ", max(missing, 0)); left || width < 0 {
 		f.add(s + fill)

@@ -8,6 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
+// matches returns the operators and functions that find, count and replace matches of a regular
+// expression.
 func matches() list {
 	return all(
 		predicate("~", matchOperator("", true)), predicate("!~", matchOperator("", false)),
@@ -29,6 +31,7 @@ func matches() list {
 	)
 }
 
+// extractions returns the functions that return the text of matches, or the text between them.
 func extractions() list {
 	return all(
 		function("regexp_match", "regexp_match(text, pattern [, flags])",
@@ -252,6 +255,8 @@ func regexpSubstr(c *types.Call, a []value) (value, error) {
 	return s.value(span), s.err
 }
 
+// substringByPattern implements substring(text FROM pattern). The result is the first group, or the
+// whole match if the pattern has none.
 func substringByPattern(c *types.Call, a []value) (value, error) {
 	s := newScan(c, a, "")
 	if !s.next() {
@@ -261,6 +266,7 @@ func substringByPattern(c *types.Call, a []value) (value, error) {
 	return s.value(span), s.err
 }
 
+// substringSimilar implements substring(text SIMILAR pattern ESCAPE escape).
 func substringSimilar(c *types.Call, a []value) (value, error) {
 	pattern, err := similarTo(c, a[1:])
 	if err != nil {
@@ -317,6 +323,8 @@ func regexpFields(c *types.Call, a []value) (types.Iterator, error) {
 
 func regexpReplace(c *types.Call, a []value) (value, error) {
 	o, flags := options{args: a}, ""
+	// The flags are the last argument after the replacement, if that is a text. start and n are
+	// integers.
 	if last := len(a) - 1; last > 2 && c.Args[last] == text {
 		flags, o.args = a[last].Text, a[:last]
 	}
@@ -342,7 +350,8 @@ func regexpReplace(c *types.Call, a []value) (value, error) {
 	return b.value()
 }
 
-// expand writes a replacement, with \1 to \9 for the groups and \& for the match.
+// expand writes a replacement, with \1 to \9 for the groups, \& for the match and \\ for a
+// backslash. Any other backslash stays as it is.
 func (s *scan) expand(b *builder, replacement string) {
 	var spans []regex.Span
 	if s.err == nil {

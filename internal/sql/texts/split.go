@@ -71,6 +71,7 @@ func collected(f source) types.Scalar {
 			}
 			items, size = append(items, row[0]), size+encodedBytes+len(row[0].Text)
 		}
+		// The array has outgrown the size limit of a value. Reserve returns the error for that.
 		return null, c.Reserve(types.TextBytesMax + 1)
 	}
 }
@@ -113,6 +114,8 @@ func splitPart(_ *types.Call, a []value) (value, error) {
 	case separator == "":
 		return types.Str(""), nil
 	case n < 0:
+		// Count from the end. The text has one field more than separators, and -1 is the last
+		// field.
 		n += int64(strings.Count(s, separator)) + 2
 	}
 	for field := range strings.SplitSeq(s, separator) {

@@ -161,8 +161,8 @@ func toHex(c *types.Call, a []value) (value, error) {
 	return types.Str(strconv.FormatUint(n, 16)), nil
 }
 
-// clamp limits a position so that sums of positions cannot overflow. This is needed in the dialect
-// in which every integer is a bigint.
+// clamp limits a position so that sums of positions cannot overflow. PostgreSQL's positions have 32
+// bits, but in Juno's own dialect every integer is a bigint.
 func clamp(n int64) int64 { return max(math.MinInt64/4, min(n, math.MaxInt64/4)) }
 
 func negativeLength() error {
@@ -200,15 +200,19 @@ func right(c *types.Call, a []value) (value, error) {
 	return types.Str(s[advance(s, skip):]), nil
 }
 
+// trim returns ltrim, rtrim or btrim. left and right select the ends from which it removes
+// characters.
 func trim(left, right bool) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		s, set := a[0].Text, " "
 		if len(a) > 1 {
 			set = a[1].Text
 		}
+		// Each byte may be searched for in the set. Sixteen bytes of that search count as one step.
 		if err := c.Work(len(s) * (len(set) / 16)); err != nil {
 			return null, err
 		}
+		// A bytea is trimmed byte by byte.
 		if unitsOf(c) {
 			for left && s != "" && strings.IndexByte(set, s[0]) >= 0 {
 				s = s[1:]
@@ -270,6 +274,7 @@ func reserveTimes(c *types.Call, n int64, size, extra int) error {
 	return c.Reserve(int(min(min(n, types.TextBytesMax+1)*int64(size), math.MaxInt32/2)) + extra)
 }
 
+// pad returns lpad if left is set, and otherwise rpad.
 func pad(left bool) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		u, s, n, fill := unitsOf(c), a[0].Text, clamp(a[1].Int), " "

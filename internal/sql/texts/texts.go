@@ -8,6 +8,15 @@
 //
 // Most files begin with a list of their SQL functions, followed by their implementations. In those,
 // c is the call and a has the arguments. Read texts.go first: it has the builder of those lists.
+//
+// In a list, function(name, usage, doc) begins the overloads of one name. is(result, f, args...)
+// adds an overload that f implements, and upTo(n, result, f, args...) one whose last n arguments
+// are optional. An implementation is not called with NULL unless it has the flag TakesNull.
+//
+// The types have PostgreSQL's internal names. Bpchar is char(n), whose trailing spaces are padding.
+// Name is the type of identifiers in the catalog, and Char is the one-byte type "char". Under the
+// collation C, which is the default for Name, only ASCII characters have cases and classes
+// (collation.go).
 package texts
 
 import (
@@ -83,6 +92,7 @@ func (o *overloads) upTo(optional int, result types.Type, f types.Scalar,
 	return o.add(types.Signature{Args: args, Result: result, Scalar: f}, optional)
 }
 
+// all joins the overloads of several functions into one list.
 func all(functions ...*overloads) (l list) {
 	for _, f := range functions {
 		l = append(l, f.list...)

@@ -13,7 +13,8 @@ import (
 	"juno/internal/sql/schema"
 )
 
-// searchedRows is the LIMIT of the candidates. Without one, a recursive query might never end.
+// searchedRows replaces the LIMIT of a query in its candidates. If the LIMIT were removed, a
+// recursive query might never end.
 const searchedRows = 10_000_000
 
 // keyAlias names the result columns that are added for sort keys.
@@ -89,7 +90,8 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 			continue
 		}
 		// The key has to be added to the results. That needs a plain SELECT, and a key that means
-		// the same there. After DISTINCT, a further column would make more rows distinct.
+		// the same there. Juno's dialect also allows a DISTINCT that is sorted by an expression
+		// which it does not select. Adding that expression would make more rows distinct.
 		if list == nil || len(list.Results) == 0 || hidesLaterColumn(s, list, term.Expr) ||
 			list.Distinct && s.Profile.LooseNames && !selects(s, list, term.Expr) {
 			return nil, undecided("an ORDER BY whose keys are not selected")
@@ -162,8 +164,9 @@ func (c *candidates) liftLimits(top parse.Query) (edits []edit, err error) {
 	return edits, nil
 }
 
-// columnOf returns the result column that a term of ORDER BY names or numbers, or -1. It must
-// agree with findOutput in package resolve: a column's number is a constant among the results.
+// columnOf returns the result column that a term of ORDER BY names or numbers, or -1. It must agree
+// with findOutput in package resolve. A column's number must not be copied into the results, where
+// it would be a constant.
 func (c *candidates) columnOf(e *parse.Expr, columns []juno.Column) int {
 	if e.Op == parse.OpCollate && c.Profile.LooseNames {
 		e = e.Args[0]
@@ -227,6 +230,7 @@ func (c *candidates) sortKey(columns []juno.Column) func([]juno.Value) string {
 	}
 }
 
+// withoutKeys returns a candidate without the sort keys that were added to it.
 func (c *candidates) withoutKeys(row []juno.Value) []juno.Value {
 	return slices.Concat(row[:c.first], row[c.first+c.added:])
 }

@@ -10,6 +10,9 @@
 // If the rows differ, but the order of rows could explain that elsewhere in the statement, the
 // comparison is undecided and returns [ErrOrder]. The package needs only the statement and a ledger
 // that runs it. Read compare.go first.
+//
+// Profile.LooseNames and Profile.SQLiteTokens are set in Juno's own dialect of SQL, which resembles
+// SQLite's, and clear in PostgreSQL's.
 package ties
 
 import (
@@ -71,6 +74,8 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 	if err != nil {
 		return Different, err
 	}
+	// Ties cannot explain another number of rows. EXPLAIN has no candidates, and a query that
+	// inherits its order must not get any other rows.
 	if count == len(recorded) && !s.Explain && !inheritsOrder(s) {
 		c, err := newCandidates(s, q, columns)
 		if err != nil {

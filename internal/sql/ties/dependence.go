@@ -64,9 +64,12 @@ func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause s
 	}
 	(&parse.Walker{Query: func(q *parse.Query) {
 		body(q.Body)
+		// A LIMIT or OFFSET chooses among tied rows, unless the LIMIT has WITH TIES. The top-level
+		// one is covered by the candidates.
 		cuts := q.Limit != nil && !q.Ties || q.Offset != nil
 		note(cuts && flatten(q).Body != top.Body && !sortsResults(s, q), "a LIMIT in a subquery")
 	}, Expr: func(e *parse.Expr) bool {
+		// In Juno's dialect, a collation such as NOCASE makes different texts equal.
 		note(e.Op == parse.OpCollate && s.Profile.LooseNames, "COLLATE")
 		note(e.Op == parse.OpArray && e.Query != nil && !sortsResults(s, e.Query), "ARRAY()")
 		if c := e.Call; c != nil {
@@ -163,6 +166,7 @@ func selects(s *parse.Statement, list *parse.Select, e *parse.Expr) bool {
 	})
 }
 
+// isName reports whether an expression is the given name, without a qualifier.
 func isName(s *parse.Statement, e *parse.Expr, name string) bool {
 	return e.Op == parse.OpName && len(e.Names) == 1 && (e.Names[0].Text == name ||
 		s.Profile.SQLiteTokens && strings.EqualFold(e.Names[0].Text, name))

@@ -34,6 +34,7 @@ func calendarFunctions() []*types.Signature {
 		}
 		all = append(all, between, bin, series(k), unary("isfinite", k, boolean, isFinite),
 			binary("date_trunc", text, k, k, trunc),
+			// age(x) counts from x to the midnight at which today began.
 			unary("age", k, interval, func(e *types.Env, at int64) (Interval, error) {
 				local, err := localNow(e)
 				if err != nil {
@@ -49,6 +50,7 @@ func calendarFunctions() []*types.Signature {
 // clockFunctions returns the functions that give the time of the transaction or of the statement.
 func clockFunctions() (all []*types.Signature) {
 	add := func(k kind[int64], read func(*types.Env) (int64, error), usage, doc string) {
+		// The name is the usage without its parentheses.
 		name := (&scanner{text: usage}).skip(isLetter, "_")
 		all = append(all, documented(
 			scalar(name, k.t, func(c *types.Call, _ []types.Value) (types.Value, error) {

@@ -5,6 +5,8 @@ import "juno/internal/sql/types"
 // conversions returns the casts as the functions that PostgreSQL names after their result.
 func conversions() (implicit, explicit []*types.Signature) {
 	same := func(_ *types.Env, at int64) (int64, error) { return at, nil }
+	// local converts an instant to the session's local time, and zoned does the reverse. A cast to
+	// date needs no more, because writing a date drops the time of day.
 	local := func(e *types.Env, at int64) (int64, error) { return toLocal(e.Zone, at), nil }
 	zoned := func(e *types.Env, at int64) (int64, error) { return fromLocal(e.Zone, at), nil }
 	// The time of day of an infinite timestamp is NULL.
@@ -72,6 +74,7 @@ func conversionFunctions() []*types.Signature {
 			Name: "interval", Args: []types.Type{types.Interval, types.Int4},
 			Result: types.Interval, Refused: "write x::interval(3)",
 		})
+	// The first overload of each name carries its documentation.
 	seen := map[string]bool{}
 	for _, s := range all {
 		if !seen[s.Name] {

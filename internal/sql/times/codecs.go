@@ -58,6 +58,7 @@ func zoneOf(e *types.Env, t types.Type) *time.Location {
 // output returns the text form of a date or a timestamp. The year 0 is printed as 0001 BC.
 func output(e *types.Env, t types.Type, v types.Value) (string, error) {
 	at, err := readInstant(v)
+	// An infinity, and a date that is not in 1 BC, are stored in their text form.
 	if err != nil || !finite(at) || t == types.Date && at >= year1 {
 		return v.Text, err
 	}

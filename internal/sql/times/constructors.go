@@ -10,6 +10,7 @@ import (
 
 func constructors() []*types.Signature {
 	const i = types.Int4
+	// fields are the types of year, month, day, hour, minute and second.
 	fields := []types.Type{i, i, i, i, i, types.Float8}
 	build := func(
 		name string, k kind[int64], f func(*types.Env, []types.Value) (int64, error),
@@ -32,6 +33,7 @@ func constructors() []*types.Signature {
 		build("make_timestamptz", timestamptz, makeTimestamptz, append(fields, types.Text)...),
 		unary("to_timestamp", float, timestamptz, fromEpoch),
 	}
+	// make_interval has one overload for each number of arguments, from none to seven.
 	lengths := slices.Concat([]types.Type{i}, fields)
 	for n := range len(lengths) + 1 {
 		all = append(all, scalar("make_interval", types.Interval, makeInterval, lengths[:n:n]...))
@@ -74,6 +76,7 @@ func makeTimestamp(e *types.Env, args []types.Value) (int64, error) {
 
 func makeTimestamptz(e *types.Env, args []types.Value) (int64, error) {
 	local, err := makeTimestamp(e, args)
+	// Without a seventh argument, which names a zone, the session's zone applies.
 	if err != nil || len(args) == 6 {
 		return fromLocal(e.Zone, local), err
 	}
@@ -114,6 +117,7 @@ func makeInterval(_ *types.Call, args []types.Value) (types.Value, error) {
 	return v.Value(), nil
 }
 
+// fromEpoch implements to_timestamp(seconds), which counts from 1970.
 func fromEpoch(_ *types.Env, seconds float64) (int64, error) {
 	switch {
 	case math.IsInf(seconds, 1):

@@ -10,7 +10,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// quantity is the exact value of a field that extract returns: whole + part/per.
+// quantity is the exact value of a field that extract returns: whole + part/per. For example, 12.5
+// seconds are 12 + 500000/1000000. per is a power of ten, except for a Julian day with its time of
+// day, where it is microsPerDay.
 type quantity struct {
 	whole, part int64
 	per         int64 // 0 for an integer
@@ -52,6 +54,7 @@ func extractFunctions() (all []*types.Signature) {
 	return all
 }
 
+// float returns the quantity as date_part does.
 func (q quantity) float() float64 {
 	switch {
 	case q.infinite != 0:
@@ -59,12 +62,15 @@ func (q quantity) float() float64 {
 	case q.per == 0:
 		return float64(q.whole)
 	case q.per == microsPerDay:
+		// A Julian day. The fraction is computed from seconds, so that it is rounded as in
+		// PostgreSQL.
 		seconds := float64(q.part/microsPerSecond) + float64(q.part%microsPerSecond)/microsPerSecond
 		return float64(q.whole) + seconds/86400
 	}
 	return float64(q.whole) + float64(q.part)/float64(q.per)
 }
 
+// numeric returns the quantity as extract does. The dialect juno omits trailing zeros.
 func (q quantity) numeric(p *types.Profile) (types.Value, error) {
 	if q.infinite != 0 {
 		return types.Value{}, types.Unsupported("an infinite numeric")
@@ -92,6 +98,9 @@ func (q quantity) scale() int {
 	if q.per != microsPerDay {
 		return len(strconv.FormatInt(q.per, 10)) - 1
 	}
+	// PostgreSQL stores a numeric in digits of base 10000. part / microsPerDay gets 24 places if
+	// part has one such digit, and four fewer for each further one. It gets four more if the
+	// leading digit of part is not greater than 864, the leading digit of microsPerDay.
 	scale, leading := 24, q.part
 	for ; leading >= 10000; leading /= 10000 {
 		scale -= 4
@@ -105,6 +114,7 @@ func (q quantity) scale() int {
 // extract returns the field of a value of type t that a name means.
 func extract(e *types.Env, t types.Type, name string, v types.Value) (quantity, error) {
 	u := unitOf(name)
+	// PostgreSQL has a separate error for a word that it knows from dates, such as "today".
 	if u == 0 && isKeyword(strings.ToLower(name)) {
 		return quantity{}, unsupportedUnit(name, t)
 	} else if u == 0 {
@@ -174,7 +184,8 @@ func (v Interval) calendarSeconds() [3]int64 {
 	}
 }
 
-// approximateSeconds rounds after each field, as PostgreSQL does.
+// approximateSeconds returns the length of an interval as date_part('epoch', …) does. The sum is a
+// float that is rounded after each field, as in PostgreSQL.
 func (v Interval) approximateSeconds() float64 {
 	sum := float64(v.Micros) / microsPerSecond
 	for _, seconds := range v.calendarSeconds() {

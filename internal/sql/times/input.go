@@ -13,7 +13,8 @@ import (
 
 // literal collects the fields of a date, time or timestamp while its text is parsed.
 type literal struct {
-	env      *types.Env
+	env *types.Env
+	// timeOnly says that the text is a time of day that does not begin with a date.
 	timeOnly bool
 
 	// parts are the numbers and the month name of the date so far, in the order of the text.
@@ -117,9 +118,11 @@ func parseTime(e *types.Env, text string) (int64, problem) {
 		return 0, p
 	case len(tokens) == 1 && tokens[0].text == "now":
 		return parseNow(e, types.Time)
+	// "allballs" is PostgreSQL's word for 00:00:00.
 	case len(tokens) == 1 && tokens[0].text == "allballs":
 		return 0, none
 	}
+	// The text may begin with a date, as '2026-03-31 10:15' does.
 	dated := len(tokens) > 1 && tokens[0].kind == compoundToken && tokens[1].kind == clockToken
 	l := literal{env: e, timeOnly: !dated}
 	if p := l.read(tokens); p != none {
@@ -202,6 +205,7 @@ func (l *literal) finish() problem {
 	// the second is the name of the month.
 	year, month, day := l.parts[2], l.parts[0], l.parts[1]
 	switch named := func(i int) bool { return isLetter(l.parts[i][0]) }; {
+	// The name of a month cannot come last or twice, and 'March 2026 5' is not supported.
 	case named(2) || named(0) && (named(1) || len(l.parts[1]) > 2):
 		return unrecognized
 	case len(l.parts[0]) > 2 && !named(0):
@@ -222,6 +226,7 @@ func (l *literal) finish() problem {
 		l.year = nearYear(l.year)
 	}
 	switch {
+	// PostgreSQL has no year 0, but the dialect juno accepts it.
 	case l.year == 0 && !l.env.Profile.LooseTypes, !validDay(l.year, l.month, l.day):
 		return overflow
 	case l.year > 9999:
@@ -230,7 +235,9 @@ func (l *literal) finish() problem {
 	return none
 }
 
-// incomplete returns the problem of a date that lacks a part.
+// incomplete returns the problem of a date that lacks a part. PostgreSQL is known to refuse a year
+// with at most a month, such as '2026 03', and the name of a month alone. It may accept other
+// forms.
 func (l *literal) incomplete() problem {
 	if len(l.parts[0]) == 4 && digits(l.parts[0]) > 0 && len(l.parts[1]) <= 2 {
 		if month := digits(l.parts[1]); month == 0 || month > 12 {
@@ -292,6 +299,8 @@ func (l *literal) compound(s string) problem {
 		}
 		return l.setZone(z)
 	}
+	// What remains is a date. Its first separator must also separate its other parts. If it begins
+	// with a word, that must be a keyword, such as the name of a month.
 	at := strings.IndexAny(s, "-/.")
 	if isLetter(s[0]) && l.count == 0 && (at < 0 || !isKeyword(s[:at])) {
 		return malformed
@@ -380,6 +389,7 @@ func (l *literal) clock(s string) problem {
 	return l.setClock(hour, minute, second, fraction)
 }
 
+// setClock sets the time of day. Like PostgreSQL, it accepts 24:00:00 and a leap second.
 func (l *literal) setClock(hour, minute, second int, fraction string) problem {
 	if hour > 24 || minute > 59 || second > 60 {
 		return overflow

@@ -100,6 +100,7 @@ func readInstant(v types.Value) (int64, error) {
 		fallthrough
 	case len(dateLayout):
 		year, month, day := digits(s[:4]), digits(s[5:7]), digits(s[8:10])
+		// digits returns -1 for an invalid number, which makes the union of the bits negative.
 		if year|month|day|hour|minute|second|milli|micro >= 0 {
 			seconds := int64((hour*60+minute)*60 + second)
 			micros := seconds*microsPerSecond + int64(milli*1000+micro)
@@ -190,6 +191,7 @@ func now(e *types.Env) (int64, error) {
 	return e.Now().UnixMicro(), nil
 }
 
+// statementTime returns the time of the statement, or else of the transaction.
 func statementTime(e *types.Env) (int64, error) {
 	if e.StatementTime == nil {
 		return now(e)
@@ -197,6 +199,7 @@ func statementTime(e *types.Env) (int64, error) {
 	return e.StatementTime().UnixMicro(), nil
 }
 
+// localNow returns the time of the transaction as a local time in the session's zone.
 func localNow(e *types.Env) (int64, error) {
 	at, err := now(e)
 	return toLocal(e.Zone, at), err

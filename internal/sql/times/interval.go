@@ -153,6 +153,8 @@ func lastField(fields string) unit {
 	return cmp.Or(unitOf(fields[strings.LastIndexByte(fields, ' ')+1:]), secondUnit)
 }
 
+// modifyInterval applies the modifier of a cast. It drops the fields after the last one of the
+// qualifier, as in interval day, and rounds to the precision, as in interval(3).
 func modifyInterval(_ *types.Env, value types.Value, m types.Modifier) (types.Value, error) {
 	v, err := IntervalOf(value)
 	if err != nil {
@@ -161,6 +163,7 @@ func modifyInterval(_ *types.Env, value types.Value, m types.Modifier) (types.Va
 	if u := lastField(m.Fields); u > secondUnit && u <= yearUnit && u != weekUnit {
 		v = v.truncate(u)
 	}
+	// Rounding must not overflow.
 	if len(m.Args) > 0 && (v.Micros > math.MaxInt64-microsPerSecond ||
 		v.Micros < math.MinInt64+microsPerSecond) {
 		return types.Value{}, outOfRange("interval")

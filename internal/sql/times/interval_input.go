@@ -16,7 +16,7 @@ type intervalSum struct {
 }
 
 // parseInterval reads the text form of an interval. fields is its qualifier, which gives a number
-// without a unit its meaning.
+// without a unit its meaning: it is "day" in INTERVAL '7' DAY.
 func parseInterval(text, fields string) (Interval, error) {
 	var sum intervalSum
 	var p problem
@@ -82,8 +82,8 @@ func (s *intervalSum) mark(least, most unit) problem {
 	return none
 }
 
-// read reads the verbose and the SQL standard form. It goes backwards, because the unit of a
-// number depends on what follows it.
+// read reads the verbose form, such as '1 day 2 hours ago', and the form of the SQL standard, such
+// as '1-6 3 04:05:06'. It goes backwards, because the unit of a number depends on what follows it.
 func (s *intervalSum) read(text, fields string) problem {
 	tokens, p := tokenize(make([]token, 0, 8), text)
 	ago := len(tokens) > 1 && tokens[len(tokens)-1].text == "ago"
@@ -117,6 +117,7 @@ func (s *intervalSum) read(text, fields string) problem {
 		return malformed
 	}
 	if ago && p == none {
+		// "ago" negates every field.
 		for _, field := range []*int64{&s.years, &s.months, &s.days, &s.micros} {
 			s.overflowed = s.overflowed || *field == math.MinInt64
 			n := -*field
@@ -166,11 +167,13 @@ func (s *intervalSum) readQuantity(text string, u unit) (unit, problem) {
 		// A fraction of a second also gives the milliseconds and the microseconds.
 		return u, s.mark(microsecondUnit, u)
 	case u == hourUnit:
+		// A number without a unit before the hours counts days, as in '1 12 hours'.
 		return dayUnit, s.mark(u, u)
 	}
 	return u, s.mark(u, u)
 }
 
+// intervalClock captures the sign, two or three fields, and the fraction.
 var intervalClock = pattern(`^([-+]?)(\d{1,18}):(\d{1,9})(?::(\d{1,9}))?(\.\d*)?$`)
 
 // readClock reads the time part of an interval, such as -4:05:06.5. Two fields are hours and
@@ -188,6 +191,7 @@ func (s *intervalSum) readClock(text string, minutesFirst bool) problem {
 	rest := (minutes*60+seconds)*microsPerSecond + fractionMicros(strings.TrimPrefix(m[5], "."))
 	micros, ok := addProduct(rest, hours, microsPerHour)
 	if !ok || minutes > 59 || seconds > 60 {
+		// PostgreSQL reports a syntax error instead of an overflow if the time has a sign.
 		if m[1] != "" {
 			return malformed
 		}
@@ -196,7 +200,9 @@ func (s *intervalSum) readClock(text string, minutesFirst bool) problem {
 	if p := s.mark(microsecondUnit, hourUnit); p != none {
 		return p
 	}
-	if s.micros != 0 { // PostgreSQL drops the fraction of a later day
+	// A field that stands later in the text has spilled over into the microseconds, as in '1:00 1.5
+	// days'. PostgreSQL would drop that fraction.
+	if s.micros != 0 {
 		return unrecognized
 	}
 	if s.micros = micros; m[1] == "-" {
@@ -205,6 +211,8 @@ func (s *intervalSum) readClock(text string, minutesFirst bool) problem {
 	return none
 }
 
+// isoAlternative matches the alternative format of ISO 8601, which readISO rewrites with
+// designators.
 var isoAlternative = pattern(`^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d):(\d\d(?:\.\d+)?))?$`)
 
 // readISO reads what follows the P of ISO 8601: 1Y2M3DT4H5M6S or 0001-02-03T04:05:06.

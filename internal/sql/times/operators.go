@@ -77,6 +77,7 @@ func addDays(_ *types.Env, day, n int64) (int64, error) {
 	return day + n*microsPerDay, nil
 }
 
+// dateAt adds a time of day to a date.
 func dateAt(_ *types.Env, day, micros int64) (int64, error) {
 	if !finite(day) {
 		return day, nil
@@ -107,6 +108,7 @@ func shift(z *time.Location, at int64, v Interval) (int64, error) {
 	if v.Months != 0 {
 		local := toLocal(z, at)
 		year, month, day := civil(local).Date()
+		// A day that the target month lacks becomes its last day.
 		target := int(month) + int(v.Months)
 		start := midnight(year, target, min(day, daysIn(year, target)))
 		at = fromLocal(z, start+floorMod(local, microsPerDay))
@@ -149,8 +151,9 @@ func divide(_ *types.Env, v Interval, divisor float64) (Interval, error) {
 }
 
 // scaled returns an interval in which the fractions of months and days have moved to the lesser
-// fields. Here and elsewhere, a product is converted to float64 so that no processor fuses it with
-// an addition, which would round differently.
+// fields, with PostgreSQL's steps of rounding. Here and in multiply, a product is explicitly
+// converted to float64. That keeps the compiler from fusing it with an addition, which would round
+// differently on some CPUs.
 func scaled(months, days, micros float64) (Interval, error) {
 	inRange := func(x float64) bool { return x >= math.MinInt32 && x <= math.MaxInt32 }
 	if !inRange(months) || !inRange(days) {

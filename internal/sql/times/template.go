@@ -8,7 +8,8 @@ import (
 )
 
 // element is one part of a template of to_char or to_timestamp: a pattern such as YYYY, or one
-// literal character.
+// literal character. A pattern may have the prefix FM or TM, and the suffix TH, which prints an
+// ordinal number such as 3RD.
 type element struct {
 	key      string // the pattern in upper case; empty for a character
 	text     string // as written
@@ -79,6 +80,8 @@ func parseTemplate(text string) (elements []element) {
 		text = text[len(upper):]
 		return written
 	}
+	// character adds one literal character. A backslash escapes any character inside double quotes,
+	// and elsewhere only a double quote.
 	character := func(quoted bool) {
 		if len(text) > 1 && text[0] == '\\' && (quoted || text[1] == '"') {
 			text = text[1:]
@@ -92,6 +95,7 @@ func parseTemplate(text string) (elements []element) {
 		if e.key = patternAt(text); e.key != "" {
 			e.text, text = text[:len(e.key)], text[len(e.key):]
 			if e.ordinal = cut("TH"); e.ordinal == "" {
+				// PostgreSQL accepts the suffix SP, and ignores it.
 				text = strings.TrimPrefix(text, "SP")
 			}
 			elements = append(elements, e)

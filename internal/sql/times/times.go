@@ -12,11 +12,21 @@
 // read it after times.go. A local time is the instant at which a clock in UTC shows the same
 // fields. A time of day, which the code calls a clock, is the microseconds since midnight.
 //
-// The parsers of literals work with a problem (tokens.go), which becomes an error at the end. A
-// problem tells a text that PostgreSQL refuses too, which is malformed, from one that PostgreSQL
-// may accept, which is unrecognized. The units (units.go) are ordered from the microsecond to the
-// millennium, so that the code can compare them, and the fields that are no lengths of time follow
-// those.
+// A kind pairs a SQL type with its Go representation; the variables date, timestamp, timestamptz,
+// clock and interval are kinds. unary, binary and ternary wrap a Go function as a SQL function.
+// They take its name, the kinds of its arguments, and then the kind of its result. civil converts a
+// local time to a time.Time, whose methods give its fields. The flags of types.Profile are set in
+// the dialect juno, which resembles SQLite's, and clear in PostgreSQL's dialect.
+//
+// The parsers of literals return a problem (tokens.go), which becomes an error at the end. The
+// problem none means success. A text is malformed if PostgreSQL refuses it too, and unrecognized if
+// PostgreSQL may accept it but this package does not. The units (units.go) are ordered from the
+// microsecond to the millennium, so that the code can compare them. The fields that are not lengths
+// of time follow those.
+//
+// A template is the format of to_char and to_timestamp, such as 'YYYY-MM-DD', and consists of
+// PostgreSQL's patterns and literal characters (template.go). A modifier is the precision or the
+// fields after the name of a type, as in timestamp(3) or interval day.
 package times
 
 import (

@@ -59,6 +59,7 @@ func (f *formatted) append(b []byte, e element) ([]byte, error) {
 	switch e.key {
 	case "":
 		return append(b, e.text...), nil
+	// FX only affects input.
 	case "FX":
 		return b, nil
 	case "AM", "PM", "A.M.", "P.M.":
@@ -89,6 +90,7 @@ func (f *formatted) append(b []byte, e element) ([]byte, error) {
 	return nil, types.Unsupported("the pattern %s for an interval", e.text)
 }
 
+// fractionDigits returns how many digits of a second's fraction MS, US or FF1 to FF6 stand for.
 func fractionDigits(key string) int {
 	switch key {
 	case "MS":
@@ -99,7 +101,8 @@ func fractionDigits(key string) int {
 	return digits(key[2:])
 }
 
-// number returns the value and width of a numeric pattern.
+// number returns the value and width of a numeric pattern. ok is false for any other pattern, and
+// for one that is not supported for this interval.
 func (f *formatted) number(key string) (n int64, width int, ok bool) {
 	switch key {
 	case "HH24":

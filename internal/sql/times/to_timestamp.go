@@ -31,6 +31,7 @@ type scanned struct {
 	zoneSign, zoneHour, zoneMinute int
 }
 
+// isoDayNames begins with Monday.
 var isoDayNames = slices.Concat(dayNames[1:], dayNames[:1])
 
 // scan parses a text by a template. As in PostgreSQL, it stops at the end of the text or of the
@@ -40,6 +41,7 @@ func scan(c *types.Call, t types.Type, text, layout string) (int64, error) {
 	s := scanned{scanner: scanner{text: text}}
 	for i := 0; i < len(elements) && s.at < len(text) && err == nil; i++ {
 		e := elements[i]
+		// Without FX, spaces are skipped at the start of the text and around each pattern.
 		if !s.exact && e.key != "FX" && (e.key != "" || i == 0) {
 			s.spaces += len(s.skip(isSpace, ""))
 		}
@@ -47,6 +49,7 @@ func scan(c *types.Call, t types.Type, text, layout string) (int64, error) {
 			s.character(e)
 			continue
 		}
+		// A number has a fixed width only if digits follow it directly, as in YYYYMMDD.
 		greedy := e.fill || e.ordinal != "" || i+1 == len(elements) || !elements[i+1].numeric()
 		if err = s.field(e, greedy); !s.exact {
 			s.spaces = len(s.skip(isSpace, ""))
@@ -70,6 +73,7 @@ func scan(c *types.Call, t types.Type, text, layout string) (int64, error) {
 	if s.zoneSign != 0 {
 		at = day + micros - int64(s.zoneSign*(s.zoneHour*60+s.zoneMinute))*microsPerMinute
 	}
+	// Only the patterns FF1 to FF6 set a precision. It is applied as in modifyTimestamp.
 	at, err = roundMicros(at-year2000, types.Modifier{Args: s.precision})
 	return at + year2000, err
 }
@@ -191,6 +195,7 @@ func (s *scanned) target(key string) (field *int, width int) {
 	case "ID", "D":
 		return &s.weekday, 1
 	case "Q":
+		// PostgreSQL reads the quarter, and ignores it.
 		return new(int), 1
 	case "J":
 		return &s.julian, 1
@@ -271,6 +276,7 @@ func (s *scanned) number(e element, greedy bool) error {
 	return nil
 }
 
+// clock returns the time of day that was read.
 func (s *scanned) clock() (int64, error) {
 	hour := cmp.Or(s.hour, s.secondOfDay/3600)
 	minute, second := cmp.Or(s.minute, s.secondOfDay/60%60), cmp.Or(s.second, s.secondOfDay%60)

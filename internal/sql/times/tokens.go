@@ -87,6 +87,8 @@ func tokenize(tokens []token, text string) ([]token, problem) {
 		case c == '+' || c == '-':
 			t = s.signed()
 		case c > ' ' || isSpace(c):
+			// Other punctuation and white space only separate the fields. A control character
+			// matches no case, and is refused below.
 			s.at++
 			continue
 		}
@@ -114,6 +116,7 @@ func (s *scanner) numeric(afterT bool) token {
 		kind = clockToken
 		s.skip(isDigit, ":.")
 	case c == '-' && !afterT || c == '/' || c == '.':
+		// With a single point between digits, as in 1.5, the field is a number. 1.5.2026 is a date.
 		separator := s.text[s.at : s.at+1]
 		if s.at++; !isDigit(s.peek()) {
 			kind = compoundToken
@@ -196,6 +199,8 @@ const (
 	none         problem = iota
 	malformed            // PostgreSQL refuses it too
 	unrecognized         // not supported here, though PostgreSQL may accept it
+	// The remaining problems are a field out of range, an offset from UTC out of range, an unknown
+	// time zone, a year outside 1 to 9999, and a word such as "today" while the time is not known.
 	overflow
 	offsetOverflow
 	unknownZone

@@ -52,7 +52,8 @@ func pattern(expression string) func() *regexp.Regexp {
 
 var intervalZone = pattern(`^(?i:interval)\s*'([^']*)'$`)
 
-// offsetZone returns a zone with a fixed offset, in seconds east of Greenwich.
+// offsetZone returns a zone with a fixed offset, in seconds east of Greenwich. Its name is the
+// POSIX form that PostgreSQL shows, such as <+02>-02, in which the offset counts west.
 func offsetZone(seconds int) *time.Location {
 	east, west := offsetText(seconds), offsetText(-seconds)
 	if seconds == 0 {
@@ -130,6 +131,9 @@ const (
 		`(?:/[-+]?\d\d?(?::[0-5]?\d){0,2})?`
 )
 
+// posixZone matches a POSIX zone such as CET-1CEST,M3.5.0,M10.5.0/3. Its five groups are the name
+// and the offset of standard time, the name and the offset of daylight saving time, and the two
+// days on which the clocks change.
 var posixZone = pattern(`^(` + posixName + `*)(` + posixOffset + `)` +
 	`(?:(<[^<>]+>|[A-Z]+)(` + posixOffset + `)?((?:` + posixDay + `){2})?)?$`)
 
@@ -210,6 +214,7 @@ func maybeAbbreviation(word string) bool {
 // zoneArgument returns the zone that AT TIME ZONE and timestamp literals mean by a name. Unlike in
 // LoadZone, abbreviations come first, and a number is a POSIX offset.
 func zoneArgument(name string) (*time.Location, error) {
+	// Only a name of at most six letters can be an abbreviation.
 	var word string
 	if len(name) <= len("cetdst") {
 		word = strings.ToLower(name)
@@ -240,7 +245,8 @@ func offsetAt(z *time.Location, at int64) int64 {
 // zoneAt returns the abbreviation and the offset in seconds of a zone at an instant.
 func zoneAt(z *time.Location, at int64) (string, int) {
 	// Package time applies a POSIX rule wrongly before 1970. The calendar repeats every 400 years,
-	// so move the instant to its equivalent after 1970.
+	// which are 146097 days, so the instant is moved to its equivalent after 1970. A zone of the
+	// IANA database has a history instead, and needs the real instant.
 	if at < 0 && database().files[strings.ToLower(z.String())].data == nil {
 		at = floorMod(at, 146097*microsPerDay)
 	}

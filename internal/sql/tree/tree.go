@@ -4,6 +4,12 @@
 // names its signature. The differences between the dialects are decided, so that a consumer need
 // not test the dialect. Package resolve builds the tree, and package execute runs it. Expressions
 // may be shared, and a consumer does not change them.
+//
+// The executor is package execute. The catalog is PostgreSQL's system catalog. A log index is the
+// number of an entry in the ledger's log, and AS OF reads a table as it was at such an index. The
+// rules version of a ledger is the version of its state machine. An amount is an exact number that
+// has a currency. An ungrouped column is one that a grouped query reads outside an aggregate
+// although it is not in GROUP BY, which Juno's dialect allows as SQLite does.
 package tree
 
 import (
@@ -38,14 +44,16 @@ type Statement struct {
 	AnyRow, ExtremeRow bool
 	// Warnings apply to every execution.
 	Warnings []string
-	// IndexHint is the advice for a log index that cannot be read, or "".
+	// IndexHint, unless empty, is the hint of the error for a log index that the ledger does not
+	// have. It is set if the index is written like a date without quotes.
 	IndexHint string
 	// CurrencyWarning, unless it is empty, applies if the ledger has several currencies.
 	CurrencyWarning string
 	// DomainTests are checked by each execution, which warns of a value that can never match.
 	DomainTests []DomainTest
-	// Sentinels are the texts that a parameter is compared with, as in $1 = 'all' OR side = $1.
-	// Such an argument gets no warning.
+	// Sentinels are the constant texts that a parameter is compared with, such as 'all' in $1 =
+	// 'all' OR side = $1. An argument with such a value gets no warning from DomainTests, although
+	// the column cannot hold it.
 	Sentinels []string
 	// Moments are the times that the statement converts to log indexes, as after AS OF, if they are
 	// known before it runs. The executor waits for them before it reads.
@@ -74,7 +82,8 @@ type Query struct {
 	Order         []Order
 	Limit, Offset *Expr // Int8; NULL is no limit, and a negative number an error
 	WithTies      bool
-	// Constant is set by the executor if the result can be used like a parameter.
+	// Constant is set by the executor if the result does not depend on the rows of an enclosing
+	// query, and so can be used like a parameter.
 	Constant bool
 }
 
@@ -88,8 +97,8 @@ type Column struct {
 	Kind juno.ValueKind
 	// Hidden columns are left out of *, and follow all others in a Query.
 	Hidden bool
-	// NotNull is set if no row of a table has NULL here, so that a scan can provide its order
-	// wherever NULLs are to go.
+	// NotNull is set if no row of a table has NULL here. A scan in the order of the column then
+	// serves both NULLS FIRST and NULLS LAST.
 	NotNull bool
 	// Declared is the oid of the column's type in the catalog if Juno lacks that type and reads it
 	// as Type, and otherwise 0.
@@ -244,8 +253,9 @@ type Aggregate struct {
 	Distinct bool
 	Order    []Order // also WITHIN GROUP, whose expressions are the last of Args as well
 	Filter   *Expr
-	// Currency is a text expression, or nil. Using the result is an error if the rows whose first
-	// argument is neither NULL nor zero have two different currencies; a NULL currency matches all.
+	// Currency is a text expression that gives the currency of each row, or nil. Using the result
+	// is an error if the rows have two different currencies. A row is ignored in that check if its
+	// first argument is NULL or zero, or if its currency is NULL.
 	Currency *Expr
 	// Compares is set if the call only checks the currencies for another call, which compares
 	// amounts. Different currencies then give a warning instead of the error.

@@ -83,7 +83,8 @@ func (w *Walker) Source(s *Source) {
 	w.Query(s.Query)
 }
 
-// Exprs visits expressions, some of which may be nil. Constants are visited wherever they stand.
+// Exprs visits expressions, some of which may be nil. A constant is visited at each of its uses,
+// even with Once.
 func (w *Walker) Exprs(all ...*Expr) {
 	for _, e := range all {
 		if e == nil || e.Op != OpConst && w.repeats(e) || w.OnExpr != nil && !w.OnExpr(e) {

@@ -2,6 +2,10 @@ package types
 
 import "strings"
 
+// This file has what the resolver and the executor share in order to detect amounts of different
+// currencies that are added or compared.
+
+// currencySeparator joins the two currencies in a result of MixedCurrency.
 const currencySeparator = " and "
 
 // CurrencyUnlessZero is the name of an internal function that takes an amount and its currency. It
@@ -21,7 +25,8 @@ func MixedCurrency(a, b string) string {
 func IsMixedCurrency(currency string) bool { return strings.Contains(currency, currencySeparator) }
 
 // MixedCurrencyError returns the error for adding up amounts in different currencies. mixed is a
-// result of MixedCurrency, and remedy is the first of the two ways out that the hint names.
+// result of MixedCurrency. The hint offers remedy, and then a WHERE clause that selects one
+// currency.
 func MixedCurrencyError(mixed, remedy string) error {
 	first, _, _ := strings.Cut(mixed, currencySeparator)
 	err := Errorf("22000", "amounts in %s cannot be added up", mixed)
@@ -30,7 +35,7 @@ func MixedCurrencyError(mixed, remedy string) error {
 }
 
 // MixedCurrencyWarning returns the warning for amounts in different currencies. mixed is a result
-// of MixedCurrency, and done is a participle that says what is done with them.
+// of MixedCurrency, and done says what is done with the amounts, such as "compared".
 func MixedCurrencyWarning(mixed, done string) string {
 	a, b, _ := strings.Cut(mixed, currencySeparator)
 	return "amounts in " + MixedCurrency(min(a, b), max(a, b)) + " are " + done +

@@ -13,8 +13,8 @@ type Env struct {
 	// the settings ask.
 	ExactQuotients bool
 	Zone           *time.Location
-	// Now returns the time of the transaction. It is nil while literals are read for a plan, which
-	// outlives the statement: see ErrNeedsClock.
+	// Now returns the time of the transaction. It is nil while the resolver reads literals, because
+	// the resulting plan may be run again later: see ErrNeedsClock.
 	Now func() time.Time
 	// StatementTime returns the time of the statement. If it is nil, Now is used instead.
 	StatementTime func() time.Time
@@ -24,7 +24,8 @@ type Env struct {
 	Budget Budget
 	// Warnings collects warnings. It is nil if nobody takes them.
 	Warnings *Warnings
-	// Session is for the functions that have the flag ReadsCatalog.
+	// Session is the session of the PostgreSQL server, for the functions that have the flag
+	// ReadsCatalog.
 	Session any
 }
 
@@ -35,7 +36,7 @@ var ErrNeedsClock error = Errorf(FeatureNotSupported, "the current time is not k
 
 // Budget limits the time and memory of a statement.
 type Budget interface {
-	// Work counts steps of some nanoseconds each, and returns why the statement must end.
+	// Work counts steps of some nanoseconds each. It returns an error if the statement must end.
 	Work(steps int) error
 	// Borrow takes memory until the current call returns.
 	Borrow(bytes int) error

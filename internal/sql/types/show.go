@@ -12,7 +12,7 @@ func ShownAsStored(t Type) bool {
 	return false
 }
 
-// Show returns a value in the form in which a cell of a result has it.
+// Show converts a value from its internal representation to the form that a result shows.
 func (e *Env) Show(t Type, v Value) (Value, error) {
 	switch {
 	case v.IsNull(), t != Numeric && ShownAsStored(t):
@@ -25,7 +25,7 @@ func (e *Env) Show(t Type, v Value) (Value, error) {
 }
 
 // RFC3339 converts the internal representation of a timestamp to RFC 3339, by moving its
-// microseconds before the Z.
+// microseconds before the Z: 2026-03-31T23:59:59.123Z456 becomes 2026-03-31T23:59:59.123456Z.
 func RFC3339(stored string) string {
 	const z = len("2026-03-31T23:59:59.123")
 	if len(stored) != z+len("Z456") || stored[z] != 'Z' {

@@ -40,13 +40,15 @@ const (
 	Explicit         // also PostgreSQL's assignment casts
 )
 
-// Cast converts between two types. Explicit casts from and to the string types need no entry if
-// they are Output and Input, nor do casts between arrays.
+// Cast converts between two types. Some explicit casts need no entry: a cast to a string type that
+// is the codec's Output, a cast from one that is its Input, and casts between arrays.
 type Cast struct {
 	From, To Type
 	Context  Context
-	Only     *Profile // nil: both profiles; otherwise it hides the cast that is in both
-	Convert  Scalar   // nil: the representation is the same
+	// Only limits the cast to one profile, where it hides a cast between the same types that is not
+	// limited. nil means both profiles.
+	Only    *Profile
+	Convert Scalar // nil: the representation is the same
 }
 
 // Scalar computes one value. The texts of args are valid only until it returns; the result may

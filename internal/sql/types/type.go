@@ -5,6 +5,11 @@
 // of codecs, casts and functions (such as numbers, texts and times); package builtin joins them
 // into the one list that the resolver uses. A profile is the behaviour of one dialect. Read type.go
 // and value.go first, then signature.go.
+//
+// The resolver (package resolve) binds the names of a query and infers its types, and the executor
+// runs the result. The storage classes are integer, float, string and blob, besides NULL. There are
+// two dialects: PostgreSQL's, and Juno's own, which resembles SQLite's. An amount is an exact
+// number of the type Numeric that has a currency.
 package types
 
 import "strconv"
@@ -76,7 +81,8 @@ const (
 	AnyCompatibleArray Type = 5078
 )
 
-// info describes a type.
+// info describes a type. name is its name in pg_type, and long its name in messages, if that
+// differs. array is the type of its arrays, or 0.
 type info struct {
 	t          Type
 	name, long string
@@ -132,6 +138,7 @@ var infos = []info{
 
 var byOID, byName, elements = index()
 
+// index builds the lookup tables from infos, and adds an entry for each array type.
 func index() (byOID map[Type]info, byName map[string]Type, elements map[Type]Type) {
 	byOID, byName = map[Type]info{}, map[string]Type{}
 	elements = map[Type]Type{Int2vector: Int2, Oidvector: Oid}

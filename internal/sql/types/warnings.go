@@ -7,10 +7,11 @@ import (
 	"sync"
 )
 
-// WatchedAmount is the name of an internal function that takes an amount, a number that identifies
-// the call within the statement, a currency and any keys. It returns the amount, and warns once one
-// call has had two currencies under the same keys. Unless the amounts are ranked, the function's
-// name continues with words that say what is done with them.
+// WatchedAmount is the name of an internal function that the resolver wraps around an amount, in
+// order to warn if amounts in different currencies meet. Its arguments are the amount, a number
+// that identifies the call within the statement, a currency and any keys. It returns the amount,
+// and warns once one call has had two currencies under the same keys. Unless the amounts are
+// ranked, the function's name continues with words that say what is done with them.
 const WatchedAmount = "watched amount"
 
 // The warnings for an ungrouped column whose row the statement does not determine.

@@ -71,8 +71,9 @@ func calledCommand(text string) (called string, start int, ok bool) {
 	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
 		return "", 0, false // the mark is in a SQL string or comment, and ends no memo
 	}
-	// If the mark is inside a quoted string, it alone does not make the text a command. The SQL
-	// parser then reports the mistake that checkCall has found.
+	// If the mark is inside a quoted string, it alone does not make the text a Hoplite program with
+	// a memo. The SQL parser then reports the mistake that checkCall has found. A text that begins
+	// with transfer( is a Hoplite command in any case.
 	_, quoted := syntax.MarkIsText(called)
 	if quoted && juno.CommandLanguage(called) == juno.LanguageHoplite &&
 		!strings.HasPrefix(called, juno.VerbTransfer) {
@@ -124,8 +125,8 @@ func (p *parser) callArgument() *callNode {
 	p.Enter()
 	defer p.Leave()
 	t := p.Peek()
-	// A word begins a value if it is a keyword of one, or a type as in TIMESTAMP '…' and TIMESTAMP
-	// WITH TIME ZONE '…'. Any other word is a name.
+	// A word begins a value if it is CAST, TRUE, FALSE or NULL, or a type as in TIMESTAMP '…' and
+	// TIMESTAMP WITH TIME ZONE '…'. Any other word is a name.
 	if t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted ||
 		p.PeekAt(1).Kind == parse.TokenString ||
 		p.IsWord(0, "cast") || p.IsWord(0, "true") || p.IsWord(0, "false") || p.IsWord(0, "null") ||
@@ -133,7 +134,8 @@ func (p *parser) callArgument() *callNode {
 		return &callNode{expr: p.ReadOperand()}
 	}
 	if t.Kind == parse.TokenQuoted && !p.IsSymbol(1, "(") && !p.IsSymbol(1, ".") {
-		p.Take() // there are no columns here, and in a program this is a text
+		// A name in double quotes cannot be a column here. It is read as a text, as in a program.
+		p.Take()
 		return &callNode{expr: &parse.Expr{Op: parse.OpString, Text: t.Text, Start: t.Start}}
 	}
 	n := &callNode{name: p.callName()}

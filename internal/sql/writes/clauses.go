@@ -14,13 +14,15 @@ import (
 // columns that the statement does not give.
 
 // noteOmitted treats the columns tags, payment_id and currencies as generated, if every row gives
-// them DEFAULT or NULL. RETURNING * leaves generated columns out, except the primary key.
+// them DEFAULT or NULL. A generated column is one that the ledger fills, and has the kind
+// juno.Null. RETURNING * leaves generated columns out, except the primary key.
 func (p *parser) noteOmitted() {
 	for i, name := range p.write.Columns {
 		if name != "tags" && name != "payment_id" && name != "currencies" {
 			continue
 		}
 		rows := p.values()
+		// rows is nil if a query computes the rows, which may give any value.
 		given := rows == nil || slices.ContainsFunc(rows, func(row []*parse.Expr) bool {
 			e := row[i]
 			for e.Op == parse.OpCast {

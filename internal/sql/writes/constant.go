@@ -74,6 +74,7 @@ func (c *constants) value(e *parse.Expr) (v juno.Value, ok bool) {
 	case parse.OpInteger, parse.OpDecimal:
 		return amount(e.Text)
 	case parse.OpUnary:
+		// A sign is accepted only before an exact number.
 		v, ok := c.value(e.Args[0])
 		if !ok || v.Kind != juno.Exact || e.Text != "-" {
 			return v, ok && v.Kind == juno.Exact && e.Text == "+"
@@ -190,10 +191,14 @@ func (c *constants) instant(
 	if err != nil {
 		parse.Abort(err)
 	}
+	// In the dialect juno, any type of time is read as a timestamptz, so that an offset in the text
+	// counts. The exception is a value outside a call in another zone than UTC, where that could
+	// move a date to another day.
 	if env.Zone = zone; c.Profile.LooseTypes && (c.inProgram || zone == time.UTC) {
 		t = types.Timestamptz
 	}
 	v, err := input(env, text, t, m)
+	// A date or timestamp in a call is printed and read again, to put it into the statement's zone.
 	if t != types.Timestamptz && c.inProgram && err == nil {
 		if text, err = env.Output(t, v); err == nil {
 			v, err = env.Input(types.Timestamptz, text)

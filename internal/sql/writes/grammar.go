@@ -7,9 +7,10 @@ import (
 	"juno/internal/sql/parse"
 )
 
-// CheckGrammar returns the error of an INSERT, or of a CALL in SQL's tokens, whose parser stops at
-// an unexpected token. It returns nil for other errors, such as an unknown column, which are about
-// tokens that the parser has accepted.
+// CheckGrammar returns the error of an INSERT or a CALL that is not even valid by the grammar,
+// which means that the parser stops at an unexpected token. The PostgreSQL server uses it to find
+// syntax errors without running a statement. It returns nil for other errors, such as an unknown
+// column. It is not meant for a CALL for which IsCommand holds.
 func CheckGrammar(text string) error {
 	p := &parser{statement: &statement{}}
 	err := func() (err error) {

@@ -87,6 +87,7 @@ func (p *parser) columnList() {
 		i := slices.IndexFunc(table, func(w juno.WrittenColumn) bool {
 			return strings.EqualFold(w.Name, c.Text)
 		})
+		// A column that only the ledger fills keeps the kind juno.Null.
 		column := juno.WrittenColumn{Name: strings.ToLower(c.Text)}
 		switch {
 		case i >= 0:
@@ -123,6 +124,7 @@ func (p *parser) returning() {
 		switch {
 		case p.Operator("*"):
 			p.returnColumns(p.returned())
+			// * stands alone if nothing came before it and no comma follows.
 			if len(p.write.Returning) == len(p.returned()) && !p.IsSymbol(0, ",") {
 				p.returnKey()
 			}
@@ -203,7 +205,8 @@ func (p *parser) returnedColumn() {
 	})
 }
 
-// returned lists what RETURNING * shows: the columns that are written, and what became of the row.
+// returned lists what RETURNING * shows: the columns that report the outcome of a row, and then the
+// written columns that the ledger does not generate.
 func (p *parser) returned() []juno.ColumnInfo {
 	all := slices.Clone(juno.ReturnedColumns)
 	for i, column := range p.write.Columns {
@@ -240,6 +243,8 @@ func (s *statement) queryText() string {
 	prefix += strings.Repeat(" ", max(q.Start-len(prefix), 0))
 	text := []byte(s.Text[q.Start:q.End])
 	if q.Start < s.head[0] { // a WITH precedes INSERT
+		// INSERT INTO and its columns stand between the WITH clause and the query, and are blanked
+		// out.
 		copy(text[s.head[0]-q.Start:], strings.Repeat(" ", s.head[1]-s.head[0]))
 	}
 	// A query cannot have DEFAULT, so NULL of the same length takes its place.
@@ -283,7 +288,8 @@ func (s *statement) values() [][]*parse.Expr {
 	return q.Body.Values
 }
 
-// parameters returns the kind that each parameter is used as.
+// parameters returns the kind that each parameter is used as, by its position. The kind is
+// juno.Null if the use does not determine it.
 func (s *statement) parameters() (all []juno.ValueKind) {
 	kinds := map[*parse.Expr]juno.ValueKind{}
 	if s.query != nil {

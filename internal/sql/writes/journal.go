@@ -43,8 +43,9 @@ func (p *parser) journalCommand() *template {
 	return t
 }
 
-// commandValue reads a value or the call after run. It returns nil if neither comes next. A word
-// belongs to the command, unless it begins one of the few SQL values that the second case lists.
+// commandValue reads a SQL value, or the call after the keyword run. It returns nil if neither
+// comes next. A word belongs to the command, unless it begins one of these values: NULL, CAST(…),
+// DATE '…' in capitals, a TIMESTAMP or TIMESTAMPTZ literal after until, or to_timestamp(…).
 func (p *parser) commandValue() *callNode {
 	switch t := p.Peek(); {
 	case t.Kind == parse.TokenPiece:
@@ -96,7 +97,7 @@ var useKinds = map[journal.Use]juno.ValueKind{
 	journal.AsAmount: juno.Exact, journal.AsCount: juno.Integer, journal.AsTime: juno.Instant,
 }
 
-// noteKinds adds what the values are used as.
+// noteKinds adds to kinds the kind that each value of the template is used as.
 func (t *template) noteKinds(kinds map[*parse.Expr]juno.ValueKind) {
 	uses, invalid := t.Uses()
 	if invalid != nil {
@@ -145,14 +146,16 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 		fail(offset, "", "want a text or an exact number, not %s", v.Kind)
 	}
 	checkText(v.Text, offset)
+	// A number is passed on in its plain form, unless it is used as a text.
 	if plain, err := syntax.PlainNumber(v.Text); err == nil && as != journal.AsText {
 		return plain
 	}
 	return v.Text
 }
 
-// time returns a deadline. It reads the text under a cast itself, because the cast would put a time
-// without a zone into the session's zone, and turn a date into its midnight.
+// time returns the text of a deadline, which must have a zone. It reads the text under a cast
+// itself, because the cast would put a time without a zone into the session's zone, and turn a date
+// into its midnight.
 func (b boundValues) time(offset int) string {
 	e := b.values[offset].expr
 	other := false // a cast to a type that is neither a time nor a text
@@ -232,6 +235,7 @@ func uuidText(env *types.Env, text string) string {
 	return text
 }
 
+// dateText returns the text of a day, from a value that is a text or a time.
 func dateText(v *juno.Value, offset int) string {
 	text := v.Text
 	if v.Kind == juno.Instant {

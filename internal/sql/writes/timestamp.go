@@ -8,8 +8,8 @@ import (
 	"juno/internal/sql/parse"
 )
 
-// Slonik sends a time as to_timestamp($1), with the seconds since 1970. That is the only call which
-// a journal command takes as a value.
+// toTimestamp is the only function whose call a journal command takes as a value. The driver Slonik
+// sends a time as to_timestamp($1), with the seconds since 1970.
 const toTimestamp = "to_timestamp"
 
 // timestampMax is the last millisecond of the year 9999.

@@ -13,6 +13,16 @@
 //     is a template (journal.go). The lexer returns its verb and its other text that is not SQL as
 //     tokens of the kind parse.TokenPiece.
 //
+// A command is the text that a client signs and the ledger executes. A journal command begins with
+// a verb such as Post, and books entries. A program is a command in Hopper, the Lisp-like language
+// of contracts, or in the older language Hoplite. A memo is free text before a program, which
+// juno.CodeMark ends. A command may also be a Group of several commands, and its key, if it has
+// one, is an idempotency key.
+//
+// Profile.LooseTypes and Profile.ExactNumbers are set in the dialect juno, and clear in the dialect
+// postgres. A kind is a juno.ValueKind, the coarse type of a value, and juno.Null as a kind means
+// that it is not known or does not apply.
+//
 // Read writes.go first, then insert.go and call.go.
 package writes
 
@@ -137,7 +147,8 @@ const (
 
 var longWrite sync.Mutex
 
-// parseAlone waits until a text may be parsed, and returns what to call afterwards.
+// parseAlone waits until a text may be parsed, and returns the function to call afterwards. Only a
+// text longer than longBytes has to wait.
 func parseAlone(text string) (done func()) {
 	if len(text) <= longBytes {
 		return func() {}
