@@ -12,8 +12,9 @@ import (
 // FirstWriter names the ledger's first writer, which has no id.
 const FirstWriter = "first"
 
-// Abandoned is a run of files that the winning timeline hides. For example, the old primary's
-// upload of entries 5 to 9 has arrived after a promotion at entry 4.
+// Abandoned is a run of files that the winning timeline hides, which means files that continue each
+// other. For example, the old primary's upload of entries 5 to 9 has arrived after a promotion at
+// entry 4.
 type Abandoned struct {
 	// Writer has begun the timeline whose folder has the files; zero for the first.
 	Writer lineage.Writer
@@ -32,14 +33,14 @@ func (a Abandoned) WriterName() string {
 	return a.Writer.String()
 }
 
-// LateError is an error that names late files: files of a timeline that overlap others, and differ
-// from a directory's log.
+// LateError is the error of a round that has found late files. Parts are those files: they overlap
+// other files of their timeline, and differ from the directory's log.
 type LateError struct {
 	error
 	Parts []Part
 }
 
-// NewLateError returns an error that names such files for errors.As.
+// NewLateError returns a LateError that wraps err.
 func NewLateError(err error, parts ...Part) error { return &LateError{err, parts} }
 
 // Unwrap serves errors.Is.
@@ -48,6 +49,7 @@ func (e *LateError) Unwrap() error { return e.error }
 // Abandoned returns the files that t, the winning timeline, hides. Timelines of higher rank come
 // first. Within a folder, the run that reaches furthest comes first.
 func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {
+	// An archive without the name of any record has only one timeline.
 	if len(claims(t.ledger, t.shared)) == 0 {
 		return nil, nil
 	}
@@ -55,6 +57,7 @@ func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Aba
 	if err != nil {
 		return nil, err
 	}
+	// all[0] is t itself.
 	for _, other := range all[1:] {
 		hidden, err := t.hiddenOf(ctx, at, other)
 		if err != nil {
@@ -74,9 +77,9 @@ func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Aba
 func (t *Timeline) hiddenOf(
 	ctx context.Context, at objects.Store, other *Timeline,
 ) ([]Part, error) {
-	// A late file is an upload of a replaced writer. One that lies before the branch point is among
-	// the last ones there, because the next round begins a timeline. So the listing need only go
-	// back by this many parts.
+	// A late file can also lie before the branch point. It is then among the last files there,
+	// because the next round after it begins a timeline. So the listing need only go back by this
+	// many parts.
 	const earlierParts = 16
 	// last is where t leaves the other timeline. It stays zero if that is not an ancestor of t.
 	var last juno.Pos
@@ -85,6 +88,8 @@ func (t *Timeline) hiddenOf(
 			last = f.Last
 		}
 	}
+	// The hidden files begin near the entry from: where t leaves the other timeline, or else where
+	// that timeline itself begins.
 	from := last.Index
 	if other.Record != nil {
 		from = max(from, other.Record.BranchPoint())
@@ -131,6 +136,8 @@ func (t *Timeline) runsOf(
 		if err != nil {
 			return nil, err
 		}
+		// ended is the timeline cut off after this run. The hash of its end stays zero if the file
+		// cannot be read.
 		ended := *t
 		ended.end = juno.Pos{Index: p.To - 1}
 		if traced != nil && traced.Proven.Index == p.To-1 {

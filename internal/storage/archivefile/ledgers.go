@@ -27,6 +27,8 @@ func Ledgers(ctx context.Context, at objects.Store) (all []juno.ClusterID, err e
 				after, more = folder+string('/'+1), true
 				return false
 			}
+			// The first part shows that the folder is a ledger's. A folder that is not named like a
+			// ledger is skipped. After any other name, such as a marker, the scan goes on.
 			ledger, _, isPart := Parse(name)
 			if isPart {
 				all = append(all, ledger)
@@ -58,9 +60,9 @@ func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno
 	return nil
 }
 
-// findNewest returns the last page of a ledger's parts, without listing them all. It doubles the
-// entry at which a listing begins until one is empty, and then bisects. A page is as many parts as
-// one request to a bucket lists. After an error it returns the last full page that it has found.
+// findNewest returns the last page of a ledger's parts, without listing them all. A page is as many
+// parts as one request to a bucket lists. It doubles the entry at which a listing begins until one
+// is empty, and then bisects. After an error it returns the last full page that it has found.
 func findNewest(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (page []Part, _ error) {
@@ -101,6 +103,7 @@ func Successor(
 		if id != ledger && old == nil {
 			old = genesis()
 		}
+		// A ledger's own predecessors cannot supersede it.
 		if id == ledger || old == nil || recovery.Ends(old, id) != nil {
 			continue
 		}
@@ -114,8 +117,10 @@ func Successor(
 // ErrNoPredecessor is an archive that lacks the early entries of a recovered ledger.
 var ErrNoPredecessor = errors.New("the archive lacks the files of the predecessor")
 
-// Origin returns the newest of a ledger and its predecessors whose files begin with entry 1; zero
-// if all begin with a snapshot.
+// Origin finds the ledger whose files have the first entry of a history. It returns the newest of
+// the ledger g and its predecessors that has a part with entry 1, or zero if all begin with a
+// snapshot. The error wraps ErrNoPredecessor if the search reaches a predecessor that has no such
+// part and no snapshot either.
 func Origin(ctx context.Context, at objects.Store, g *juno.Genesis) (none juno.ClusterID, _ error) {
 	isFirst := func(_ *Listing, p Part) bool { return p.From == 1 }
 	for p := g; p != nil; p = p.Predecessor() {

@@ -19,7 +19,8 @@ type Listing struct {
 	// Markers are the names of the other objects, which record writers and halts. They sort after
 	// all parts, so every listing has them unless it is Cut. Timeline.Locate finds their objects.
 	Markers []string
-	// Cut says that the listing has ended before an unwanted part.
+	// Cut says that the listing is incomplete, because ListWhile has stopped at a part that its
+	// caller did not want.
 	Cut bool
 	// Timeline is never nil, but after an error it may not be the right one.
 	Timeline *Timeline
@@ -48,12 +49,14 @@ func List(
 	return ListWhile(ctx, at, ledger, from, func(*Listing, Part) bool { return true })
 }
 
-// ListWhile is List that ends before the first part for which wanted is false. It may ask wanted
-// several times about one part.
+// ListWhile is like List, but ends before the first part for which wanted is false. It may call
+// wanted several times for one part.
 func ListWhile(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
 	wanted func(sofar *Listing, next Part) bool,
 ) (*Listing, error) {
+	// If the store is a view (view.go) that has a complete listing or a fixed timeline, no timeline
+	// needs to be chosen.
 	v := viewOf(at, ledger)
 	if v.listed != nil {
 		return v.listed.narrow(from, wanted), nil
@@ -64,6 +67,7 @@ func ListWhile(
 	// Most archives have one timeline, and then this listing is the only request.
 	l, err := (&Timeline{ledger: ledger}).list(ctx, v.Store, from, wanted)
 	c := &chooser{at: v.Store, ledger: ledger, shared: l.Markers}
+	// The markers sort after the parts, so a listing that was cut has not reached them.
 	if err == nil && l.Cut {
 		c.shared, err = listMarkers(ctx, v.Store, ledger.String())
 	}

@@ -9,7 +9,8 @@ import (
 	"juno/objects"
 )
 
-// Mark creates an object of which only the name counts, unless it exists.
+// Mark creates a marker of which only the name counts, unless it exists. content is printed into it
+// as a line of text.
 func Mark(ctx context.Context, at objects.Store, name string, content any) error {
 	return Put(ctx, at, name, fmt.Appendln(nil, content))
 }

@@ -17,9 +17,9 @@ import (
 )
 
 // A record is overruled if a timeline of lower rank has archived a change of membership that it
-// lacks, because the key that has signed it may have been stolen and replaced. A reader cannot open
-// the files of every timeline to find that out. So a round stores the changes in a marker,
-// LEDGER/membership-RANK.COUNT, before it archives them.
+// lacks, because the key that has signed it may have been stolen and replaced. It would take too
+// long for a reader to open the files of every timeline to find that out. So a round stores the
+// changes in a marker, LEDGER/membership-RANK.COUNT, before it archives them.
 
 const membershipPrefix = "membership-"
 
@@ -34,7 +34,8 @@ func Members(
 	return members, err
 }
 
-// HasChanges reports whether some memberships include all of some others.
+// HasChanges reports whether members includes every change of membership that others has. That is
+// so if members has the same configuration for the newest epoch of others.
 func HasChanges(members, others *verify.Memberships) bool {
 	newest := others.Newest().Config()
 	same := members.Of(newest.Epoch)
@@ -64,8 +65,9 @@ func parseMembershipMarker(name string, ledger juno.ClusterID) (m membershipMark
 }
 
 // NoteEpochs stores the markers for the changes of membership that a timeline has, or is about to
-// archive. It also marks the changes in the first timeline, if that is an ancestor, because an
-// earlier release may have archived them without a marker.
+// archive. all has every change in the log. NoteEpochs also marks the changes in the first
+// timeline, if that is an ancestor, because an earlier release may have archived them without a
+// marker.
 func (t *Timeline) NoteEpochs(
 	ctx context.Context, at objects.Store, g *juno.Genesis, all []juno.EpochChange,
 ) error {
@@ -120,8 +122,8 @@ func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships
 }
 
 // endOfFirst lists the last files of the ledger's first timeline. oldest is the first element of
-// some timeline's folders. If it names a branch point in the first timeline, the listing begins
-// there.
+// some timeline's folders. If that timeline branches from the first one, the listing begins at the
+// file with the branch point. Otherwise it is the last page of files.
 func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, error) {
 	first := Pin(c.at, c.timeline(nil))
 	if oldest.Writer.First > 0 || oldest.Last.Index == unlimited {

@@ -8,6 +8,14 @@
 // ledger that juno recover has made continues the entries of its predecessor, whose files stay in
 // the predecessor's folder.
 //
+// A store (objects.Store) is a folder or a bucket that holds an archive; an argument named at is
+// one. A directory is the data directory of a node. The genesis is the file with which a ledger
+// begins, and its hash identifies the ledger. The membership says which keys may vote, and an epoch
+// is a period with one membership. A position (juno.Pos) is the index of an entry and its chain
+// hash, which covers all entries up to it. A part has a certificate, which is the voters' signature
+// of the position of its last entry. A fence file is a signed marker which tells the earlier
+// writers that they have been replaced (package takeover).
+//
 // Read name.go first, then list.go, timeline.go and view.go.
 //
 // # Timelines
@@ -90,6 +98,7 @@ func Parse(name string) (ledger juno.ClusterID, p Part, ok bool) {
 		return ledger, p, false
 	}
 	state := strings.HasSuffix(file, stateSuffix+".juno")
+	// The name is built again and compared, so that only its canonical spelling is accepted.
 	p = newPart(folderOf(ledger, writer), p.From, last+1, state)
 	return ledger, p, p.Name == name && p.From > 0 && p.From < p.To && (p.From == 1 || !p.State)
 }

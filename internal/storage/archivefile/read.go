@@ -11,7 +11,7 @@ import (
 	"juno/snapshot"
 )
 
-// Read shows a receiver the contents of a part. Progress may be nil.
+// Read decodes a part, and passes its contents to a receiver. progress may be nil.
 func (p Part) Read(
 	ctx context.Context, at objects.Store, to snapshot.Receiver, progress func(uint64),
 ) error {

@@ -20,7 +20,8 @@ const (
 	RecordBytesMax = 16 << 20
 	// ancestorsMax allows a promotion on every day of ten years.
 	ancestorsMax = 4096
-	// writersBytesMax is more than the writers that a directory remembers can take.
+	// writersBytesMax bounds the text of a list of writers. It is enough for all the writers that a
+	// directory remembers.
 	writersBytesMax = 8 << 10
 )
 

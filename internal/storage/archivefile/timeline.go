@@ -20,7 +20,8 @@ import (
 const (
 	// gapEntry is the entry that the gap marker is named for.
 	gapEntry = OnlyMarkers - 1
-	// recordsReadMax bounds the forged records that delay a reader.
+	// recordsReadMax bounds how many objects a reader verifies, so that forged ones cannot delay it
+	// without limit.
 	recordsReadMax = 64
 )
 
@@ -34,7 +35,8 @@ type Timeline struct {
 	Fault error
 
 	ledger juno.ClusterID
-	// shared are the markers in the ledger's folder when the timeline was chosen.
+	// shared has the names of the markers that were in the ledger's folder when the timeline was
+	// chosen. All timelines share that folder for their records.
 	shared []string
 	// unusable are the records that would outrank the timeline, and why each does not. The reason
 	// is errOverruled for a record that lacks a change of membership.
@@ -81,7 +83,8 @@ func (t *Timeline) isOfWriter(marker string) bool {
 	return strings.HasPrefix(name, "writer-") || strings.HasPrefix(name, "fence-")
 }
 
-// Locate returns the object that holds a marker of a Listing.
+// Locate returns the real name of the object for a name in Listing.Markers. A listing shows a
+// writer's markers as if they were in the ledger's folder, but they are in the timeline's own.
 func (t *Timeline) Locate(marker string) string {
 	if !t.isOfWriter(marker) {
 		return marker
@@ -188,6 +191,7 @@ func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, er
 		ranks = append(ranks, remembered.rank())
 		slices.SortFunc(ranks, func(a, b rank) int { return b.compare(a) })
 	}
+	// The records are tried from the highest rank down.
 	for _, claim := range ranks {
 		r, invalid, err := c.read(ctx, claim)
 		if err != nil {
@@ -249,8 +253,9 @@ func (c *chooser) read(ctx context.Context, claim rank) (_ *Record, invalid, fai
 	return r, err, nil
 }
 
-// readSmall returns the bytes of a marker. An object that can never be read is invalid, because it
-// would otherwise stop every round.
+// readSmall returns the bytes of a marker. An object that is too long, cold or forbidden is
+// reported in invalid. As a failure, which is an error of the store that may pass, it would stop
+// every round.
 func (c *chooser) readSmall(ctx context.Context, name string) (_ []byte, invalid, failure error) {
 	if IsBucket(c.at.String()) { // see Open
 		var cancel context.CancelFunc
@@ -328,8 +333,9 @@ func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
 	return ancestors
 }
 
-// folders returns the ancestors, and then the timeline itself, each with the last entry of its
-// folder that counts.
+// folders lists the folders from which the timeline takes its files: the ancestors, and then the
+// timeline itself. Each comes with the last entry of its folder that counts. For the timeline's own
+// folder that is unlimited, unless t.end is set.
 func (t *Timeline) folders() []Ancestor {
 	own := Ancestor{t.Writer(), t.end}
 	if t.end.Index == 0 {

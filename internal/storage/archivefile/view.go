@@ -30,6 +30,7 @@ type view struct {
 	through    juno.Pos
 }
 
+// unwrap returns the store under a view, or else the store itself.
 func unwrap(at objects.Store) objects.Store {
 	if v, ok := at.(view); ok {
 		return v.Store
@@ -37,6 +38,7 @@ func unwrap(at objects.Store) objects.Store {
 	return at
 }
 
+// viewOf returns the view of a ledger that a store is, or else a new one that shows the winner.
 func viewOf(at objects.Store, ledger juno.ClusterID) view {
 	if v, ok := at.(view); ok && v.ledger == ledger {
 		return v
@@ -123,8 +125,9 @@ func (t *Timeline) has(ctx context.Context, at objects.Store, position juno.Pos)
 	return false, err
 }
 
-// trace reads a part, and hashes its entries from a position on. It returns nil if the part is
-// damaged or cold.
+// trace reads a part, and returns the Tracer that has followed it. Tracer.At is the position at
+// which the entries end if they are hashed on from the position from, and Tracer.Proven is the
+// position in the part's certificate. The result is nil if the part is damaged or cold.
 func (p Part) trace(ctx context.Context, at objects.Store, from juno.Pos) (*relay.Tracer, error) {
 	t := relay.Trace(func(juno.Pos, *juno.Entry) {})
 	t.Given = from
@@ -168,10 +171,13 @@ func (t *Timeline) list(
 	// own ends up with the markers of the last folder, which is the timeline's own.
 	var own []string
 	for _, f := range t.folders() {
+		// An ancestor that ends before from has nothing to add. The timeline's own folder is listed
+		// in any case, for its markers.
 		if f.Last.Index < from && f.Writer != t.Writer() {
 			continue
 		}
 		l, err := t.listFolder(ctx, at, f, from, wanted)
+		// If only some files of the folder count, late files may be among them, and are removed.
 		if err == nil && f.Last.Index != unlimited {
 			l.Parts, err = t.selectParts(ctx, at, l.Parts, f.Last)
 		}
@@ -198,6 +204,7 @@ func (t *Timeline) listFolder(
 	ctx context.Context, at objects.Store, f Ancestor, from juno.Index,
 	wanted func(*Listing, Part) bool,
 ) (*Listing, error) {
+	// end is the entry after the parts that were listed so far, without those that have a snapshot.
 	folder, l, end := folderOf(t.ledger, f.Writer), &Listing{}, juno.Index(0)
 	after := fmt.Sprintf("%s/%012d", folder, min(from, gapEntry))
 	return l, scan(ctx, at, folder, after, func(name string) bool {
@@ -212,9 +219,11 @@ func (t *Timeline) listFolder(
 			return p.From <= f.Last.Index || f.Writer == t.Writer()
 		}
 		// l.Cut is set at the first unwanted part. If all files of the folder count, the scan stops
-		// there. Otherwise selectParts needs every part that overlaps a wanted one, and the part
-		// after those. The scan then stops at the first later part that overlaps none before it,
-		// which means that it begins at or after end.
+		// there.
+		//
+		// Otherwise the result goes to selectParts. That needs every part that overlaps a wanted
+		// one, and also the part after those. So the scan goes on until a later part begins at or
+		// after end, which means that it overlaps none before it.
 		enough := l.Cut && p.From >= end
 		if !l.Cut && !wanted(l, p) {
 			l.Cut, enough = true, f.Last.Index == unlimited
@@ -260,10 +269,13 @@ func (t *Timeline) isOverruledFence(marker string) bool {
 	return false
 }
 
-// selectParts returns the parts of an ancestor that lead to its last position. A writer that an
-// operator has started with juno resume uses the same folder as the writer that it replaces, so
-// that folder can have a late file of the replaced writer before that position. Such a file
-// overlaps the real ones, so files are read only where some overlap.
+// selectParts returns the parts of an ancestor that lead to its last position, and leaves out late
+// files.
+//
+// Late files can lie even before that position. juno resume makes another directory the writer
+// without beginning a timeline, so the new writer and the replaced one upload to the same folder. A
+// late file of the replaced writer then overlaps the real ones. Files are therefore read only where
+// some overlap.
 func (t *Timeline) selectParts(
 	ctx context.Context, at objects.Store, parts []Part, last juno.Pos,
 ) (selected []Part, _ error) {
@@ -335,11 +347,13 @@ func (s *selection) isContinued(ctx context.Context, p Part) (bool, error) {
 	switch next := s.next[p.To]; {
 	case err != nil || t == nil:
 		return true, err
+	// If p ends at the branch point, the record has the hash that it must end with.
 	case p.To-1 == s.last.Index && s.last.Hash != juno.Hash{}:
 		return t.Proven == s.last, nil
 	case next == nil:
 		return true, nil
 	default:
+		// Otherwise the entries of the next part must lead from p's certificate to their own.
 		t, err = next.trace(ctx, s.at, t.Proven)
 		return t == nil || t.At == t.Proven, err
 	}

@@ -2,8 +2,8 @@
 // directory may do, such as archive.known, COPY and halt.
 //
 // Most directories lack most of these files, so an absent file is no error. A file that exists and
-// cannot be read may have held a fence or a halt. This package reports it as damaged, and never as
-// absent.
+// cannot be read may have recorded that the directory must not write, because another copy has
+// replaced it or the ledger is halted. This package reports it as damaged, and never as absent.
 //
 // # Format
 //

@@ -2,8 +2,9 @@
 // import, until a node first starts in it.
 //
 // The original may have gone on since the copy was made, so a reader must not predict the next
-// entries of a copy. The mark is a small file. It never decides whether a read may write, because
-// a copy made with cp has no mark.
+// entries of a copy. For example, it must not show a pending payment as expired because its
+// deadline has passed: the original may have captured it. The mark is a small file. A copy that was
+// made with cp has none, so the absence of the mark never allows a reader to append such entries.
 package copymark
 
 import (
@@ -28,16 +29,18 @@ type Notes struct {
 	Backup bool `json:"backup,omitempty"`
 	// Rewound says that the copy was restored to a point in time.
 	Rewound bool `json:"rewound,omitempty"`
-	// HoldDeadlines says that the restore was asked to hold the ledger's deadlines.
+	// HoldDeadlines says that the restore was asked to hold the ledger's deadlines, so that no
+	// pending payment ends by itself.
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
 	// Halt is the number of the halt that was in force in the source; 0 if none was.
 	Halt uint64 `json:"halt,omitempty"`
 	// Resumed says that an operator has told the copy to take over, with release 0.7.0 or
 	// an earlier one.
 	Resumed bool `json:"resumed,omitempty"`
-	// Verified is the last entry that an update has audited.
+	// Verified is the last entry that juno restore --update has audited. Above 0, it also makes the
+	// copy a standby, which is kept up to date in order to replace the original.
 	Verified juno.Index `json:"verified,omitempty"`
-	// Audited is the same for a plain restore, which unlike an update makes no standby.
+	// Audited is the last entry that a plain restore has audited. It does not make a standby.
 	Audited juno.Index `json:"audited,omitempty"`
 
 	// Damaged says that the mark cannot be read, so that the other notes are not known. Backup is

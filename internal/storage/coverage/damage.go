@@ -12,9 +12,9 @@ import (
 	"juno/snapshot"
 )
 
-// isDamaged reports whether a file fails to decode. It reads only files in a folder that have
-// dropped entries, and that were modified since the last survey, are empty, or were damaged then.
-// The objects of a bucket are written whole, so they count by their names.
+// isDamaged reports whether a file fails to decode. The objects of a bucket are written whole, so
+// they are never read. A file in a folder is read only if it has entries that the log has dropped,
+// and if it is suspect: modified since the last survey, empty, or damaged in that survey.
 func (s *survey) isDamaged(ctx context.Context, p archivefile.Part) (bool, error) {
 	if s.folder == "" {
 		return false, nil

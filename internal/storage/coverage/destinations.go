@@ -10,12 +10,14 @@ import (
 // DestinationsName is the file of a ledger's directory that holds its Destinations.
 const DestinationsName = "archived.to"
 
-// Destinations are the locations to which a directory without the setting archive was archived. For
-// example, Regular is the nightly archive, and Others has a copy that was made for an auditor.
+// Destinations are the locations to which a directory was archived while its "archive" setting was
+// empty. For example, Regular is the nightly archive, and Others has a copy that was made for an
+// auditor.
 type Destinations struct {
 	// Regular is the only archive that lets the node drop entries.
 	Regular string `json:"regular,omitempty"`
-	// Others are remembered, because from their second round on they look like a moved archive.
+	// Others are the remaining locations. They are remembered because, from their second round on,
+	// they would look like the regular archive at a new address.
 	Others []string `json:"others,omitempty"`
 }
 

@@ -13,8 +13,9 @@ import (
 	"juno/objects"
 )
 
-// An archiver leaves markers in the archive, for the readers that do not have its directory.
-// Markers are unsigned, so on a node they can raise an alarm, but never end one.
+// An archiver leaves markers in the archive, for the readers that do not have its directory. They
+// record a restart, lost entries, and lost entries that an operator has accepted. Markers are
+// unsigned, so on a node they can raise an alarm, but never end one.
 const (
 	restartedMarker = "/restarted-"
 	lostMarker      = "/lost-"
@@ -41,8 +42,8 @@ func marked(l *archivefile.Listing, kind string) (all Ranges) {
 	return all.With()
 }
 
-// mark stores a marker of one kind for each range of entries that the listing shows no such marker
-// for.
+// mark stores markers of one kind for the given entries, one for each range. It leaves out the
+// entries that such a marker in the listing names already.
 func (t *Tracker) mark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, kind string, entries Ranges,
 ) error {
@@ -70,7 +71,9 @@ func (t *Tracker) SurveyAndMark(
 		return t.mark(ctx, at, l, lostMarker, t.Last().Lost())
 	}
 	err := t.change(func(a *Answer) {
-		if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
+		// If the log does not depend on the archive, the old archive's contents need not be
+		// remembered.
+		if t.LogKept != datadir.KeepUnarchived {
 			*a = Answer{Archive: a.Archive, Reached: a.Reached}
 		}
 		a.Restarted, a.Unfenced, a.Unavailable, a.forgotten = true, t.TakesOver, nil, false

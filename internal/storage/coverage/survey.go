@@ -17,9 +17,9 @@ import (
 // PageFiles is how many files one request to a bucket lists.
 const PageFiles = 1000
 
-// Address returns the archive that the node itself can read, or "". Without the setting archive,
-// that is the archive which an archiver has recorded, unless it is a bucket: only the archiver
-// needs to have a bucket's credentials.
+// Address returns the archive that the node itself can read, or "". If the "archive" setting is
+// empty, that is the archive which an archiver has recorded, unless it is a bucket: only the
+// archiver needs to have a bucket's credentials.
 func (t *Tracker) Address() string {
 	if recorded := t.Last().Archive; t.Archive == "" && !archivefile.IsBucket(recorded) {
 		return recorded
@@ -55,9 +55,9 @@ func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) err
 	if len(l.Parts) == 0 {
 		return t.change(func(a *Answer) {
 			a.Unavailable = Ranges{}.With(Range{1, dropped})
-			// Only a log that drops nothing unarchived, in a ledger that was never recovered,
-			// proves that this archive had the dropped entries. Otherwise only the entries in Had
-			// count.
+			// The archive has no files. It must have had all the dropped entries if the log drops
+			// nothing unarchived, and the ledger was never recovered. Otherwise only the entries in
+			// Had are expected there.
 			if t.LogKept != datadir.KeepUnarchived || len(t.Dir.Genesis.Recoveries) > 0 {
 				a.Unavailable = a.Unavailable.Within(a.Had)
 			}
@@ -121,8 +121,10 @@ func (t *Tracker) Survey(
 
 // survey finds out which entries the files of one listing have.
 type survey struct {
-	at      objects.Store
-	folder  string // empty: files count by their names
+	at objects.Store
+	// folder is the path of the archive. It is empty for a bucket, whose files count by their
+	// names.
+	folder  string
 	dropped juno.Index
 	last    Answer
 
@@ -148,6 +150,7 @@ func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges,
 		if damaged, err := s.isDamaged(ctx, p); err != nil {
 			return nil, err
 		} else if damaged {
+			// This makes the range empty.
 			all[i].Last = 0
 		}
 	}

@@ -6,6 +6,11 @@
 // object with the administrators' signatures. Every halt and resume has a higher number than the
 // ones before it, so the newest [State] of all sources decides.
 //
+// The hard state is the record in a node's log that also holds its term and vote. The signed form
+// of a halt or resume is a juno.ModeChange, whose Nonce is the number. A marker is a small object
+// in the archive whose name records an event. Anybody who can write to the archive can forge one,
+// so a name only claims a halt.
+//
 // Read halt.go first. See docs/adr/0104-halts-and-refusals.md and docs/adr/0122-signed-halts.md.
 package halt
 
@@ -36,12 +41,14 @@ func (s State) Or(other State) State {
 	return s
 }
 
-// InDirectory returns the state of a ledger's directory, whose log is open.
+// InDirectory returns the newest halt or resume that a ledger's directory knows of: in its open
+// log, in the mark of a copy, or in its note of a halt (note.go).
 func InDirectory(fsys vfs.FS, dir string, log *wal.Log) State {
 	number := max(copymark.Read(fsys, dir).Halt, readNote(fsys, dir).Number)
 	return inLog(log).Or(State{Number: number, Halted: true})
 }
 
+// inLog returns the halt or resume in the log's newest hard state.
 func inLog(log *wal.Log) State {
 	r, _ := log.Newest(juno.RecordHardState)
 	hard, _ := consensus.ParseHardState(r.Bytes) // one that cannot be read knows of no halt
@@ -72,6 +79,7 @@ func (s State) Store(log *wal.Log, epoch uint32) (err error) {
 	return log.AppendSync(&wal.Batch{Records: []juno.Record{s.record(hard)}})
 }
 
+// record returns a hard state with this halt or resume, as a record for the log.
 func (s State) record(hard consensus.HardState) juno.Record {
 	hard.ModeNonce, hard.Halted = s.Number, s.Halted
 	return hard.Record()

@@ -1,9 +1,10 @@
 // Package held reads and writes the file "held" of a ledger's directory.
 //
-// The file remembers a position whose history was verified while the ledger was open. The next
-// start verifies only the later entries, and a log that lacks the position is known to be an older
-// copy. The full check is juno verify. A position with a hash of zeros stands for an entry that a
-// source has told of, and could not supply.
+// The file remembers a position whose history was verified while the ledger was open. A position is
+// the index of an entry and its chain hash. The next start verifies only the later entries, and a
+// log that lacks the position is known to be an older copy. The full check is juno verify. A
+// position whose hash is all zeros stands for an entry that is known to exist, but that no source
+// could supply.
 //
 // The file has a version (1 byte), the ledger's id (32), the position (40), and a tagged SHA-256 of
 // those fields (32). A file in any other form counts as absent.

@@ -24,11 +24,12 @@ type Known struct {
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`
 	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
-	// names another location once the directory is moved, although nobody has edited it.
+	// names another location once the directory is moved, although nobody has edited it. It is
+	// stored only together with a fence or with Resumed.
 	Setting string `json:"setting,omitempty"`
 	// Unconfigured says that the fence was stored while the "archive" setting was empty. Such a
-	// directory can still be compared with an archive whose address the caller gives. The fence
-	// applies for as long as the setting stays empty.
+	// directory is still compared with an archive if a command names one, as juno archive --to
+	// does. The fence applies for as long as the setting stays empty.
 	Unconfigured bool `json:"unconfigured,omitempty"`
 	// Successor is the ledger that has superseded this one.
 	Successor string `json:"successor,omitempty"`
@@ -36,12 +37,14 @@ type Known struct {
 	Seen bool `json:"seen,omitempty"`
 	// Resumed is the writer that an operator has resumed since the directory was copied.
 	Resumed string `json:"resumed,omitempty"`
-	// Fence is the writer whose fence file has fenced the directory.
+	// Fence is the writer whose fence file or promotion record has fenced the directory.
 	Fence string `json:"fence,omitempty"`
 	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
-	// directory: the writers that the archive names, the first entry that is proven to differ from
-	// the directory's log (0 if none is), and the archive's last verified entry. If Fence is set,
-	// Proven is that writer's first entry instead. A Proven above 0 means that a fence is stored.
+	// directory:
+	//   - Writers are the writers that the archive names.
+	//   - Fork is the first entry that is proven to differ from the directory's log, or 0.
+	//   - Proven is the archive's last verified entry. If Fence is set, it is that writer's first
+	//     entry instead. A Proven above 0 means that a fence is stored.
 	Writers string     `json:"writers,omitempty"`
 	Fork    juno.Index `json:"fork,omitempty"`
 	Proven  juno.Index `json:"proven,omitempty"`
@@ -50,7 +53,7 @@ type Known struct {
 // ForgetFence clears the fields that fence the directory.
 func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
 
-// BindsWithoutSetting reports whether a fence applies although the directory has no archive.
+// BindsWithoutSetting reports whether a fence applies although the "archive" setting is empty.
 func (k Known) BindsWithoutSetting() bool { return k.Unconfigured && k.Proven > 0 }
 
 // ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a

@@ -6,9 +6,16 @@
 // operator has ordered it, with juno resume or juno promote. Ids are unsigned claims: they never
 // make an entry acceptable, and never prove a fork.
 //
+// The directories of a ledger share only its archive, whose address is in the "archive" setting. A
+// round is one run of the archiver, which uploads entries and the names of their writers. The
+// primary is the directory that is meant to write. Another directory is fenced, and refuses to
+// write, once it learns that an operator has chosen a writer in its place. It learns that by
+// comparing its log with the archive, or from a signed fence file or promotion record there. A
+// promotion may abandon archived entries, which then no longer count. A ledger that juno recover
+// has made is the successor of its predecessor, and supersedes it.
+//
 // Read lineage.go first. known.go stores what a directory has learned from its archive, and
-// order.go an operator's order to be the primary. Package takeover makes the decisions, and
-// explains fences.
+// order.go an operator's order to be the primary. Package takeover makes the decisions.
 package lineage
 
 import (
@@ -27,9 +34,11 @@ import (
 const (
 	// FileName is the file of a ledger's directory that holds its Writers.
 	FileName = "writers"
-	// Header is the HTTP header in which a gateway sends the writers to the readers of its feed.
+	// Header is the HTTP header in which a gateway sends the writers to the readers of its feed of
+	// entries.
 	Header = "Juno-Writers"
-	// writersMax keeps that header within the buffers of proxies.
+	// writersMax bounds the writers that a directory remembers, and so keeps that header within the
+	// buffers of proxies.
 	writersMax = 64
 )
 
@@ -44,7 +53,7 @@ type Writer struct {
 
 const resumedSuffix = "-resumed"
 
-// Draw returns a new writer.
+// Draw returns a new writer with a random id.
 func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uint64(), resumed} }
 
 // directoryBits are the upper half of an id. They identify the directory, and are zero for the
@@ -128,7 +137,8 @@ func parseAll(texts []string) Writers {
 	return all.sorted()
 }
 
-// sorted puts a takeover before a resume that confirms it at the same entry.
+// sorted sorts the writers in place by their first entries. At the same entry, a takeover comes
+// before the resume that confirms it.
 func (ws Writers) sorted() Writers {
 	slices.SortStableFunc(ws, func(a, b Writer) int {
 		if a.First != b.First || a.Resumed == b.Resumed {
@@ -164,7 +174,8 @@ func (ws Writers) With(others Writers) (all Writers) {
 	return all.sorted()
 }
 
-// Takeovers leaves out the resumes that have only confirmed the writer before them.
+// Takeovers returns the writers at which the writing directory has changed. It leaves out the
+// resumes that have only confirmed the directory before them.
 func (ws Writers) Takeovers() (all Writers) {
 	var before Writer
 	for _, w := range ws {
@@ -204,7 +215,8 @@ func (ws Writers) UpTo(last juno.Index) Writers {
 	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool { return w.First > last })
 }
 
-// Of returns the writer of an entry; false for the ledger's first writer.
+// Of returns the writer of an entry, which is the last one that begins at or before it. For an
+// entry of the ledger's first writer it returns zero and false.
 func (ws Writers) Of(index juno.Index) (Writer, bool) {
 	if before := ws.UpTo(index); len(before) > 0 {
 		return before[len(before)-1], true

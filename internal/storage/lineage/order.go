@@ -33,6 +33,7 @@ type Order struct {
 	Promoted bool
 }
 
+// storedOrder is an Order as JSON.
 type storedOrder struct {
 	Writer   string `json:"writer"`
 	Replaces string `json:"replaces,omitempty"`

@@ -20,9 +20,10 @@ const (
 	digestDigits = 16
 )
 
-// Outcomes are the results of consecutive entries in a rejected state. The node may have told them
-// to its clients. They are stored until a confirmed state has those entries, which on CometBFT is
-// only after a reset, in another process.
+// Outcomes are the results of consecutive entries in a rejected state, from the entry First on. The
+// node may have reported them to its clients, so they are kept for a comparison with the right
+// results. They are stored until a state that the voters have confirmed has those entries. With the
+// consensus engine CometBFT, that is only after a reset, in another process.
 type Outcomes struct {
 	// Folder is the name of the quarantine's folder, such as 20270104T101500.000.
 	Folder string     `json:"folder"`

@@ -27,8 +27,9 @@ const FileName = "state.rejected"
 // fileBytesMax leaves space for the fields of later releases.
 const fileBytesMax = 4 << 10
 
-// Record says which hash the voters have after an entry. It is zero if that is not known, as when
-// the engine has found the difference, or the file is damaged.
+// Record says which state hash the voters have agreed on after the entry Index. It is zero if that
+// is not known. That is so if the file is damaged, or if a consensus engine such as CometBFT has
+// found the difference by itself.
 type Record struct {
 	Index  juno.Index
 	Agreed juno.Hash

@@ -13,7 +13,7 @@ func Peek(read Reader) (_ *juno.Genesis, start juno.Index, _ error) {
 	return Prologue(read, Discard{})
 }
 
-// Prologue is Peek that shows a receiver the genesis and the ends of epochs.
+// Prologue is like Peek, but also passes the genesis and the ends of epochs to a receiver.
 func Prologue(read Reader, to Receiver) (_ *juno.Genesis, start juno.Index, _ error) {
 	p := peeker{to: to}
 	err := read(&p)

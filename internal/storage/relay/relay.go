@@ -4,9 +4,16 @@
 // snapshot, and then entries and records. [Discard] ignores them all, [Tracer] notes their
 // positions, and [Peek] reads only the beginning. Read relay.go first.
 //
-// The released snapshot.Receiver cannot get new methods, so a wrapper that embeds it silently drops
-// the checkpoints. Juno's own wrappers embed a [Receiver]. [Of] adapts a released receiver once,
-// where it enters.
+// The genesis is the file with which a ledger begins. An epoch is a period with one membership. A
+// snapshot consists of a manifest and the elements of the state, which are keys with values.
+// Records accompany the entries: one is the commit certificate, in which voters have signed a
+// position. A position (juno.Pos) is the index of an entry and its chain hash, which covers all
+// entries up to it. The origin is the position before the first entry. A checkpoint certificate has
+// the voters' signatures on the hash of the state after an entry.
+//
+// snapshot.Receiver is part of the released API, and cannot get new methods. A wrapper that embeds
+// it therefore silently drops the checkpoints. Juno's own wrappers embed a [Receiver]. [Of] adapts
+// a snapshot.Receiver once, where it enters.
 package relay
 
 import (
@@ -28,7 +35,7 @@ type Receiver interface {
 // Reader shows a history to a receiver.
 type Reader func(to Receiver) error
 
-// Show is the Reader for a released receiver.
+// Show calls the Reader with a snapshot.Receiver.
 func (read Reader) Show(to snapshot.Receiver) error { return read(Of(to)) }
 
 // Of returns r as a Receiver, adding the methods that it lacks.

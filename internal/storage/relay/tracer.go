@@ -15,10 +15,10 @@ type Tracer struct {
 	// Given, unless zero, is a position that the caller knows. The chain hashes of later entries
 	// are computed from it, whatever came before.
 	Given juno.Pos
-	// Visit is told each position, with its entry unless it is the origin or a snapshot. If it is
-	// nil, no entry is hashed, and only the index of At counts.
+	// Visit is called with each position, and with its entry unless the position is the origin or a
+	// snapshot. If it is nil, no entry is hashed, and only the index of At counts.
 	Visit func(at juno.Pos, e *juno.Entry)
-	// Ended, unless nil, is told the ends of epochs, also those among the records.
+	// Ended, unless nil, is called with the end of each epoch, also with those among the records.
 	Ended func(juno.EpochChange)
 
 	// At is the position that the history has reached, State the position of its snapshot, and
@@ -35,7 +35,7 @@ func Trace(visit func(juno.Pos, *juno.Entry)) *Tracer {
 	return &Tracer{Receiver: Discard{}, Visit: visit}
 }
 
-// Reach sets At to a position, or to Given if that has the same index, and tells Visit.
+// Reach sets At to a position, or to Given if that has the same index, and calls Visit.
 func (t *Tracer) Reach(at juno.Pos, e *juno.Entry) {
 	t.At = at
 	if at.Index > 0 && at.Index == t.Given.Index {

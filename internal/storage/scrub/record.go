@@ -8,7 +8,8 @@ import (
 	"juno/vfs"
 )
 
-// recordBytesMax bounds the file; problemBytesMax leaves space for a cursor and any escaping.
+// recordBytesMax bounds the file. problemBytesMax bounds a message in it, and leaves space for a
+// cursor and any escaping.
 const (
 	recordBytesMax  = 64 << 10
 	problemBytesMax = 1000
@@ -21,7 +22,7 @@ type record struct {
 	// Wanted is the value that Passes must reach to satisfy all requests. Until then, passes run at
 	// full speed.
 	Wanted uint64 `json:"wanted,omitempty"`
-	// Began, Ended and Problem are of the last complete pass.
+	// Began, Ended and Problem describe the last complete pass.
 	Began   juno.Millis `json:"began_ms"`
 	Ended   juno.Millis `json:"ended_ms"`
 	Problem string      `json:"problem,omitempty"`
@@ -110,7 +111,9 @@ func (r *record) advance(p pass, complete bool, now time.Time) {
 	if !complete {
 		return
 	}
-	if p.Requested || r.Wanted <= r.Passes { // a request wants a pass that began after it
+	// A pass that nobody has requested does not count while a request is waiting, because the
+	// request wants a pass that began after it.
+	if p.Requested || r.Wanted <= r.Passes {
 		r.Passes++
 	}
 	r.Pass, r.Began, r.Ended, r.Problem = nil, p.Began, juno.Millis(now.UnixMilli()), p.Problem

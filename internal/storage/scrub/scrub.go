@@ -18,7 +18,7 @@ const (
 	pauseMin = 50 * time.Millisecond
 	// savePeriod bounds the work that a crash loses.
 	savePeriod = time.Minute
-	// A step is tried again, since it also fails when its files are being replaced.
+	// A step is tried up to tries times, since it also fails when its files are being replaced.
 	tries      = 3
 	retryAfter = 2 * time.Second
 )
@@ -76,13 +76,14 @@ func (s *Scrubber) Stop() {
 	<-s.done
 }
 
-// Request asks for a pass at full speed that begins after the call. It is complete when the report
-// counts the returned number of scrubs. Requests that come together share a pass.
+// Request asks for a pass at full speed that begins after the call. That pass is complete once the
+// Scrubs of Report have reached the returned number. Requests that come together share a pass.
 func (s *Scrubber) Request() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := &s.record
 	r.Wanted = r.Passes + 1
+	// A requested pass that is under way began too early, so one more must follow it.
 	if r.Pass != nil && r.Pass.Requested {
 		r.Wanted++
 	}
@@ -137,7 +138,7 @@ func (s *Scrubber) await(ctx context.Context, earliest time.Time) *pass {
 	return nil
 }
 
-// pause ends early at a request.
+// pause waits for d, or until a request comes or ctx ends.
 func (s *Scrubber) pause(ctx context.Context, d time.Duration) {
 	t := time.NewTimer(d)
 	defer t.Stop()

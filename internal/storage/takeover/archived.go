@@ -54,6 +54,8 @@ func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 	}
 	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true }) // an archiver needs no write access
 	w := lineage.Read(g.FS, g.Dir).Takeovers().LastResumed()
+	// No file is needed without a resumed takeover, before its first entry is archived, or if an
+	// earlier round has dealt with it.
 	if w.First == 0 || w.First > last || w == g.signed {
 		return nil
 	}
@@ -65,7 +67,8 @@ func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 	l, err := archivefile.List(ctx, r.Store, g.Ledger, archivefile.OnlyMarkers)
 	if err == nil && !slices.Contains(l.Markers, name) {
 		if _, err := r.NodeKey(); err != nil {
-			g.signed = w // an archiver without the key is told once
+			// An archiver without the key reports that only once.
+			g.signed = w
 			return err
 		}
 		err = r.putSigned(ctx, name, l.Timeline.Locate(name))
@@ -87,6 +90,8 @@ func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archived
 			if own.MayInclude(t.Writer) || s.knows(t.Writer) {
 				return true
 			} else if t.First > s.Tip {
+				// The takeover is after the log. It is left out if the archive still has files for
+				// it.
 				return t.First <= s.Claimed
 			}
 			at, err := s.guard.Pos(t.First)
@@ -95,8 +100,10 @@ func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archived
 			}
 			// The log has the writer's first entry too, or has dropped it. That alone does not make
 			// the takeover part of its history, because two writers can begin with the same entry.
-			// It is left out if the archive still has it, if the directory is a copy, which may
-			// just not know its writer, or if the directory's own writer began no earlier.
+			// The takeover is left out in three cases:
+			//   - The archive still has it.
+			//   - The directory is a copy, which may just not know its writer.
+			//   - The directory's own writer began no earlier.
 			return t.First <= s.Claimed || s.copied || writer.First >= t.First
 		})
 }

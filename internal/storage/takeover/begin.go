@@ -11,8 +11,8 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// Intent is why a directory is opened. For example, juno resume opens a standby with Prepare, lists
-// the overdue entries, and opens it again with Resume.
+// Intent is why a directory is opened. For example, juno resume first opens a standby with Prepare,
+// to list the pending payments whose deadlines have passed, and then opens it again with Resume.
 type Intent int
 
 // Ordinary is the intent of any other start.
@@ -20,12 +20,19 @@ const Ordinary Intent = 0
 
 // The intents, which can be combined.
 const (
-	Prepare Intent = 1 << iota // catch up or refuse as a start does, and start no node
-	Resume                     // juno resume makes it the only writer, and stores an order
-	Hold                       // the same without an order, for a restore or a program
-	Promote                    // juno promote makes it the primary of a new timeline
-	Abandon                    // that promotion keeps the log as it is
-	Force                      // it goes on despite an invalid record, or without the archive
+	// Prepare catches up or refuses as a start does, but starts no node.
+	Prepare Intent = 1 << iota
+	// Resume is for juno resume. It makes the directory the only writer, and stores an order.
+	Resume
+	// Hold makes the directory the only writer without storing an order. It is for a ledger that is
+	// opened with embedded.Options.Resume.
+	Hold
+	// Promote is for juno promote. It makes the directory the primary of a new timeline.
+	Promote
+	// Abandon makes a promotion keep the log as it is, and give up the archive's other entries.
+	Abandon
+	// Force makes a promotion go on despite an invalid record, or without the archive.
+	Force
 )
 
 // Has reports whether an intent includes any of the intents that are combined in other.
@@ -66,7 +73,8 @@ func (g *Guard) Begin(last juno.Index) error {
 	// From now until its first comparison, a cluster's node defers its deadlines.
 	g.comparing.Store(g.Archive != "" && !g.Alone())
 	if g.Archive == "" && g.address() != "" {
-		// Without the setting, the start has not asked whether the stored fence has ended.
+		// The "archive" setting is empty, but a fence from some archive is stored. The start has
+		// not asked that archive whether the fence has ended.
 		g.Check(context.Background())
 	}
 	if err := g.drawWriter(last+1, g.ordered(), g.Intent); err != nil {
@@ -78,12 +86,13 @@ func (g *Guard) Begin(last juno.Index) error {
 	if g.Intent.Has(Promote) {
 		g.last.Store(&uncompared) // the order has overcome whatever the comparison had found
 	}
-	// After a crash before the mark is gone, the next takeover replaces the writer.
+	// The mark is removed last. After a crash before that, the directory is still a copy, and its
+	// next takeover replaces the writer that was just stored.
 	return copymark.Clear(g.FS, g.Dir)
 }
 
-// ordered reports whether the directory is opened on an operator's order, and not by an ordinary
-// start.
+// ordered reports whether the directory is opened on an operator's command, and not by an ordinary
+// start. Releases up to 0.7.0 recorded such a command in the mark.
 func (g *Guard) ordered() bool { return g.Intent != Ordinary || copymark.Read(g.FS, g.Dir).Resumed }
 
 // Confirm records a resume in a directory whose node is running. The new writer begins with the
@@ -92,7 +101,7 @@ func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, tru
 
 // drawWriter decides by the last comparison whether the directory may write. If that needs a new
 // writer, it stores one that begins with the entry first. For a resume or a promotion it also
-// stores the order.
+// stores the order. ordered says that an operator has asked for this start.
 func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error {
 	c := g.Last()
 	next, err := g.next(c, facts{ordered: ordered, tried: true}, intent, nil)
@@ -102,14 +111,15 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error 
 	g.noting.Lock()
 	defer g.noting.Unlock()
 	before := lineage.Read(g.FS, g.Dir)
-	// A directory that has written before stays the same directory under a new id. A copy becomes a
-	// new one.
+	// A directory that has written before keeps the half of its writer id that identifies the
+	// directory. A copy draws a whole new id.
 	after := withConfirmation(before, first, intent.Has(Promote))
 	if copymark.IsSet(g.FS, g.Dir) {
 		after = c.withTakeover(before, first, next == fence)
 	}
 	if intent.Has(Resume | Promote) {
-		// The order comes first. After a crash in between, it names no writer of the directory.
+		// The order is written before the writers. After a crash in between, it names no writer of
+		// the directory, and so is not in force.
 		order := g.newOrder(c, before, after[len(after)-1], intent.Has(Promote))
 		if err := order.Write(g.FS, g.Dir); err != nil {
 			return err
@@ -147,7 +157,7 @@ func (c *Comparison) withTakeover(
 }
 
 // forgetFence clears the stored fence of a directory that may write, and so ends its warnings. For
-// example, it has caught up, or its operator has changed the setting archive.
+// example, it has caught up, or its operator has changed the "archive" setting.
 func (g *Guard) forgetFence() error {
 	k, damage := lineage.ReadKnown(g.FS, g.Dir)
 	if damage != nil && g.Archive == "" {
@@ -175,8 +185,10 @@ func (c *Comparison) BeyondGap(first juno.Index) string {
 }
 
 // next completes the facts from the comparison, and decides the next step. The caller sets only
-// f.ordered and f.tried. Unless the directory may write, the error says why not.
+// f.ordered and f.tried. failure is the error of an attempt to catch up, or nil. Unless the
+// directory may write, the error says why not.
 func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step, error) {
+	// bar is the reason why the directory may never write, or nil.
 	bar := g.CheckVoter()
 	if err := CheckRetired(g.FS, g.Dir); err != nil {
 		bar = fmt.Errorf("%w: %w", juno.ErrReadOnly, err)

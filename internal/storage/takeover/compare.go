@@ -22,7 +22,8 @@ import (
 )
 
 const (
-	// proveWithin is how long a bucket has for a file if it claims later entries than the log has.
+	// proveWithin is how long a bucket has to deliver a file, if the archive claims later entries
+	// than the log has.
 	proveWithin = time.Minute
 	// triesMax bounds the damaged or forged files that one search reads.
 	triesMax = 8
@@ -57,7 +58,8 @@ type search struct {
 	silent bool
 }
 
-// compare compares the log with the archive at an address, which may be empty.
+// compare compares the log with the archive at an address, which may be empty. thorough makes it
+// read even the file that has agreed before.
 func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Comparison {
 	if address == "" {
 		return &uncompared
@@ -93,6 +95,7 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 	}
 	l, err := archivefile.ListBack(ctx, store, g.Ledger, from, known.From,
 		func(l *archivefile.Listing) bool { return s.examine(ctx, l) })
+	// An archive without files proves nothing, for example because it may not be mounted.
 	if err == nil && len(l.Parts) == 0 {
 		c.Err = fmt.Errorf("it has no file of ledger %s (archive = %s)", g.Ledger.Short(),
 			location(address))
@@ -110,6 +113,7 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 			s.comparePart(ctx, p)
 		}
 	}
+	// Only a single node can be replaced by another writer, or fenced.
 	if c.alone && (c.Fork > 0 || c.Behind()) {
 		s.proveWriters(ctx, l.Parts)
 	}
@@ -131,6 +135,8 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 	newest, _ := s.writers.Of(s.Claimed)
 	var failure error
+	// prove reads one file. It returns false, without reading, once no further file is needed or
+	// the archive has stopped answering.
 	prove := func(p archivefile.Part) bool {
 		if s.silent || s.Proven >= newest.First {
 			return false
@@ -157,8 +163,9 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 	s.Err = cmp.Or(s.Err, failure)
 }
 
-// findRelatives looks for the predecessors that a shortened log needs, and for the successor that
-// makes the directory obsolete. An ordinary start does not look for a successor.
+// findRelatives looks for the predecessors whose files have the entries that a recovered ledger's
+// log has dropped. It also looks for a successor, which makes the directory obsolete. An ordinary
+// start does not look for a successor.
 func (s *search) findRelatives(ctx context.Context) {
 	g := s.guard.Genesis
 	if s.start > 0 && len(g.Recoveries) > 0 {
@@ -209,6 +216,8 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 		differs, _ := s.comparePart(ctx, parts[n])
 		return !differs
 	})
+	// No earlier files are needed if the first difference is known, if the archive does not answer,
+	// if some file does not differ, or if the listing reaches the start of the log.
 	return s.exact || s.silent || agreeing < len(parts) || l.Has(s.start)
 }
 
@@ -249,6 +258,8 @@ func (s *search) agreement(p archivefile.Part) string {
 	return fmt.Sprintf("%s/%s %s\n", s.archive, p.Name, at.Hash)
 }
 
+// noteAgreed stores a result of agreement in the file agreedName. It leaves a copy unchanged, and a
+// directory whose lock this process does not hold.
 func (s *search) noteAgreed(note string) {
 	g := s.guard
 	if note == "" || s.copied || !g.Locked() {

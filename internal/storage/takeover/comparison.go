@@ -27,7 +27,8 @@ type Comparison struct {
 	// Err says why the archive could not be compared.
 	Err error
 
-	ledger       juno.ClusterID
+	ledger juno.ClusterID
+	// dir is the path of the directory, and archive the archive's address as messages show it.
 	dir, archive string
 	// alone says that the directory belongs to the only voter, and copied that it is a copy.
 	alone, copied bool
@@ -62,7 +63,7 @@ type Comparison struct {
 	exact bool
 	// location is the archive's address, independent of the working directory.
 	location string
-	// configured says that the setting archive names this archive.
+	// configured says that the "archive" setting names this archive.
 	configured bool
 	// listed says that the archive has answered, although it may be empty.
 	listed bool
@@ -104,17 +105,21 @@ func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 // differs reports whether the directory has forked from the archive, or has been replaced.
 func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.fencedBy.First > 0 }
 
-// NeedsResume reports whether an operator has resumed another directory since a copy was made.
+// NeedsResume reports whether the directory is a copy, and an operator has resumed another
+// directory since it was made. That is a resumed writer which the copy does not have, and which
+// begins no earlier than the copy's last entry. Such a copy takes over only by a resume of its own.
 func (c *Comparison) NeedsResume() bool {
 	w := cmp.Or(c.writers.UpTo(c.Proven).LastResumed(), c.resumed)
 	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
 }
 
 // stopped reports whether a takeover keeps the directory from writing, even after juno resume. That
-// is so if it is fenced, or if another writer has continued its log and it may lack entries of its
-// own writer.
+// is so if it is fenced. It is also so if another writer has continued its log without a fork, and
+// it may lack entries of its own writer, unless its promotion is about to abandon the archive's
+// later entries.
 func (c *Comparison) stopped() bool {
-	// If the other writer begins after the next entry, this directory's writer wrote that entry.
+	// If the other writer begins after the next entry, this directory's writer wrote that entry. A
+	// copy may always be older than its original.
 	lacksOwn := c.copied || c.Other.First > c.Tip+1
 	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn && !c.awaitsRecord())
 }

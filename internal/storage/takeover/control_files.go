@@ -61,10 +61,12 @@ func DamagedFiles(fsys vfs.FS, dir string) (all []string) {
 	return all
 }
 
+// knownAdvice says what to do about a damaged file lineage.KnownName.
 const knownAdvice = "It may have recorded that another copy has taken over, so a single node " +
 	"does not start until it has compared its log with the archive. If the archive is lost and " +
 	"no other copy has taken over, delete the file"
 
+// markAdvice says what to do about the damaged mark of a copy.
 func markAdvice(dir string) string {
 	return fmt.Sprintf("It said whether this copy is halted, or ends at a chosen point in time, "+
 		"so the copy takes over only by juno resume %s, and is not updated", dir)

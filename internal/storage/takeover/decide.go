@@ -1,8 +1,9 @@
 package takeover
 
 // facts are the inputs of decide, which determines whether a directory may begin to write. For
-// example, Monday's backup of a ledger that was archived on Tuesday is copied, listed and behind.
-// In the comments of the fields, "it" is the directory, and "later" means after the end of its log.
+// example, for Monday's backup of a ledger that was archived on Tuesday, the fields copied, listed
+// and behind are set. In the comments of the fields, "it" is the directory, and "later" means after
+// the end of its log.
 type facts struct {
 	barred  bool // it is retired, or the backup of one voter among several
 	several bool // other nodes vote too, so consensus decides who writes
@@ -53,7 +54,7 @@ func decide(f facts) step {
 		// Whoever can write to the archive may delay a takeover, but stops no primary.
 		return refuse
 	case !f.listed, f.awaitsRecord:
-		// There is nothing to catch up with.
+		// There is nothing to catch up with, or the directory's promotion will abandon it.
 	case f.forked:
 		// A fork by a writer that nobody has resumed does not stop this directory, because that
 		// writer may be a test copy. The node reports itself as unhealthy instead.

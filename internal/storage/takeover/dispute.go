@@ -16,7 +16,7 @@ func (g *Guard) isOwn(address string) bool {
 	return own != "" && archivefile.Same(location(address), location(own))
 }
 
-// isConfigured reports whether the setting archive names an address.
+// isConfigured reports whether the "archive" setting names an address.
 func (g *Guard) isConfigured(address string) bool { return g.Archive != "" && g.isOwn(address) }
 
 // CheckRound runs before a round. It fails if a replaced directory would begin its archive again,
@@ -28,11 +28,15 @@ func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string
 		return nil
 	}
 	k, damage := g.readKnown(g.Dir)
+	// The comparison is made only if the directory may have been replaced: a fence is stored
+	// (Proven > 0), the file that stores fences is damaged, or the archive names an unknown
+	// takeover.
 	suspect := k.Proven > 0 || (g.Alone() && (damage != nil || g.mayBeReplaced(ctx, at)))
 	if !suspect {
 		return nil
 	}
 	c := g.Check(ctx)
+	// The archive has lost a takeover, or it cannot be compared and a stored takeover applies.
 	if c.lost || (c.Err != nil && c.stopped()) {
 		return errors.Join(errors.New(c.Describe()), c.Err)
 	}
@@ -56,8 +60,8 @@ func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
 }
 
 // searchAgain is compareAgain, but returns the search, so that the caller can read further files.
-// Only the result for the directory's own archive is remembered. A directory without the setting
-// archive remembers a fence from any archive.
+// Only the result for the directory's own archive is remembered. A directory without the "archive"
+// setting remembers a fence from any archive.
 func (g *Guard) searchAgain(ctx context.Context, address string) *search {
 	s := g.search(ctx, address, true)
 	if g.isOwn(address) || (g.Archive == "" && s.fenced()) {
@@ -73,6 +77,8 @@ func (g *Guard) searchAgain(ctx context.Context, address string) *search {
 func (c *Comparison) dispute(ctx context.Context, at objects.Store) error {
 	fork := errors.New(c.Describe())
 	w, taken := c.writers.Of(c.Fork)
+	// Nothing is disputed if the entries come from the ledger's first writer, from a writer that an
+	// operator has chosen or from one of the directory's own, or if the directory is fenced.
 	if !taken || c.fenced() || w.Resumed || slices.Contains(c.own, w) {
 		return fork
 	}

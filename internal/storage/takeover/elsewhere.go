@@ -8,17 +8,19 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
-// A standby can be promoted while its archive's address leads elsewhere: to a stale copy of the
-// archive, or to an empty mount point. When the real archive returns, it lacks the new primary's
-// entries just as an older copy would, and the old primary that reads it is not fenced yet.
+// A standby can be promoted while its archive's address leads elsewhere: to a stale duplicate of
+// the archive, or to an empty mount point. When the real archive returns, it lacks the new
+// primary's entries, and so looks like an outdated duplicate, to which a round normally refuses to
+// write. But the old primary that reads it is not fenced yet. This file deals with that case.
 
 // Reclaim is for a round whose archive lacks entries that earlier rounds have stored. It reports
-// whether the round must go on, because the archive is no older copy: it has the entries of another
-// writer, or it still needs a promotion record. The round then replaces that writer, or reports the
-// fence or the fork.
+// whether the round must go on, because the archive is not just outdated: it has the entries of
+// another writer, or it still needs a promotion record. The round then replaces that writer, or
+// reports the fence or the fork.
 //
-// In either case, Reclaim uploads the record of the directory's promotion to an archive that has
-// files, so that only one directory writes. An older copy loses no file by that.
+// If the archive has files but lacks the directory's timeline, Reclaim uploads the record of that
+// timeline, so that only one directory writes. An archive that is just outdated loses no file by
+// that.
 func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
 	c := g.Compare(ctx, r.Address)
 	if c.fenced() || c.alone && (c.Fork > 0 || c.awaitsRecord()) {
@@ -40,7 +42,8 @@ func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
 		return a.First > c.timeline.Record.BranchPoint()
 	})
 	if proceed {
-		// A copy from before a promotion that has abandoned entries looks the same.
+		// A duplicate of the archive from before a promotion that has abandoned entries looks the
+		// same, so the operator should check the location.
 		r.Note(fmt.Sprintf("%s lacked the timeline of %s, which is archived there again. Make "+
 			"sure that the standbys read this location", c.archive, g.Dir))
 	}

@@ -30,6 +30,8 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 	if from > to {
 		return 0, false
 	}
+	// Hashes are chained. If the last common entry agrees, all do, and otherwise a binary search
+	// finds the first that differs.
 	if at, err := g.Pos(to); err != nil || at.Hash == e.hashes[to-e.first] {
 		return 0, err == nil
 	}
@@ -44,6 +46,7 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 // lead from a position of the log to the certificate, those are the hashes of all of them.
 // Otherwise it is only the hash in the certificate.
 func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error) {
+	// A file gets more time if it may prove that the log is behind.
 	within := archivefile.AnswerWithin
 	if s.Claimed > s.Tip {
 		within = proveWithin
@@ -87,8 +90,9 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	return &evidence{t.Proven.Index, []juno.Hash{t.Proven.Hash}}, nil
 }
 
-// add appends the hash of the next entry. At a snapshot after first, it discards the hashes so far,
-// and begins again with the snapshot's position.
+// add is the Tracer's callback, and appends the hash of the next entry. entry is nil at a snapshot.
+// If that comes after first, add discards the hashes so far, and begins again with the snapshot's
+// position.
 func (e *evidence) add(at juno.Pos, entry *juno.Entry) {
 	if entry == nil && at.Index > e.first {
 		e.first, e.hashes = at.Index, nil

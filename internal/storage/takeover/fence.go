@@ -23,14 +23,17 @@ func fencePrefix(ledger juno.ClusterID) string { return ledger.String() + "/fenc
 
 func fenceMessage(name string) []byte { return []byte("juno fence 1\n" + name) }
 
-// HasTakeover reports whether the archive has the first entry of one of the directory's writers.
+// HasTakeover reports whether the archive has the first entry of w, which is one of the directory's
+// writers. It does not count if the archive's entries at a fork are attributed to w, because those
+// are not the entries that this directory has written.
 func (c *Comparison) HasTakeover(w lineage.Writer) bool {
 	atFork, _ := c.writers.Of(c.Fork)
 	return slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
 }
 
-// putSigned signs the name of a fence file, and stores the signature in an object. That object
-// differs from the name if it is in the folder of a timeline.
+// putSigned signs the name of a fence file, and stores the signature in the given object. name is
+// the file's name as listings show it. object differs from that if the file is in the folder of a
+// timeline.
 func (r Round) putSigned(ctx context.Context, name, object string) error {
 	key, err := r.NodeKey()
 	if err != nil {

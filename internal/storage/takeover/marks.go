@@ -18,8 +18,9 @@ import (
 	"juno/wal"
 )
 
-// Marks are the records beside a directory's entries: its writers, its fence, its retirement and
-// its halt. A copy that lacked one would write where its source must not.
+// This file passes on to a copy what a directory records beside its entries: its writers, its
+// fence, its retirement and its halt. A copy that lacked one of these marks would write where its
+// source must not.
 
 // CheckRetired fails for the directory of a node whose ledger was recovered.
 func CheckRetired(fsys vfs.FS, dir string) error {
@@ -38,6 +39,8 @@ func Outdated(fsys vfs.FS, dir string) string {
 		return err.Error()
 	}
 	k, _ := lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
+	// A Proven of 0 means that no fence is stored. A copy keeps the warning even if its setting
+	// names another archive.
 	if k.Proven == 0 || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
 		return ""
 	}
@@ -45,8 +48,8 @@ func Outdated(fsys vfs.FS, dir string) string {
 		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
 }
 
-// hasLeft reports whether an operator has changed a directory's setting archive since k was stored.
-// That ends the fence in k.
+// hasLeft reports whether an operator has changed a directory's "archive" setting since k was
+// stored. That ends the fence in k.
 func hasLeft(path string, k lineage.Known) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -71,6 +74,8 @@ func (g *Guard) InheritMarks(source string, writable bool) error {
 		filepath.Join(g.Dir, recovery.SupersededName))
 }
 
+// inheritKnown copies the stored fence of the directory source, or else the fact that its archive
+// has had files.
 func (g *Guard) inheritKnown(source string) error {
 	k, damage := g.readKnown(source)
 	switch {
@@ -92,10 +97,10 @@ func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
 	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
 }
 
-// Accept is Inherit before the entries (after, last] are appended. all has the writers of all
-// sources, and named the writers of the sources that an operator has named. Entries of another
-// writer are accepted only from a named source, or in a promotion. They mark the directory as a
-// copy, so that it draws an id of its own before it writes.
+// Accept is Inherit before the entries (after, last] are appended from sources such as archives.
+// all has the writers of all sources, and named the writers of the sources that an operator has
+// named. Entries of another writer are accepted only from a named source, or in a promotion. They
+// mark the directory as a copy, so that it draws an id of its own before it writes.
 func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
 	if g.Intent.Has(Promote) { // the decision to catch up has looked at these writers
 		named = all
@@ -114,8 +119,9 @@ func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error
 	return g.Inherit(all, last)
 }
 
-// ownWriters returns the writers whose entries a log that ends with tip may append. For a copy they
-// include the later resumes in its original, which have replaced nothing.
+// ownWriters returns the writers whose entries a log that ends with tip may append. own has the
+// directory's writers, and all has the writers that the sources name. For a copy, the result
+// includes the later resumes of its original directory, which have replaced no other writer.
 func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.Writers {
 	if !copied {
 		return own
@@ -144,6 +150,8 @@ func (g *Guard) InheritHalt(
 	if archive.Store == nil {
 		archive, _ = halt.OpenArchive(ctx, g.Archive, g.Ledger) // the comparison reports an outage
 	}
+	// A copy must not start if it cannot read an order that may halt it. Any other directory goes
+	// on.
 	if s, err = archive.Signed(ctx, s, members); err != nil && copymark.IsSet(g.FS, g.Dir) {
 		return fmt.Errorf("%w: %w; correct that, and repeat the command", juno.ErrReadOnly, err)
 	}

@@ -2,16 +2,20 @@ package takeover
 
 import "errors"
 
-// Outlook is what the first write to a directory would do. For example, Monday's backup of a ledger
-// that was archived on Tuesday CatchesUp.
+// Outlook is what the first write to a directory would do. For example, the outlook of Monday's
+// backup of a ledger that was archived on Tuesday is CatchesUp.
 type Outlook int
 
 // The outlooks.
 const (
-	Writes         Outlook = iota
-	CatchesUp              // it first appends the archive's later entries
-	WaitsForResume         // it is refused, and juno resume is not
-	Refuses                // it is refused, and so is juno resume
+	// Writes means that the write is admitted.
+	Writes Outlook = iota
+	// CatchesUp means that the directory first appends the archive's later entries.
+	CatchesUp
+	// WaitsForResume means that the write is refused, but juno resume would succeed.
+	WaitsForResume
+	// Refuses means that the write is refused, and so is juno resume.
+	Refuses
 )
 
 // FirstWrite predicts the first write after the last comparison, by the same decision that admits
@@ -24,7 +28,8 @@ func (g *Guard) FirstWrite(resumes bool) (Outlook, string) {
 		return CatchesUp, c.Describe() + ". The missing entries are copied from there before " +
 			"the first write"
 	case next != refuse:
-		// Later files that prove nothing yet are tried too, but that promises no entry.
+		// If the archive names later files that prove nothing yet, the write tries to catch up too.
+		// That may add no entry, so the outlook does not promise any.
 		return Writes, c.Describe()
 	}
 	refused, explained := errors.AsType[*refusal](err)

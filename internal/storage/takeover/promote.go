@@ -49,6 +49,8 @@ func (g *Guard) decidePromotion(
 		return catchUp, ErrBehind
 	case c.Claimed > c.Tip:
 		return refuse, c.cannotAppend(failure, abandon)
+	// The archive has lost the files of a takeover after the end of the log, so the directory
+	// cannot catch up with those entries.
 	case c.lost && c.fencedBy.First > c.Tip:
 		return refused("%s", c.Describe())
 	case c.Err != nil && c.Proven < c.Claimed && !intent.Has(Force):
@@ -107,7 +109,8 @@ func (g *Guard) newOrder(
 		o.Promoted = lineage.ReadOrder(g.FS, g.Dir).Promoted && !stored
 		return o
 	}
-	// A promotion replaces every writer that the operator could see.
+	// A promotion replaces every writer that the operator could see: in the directory, in the
+	// archive, in the stored fence, in the remembered record and in the names of fence files.
 	k := g.known()
 	o.Replaces = slices.Concat(o.Replaces, before, c.writers, lineage.Parse(k.Writers+" "+k.Fence))
 	if remembered != nil {

@@ -84,6 +84,7 @@ func (c *Comparison) waysOut() string {
 // describeFence is Describe for a directory that a record or a fence file has fenced.
 func (c *Comparison) describeFence() string {
 	w := c.fencedBy
+	// The fence comes from a fence file, and the archive does not have the new writer's entries.
 	if c.listed && (c.lost || !c.isBranched()) {
 		return fmt.Sprintf("another copy has taken over at entry %d, and the archive %s lacks its "+
 			"entries, so do not write to %s. Run juno archive beside that copy, and send it the "+

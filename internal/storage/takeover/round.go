@@ -28,7 +28,7 @@ type Round struct {
 	// NodeKey returns the key that signs records and fence files. It fails if the archiver has
 	// none.
 	NodeKey func() (juno.PrivateKey, error)
-	// Note is told when the round begins a timeline.
+	// Note is called with a message for the operator, for example when the round begins a timeline.
 	Note func(text string)
 }
 
@@ -67,9 +67,10 @@ func (g *Guard) View(store objects.Store, address string) objects.Store {
 	return archivefile.Remembering(store, g.Ledger, g.remembered(address))
 }
 
-// enter uploads whatever must precede the files of a timeline: its record, the gap marker and the
-// fence file, which both stop earlier releases, and the marker of identify. It returns a store
-// whose listings show that timeline.
+// enter uploads whatever must precede the files of a timeline, and returns a store whose listings
+// show that timeline. It uploads the record, and the marker of identify. For releases that cannot
+// read records it also uploads two objects: the gap marker, which makes them report a gap in the
+// archive, and the fence file, which stops their writers.
 func (g *Guard) enter(
 	ctx context.Context, r Round, t *archivefile.Timeline,
 ) (objects.Store, error) {
@@ -108,6 +109,8 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 			s.comparePart(ctx, p)
 		}
 	}
+	// conflicts says that the archive has entries that the log lacks, in place of its own or after
+	// them.
 	conflicts := s.listed && (s.Fork > 0 || s.Behind())
 	switch {
 	case conflicts && !s.fenced() && s.order.Writer.First > 0 && !s.isOwnConflict():
@@ -120,10 +123,11 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 
 // A round may abandon the entries of the writer that it replaces, but not the entries of a clone of
 // its own directory. The writer id does not tell the two apart, because both histories may be in
-// one folder. Neither does the writer's first entry: that is a term start, and two directories can
-// write identical ones. So a resumed writer stores the position of its first entry that is not a
-// term start, in the marker LEDGER/writer-WRITER-wrote-INDEX-HASH. isOwnConflict uses that entry
-// and that marker.
+// one folder. Neither does the writer's first entry. That is a term start, the entry that a node
+// appends whenever it begins to lead, and two directories can write identical ones.
+//
+// So a resumed writer stores the position of its first entry that is not a term start, in the
+// marker LEDGER/writer-WRITER-wrote-INDEX-HASH. isOwnConflict uses that entry and that marker.
 
 // identityPrefix returns the name of that marker up to its INDEX.
 func identityPrefix(ledger juno.ClusterID, w lineage.Writer) string {
@@ -250,6 +254,7 @@ func (g *Guard) dateOf(index juno.Index) string {
 	return " of " + e.Time.Time().UTC().Format(time.RFC3339)
 }
 
+// sign adds the log's changes of membership to a record, and signs it with the node's key.
 func (g *Guard) sign(record *archivefile.Record, r Round) (err error) {
 	if record.Epochs, err = g.Epochs(); err != nil {
 		return err
@@ -299,6 +304,7 @@ func (s *search) ancestorsIn(
 				continue
 			}
 			tried[p.Name] = true
+			// A file that ends before the log cannot be compared, and is taken to agree.
 			last, agrees := juno.Pos{Index: p.To - 1}, true
 			if compared = last.Index >= s.start; compared {
 				last, agrees, failure = s.agreesAtEnd(ctx, p)

@@ -6,6 +6,19 @@
 // stops no running primary, and neither does a lost archive. In a cluster, consensus decides who
 // writes, and the comparison detects lost entries.
 //
+// A directory holds the log of one node. A voter is a node that takes part in consensus. The node
+// of a single-node ledger is called the only voter, and the primary is the one of its directories
+// that is meant to write. A standby is a copy that is kept up to date in order to replace the
+// primary. The chain hash of an entry covers all entries up to it, and a certificate is the voters'
+// signature of such a hash. The tip of a log is its last committed entry. A log may have dropped
+// its oldest entries. To catch up is to append the entries that the archive has after the tip. Two
+// histories fork at the first entry in which they differ.
+//
+// The "archive" setting of a directory has the address of its own archive, but commands can name
+// others. A control file is a small file beside the log, such as the one with the writers (package
+// controlfile). A halt stops a ledger until its administrators end it (package halt). A deadline is
+// the time at which a node ends a pending payment by appending an entry itself.
+//
 // Read decide.go first, which has the decision, and then begin.go. compare.go makes a [Comparison],
 // and round.go prepares an archiver's uploads.
 //
@@ -71,12 +84,14 @@ func IsBackup(fsys vfs.FS, dir string) bool {
 	if notes := copymark.Read(fsys, dir); notes.Backup || notes.Verified > 0 {
 		return true
 	}
-	// Release 0.5.0 gave backups and restores the same mark, but only restores this file.
+	// Release 0.5.0 gave backups and restores the same mark, but only a restore has the file held.
 	_, err := fsys.Stat(filepath.Join(dir, held.Name))
 	return errors.Is(err, fs.ErrNotExist)
 }
 
-// KeepBackup completes the mark of an earlier release's backup, before files are added to it.
+// KeepBackup sets Backup in the mark of a backup that an earlier release has made. It must be
+// called before files are added to the directory, because IsBackup recognizes such a backup only by
+// a file that it lacks.
 func KeepBackup(fsys vfs.FS, dir string) error {
 	if !IsBackup(fsys, dir) {
 		return nil
@@ -109,9 +124,9 @@ func (g *Guard) Problem() string {
 	return c.Problem()
 }
 
-// lacking returns the first entry that the archive had at the start of a cluster's node, and that
-// neither the node nor a peer has; 0 if there is none. sure says that a quorum was heard. Until
-// then, a peer that has not answered may still have the entry.
+// lacking looks for entries that a cluster has lost. It returns the first entry that the archive
+// had when the node started, and that neither the node nor a peer has; 0 if there is none. sure
+// says that a quorum was heard. Until then, a peer that has not answered may still have the entry.
 func (g *Guard) lacking() (first juno.Index, sure bool) {
 	c := g.atStart.Load()
 	if c == nil || c.alone || !c.Behind() || !g.Last().Behind() {
@@ -123,9 +138,10 @@ func (g *Guard) lacking() (first juno.Index, sure bool) {
 	return 0, false
 }
 
-// CheckWrite refuses commands in a cluster that differs from its archive. No backup votes, so such
-// a cluster has lost committed entries. A single node may be the victim of a test copy, so it goes
-// on unless an operator has put another writer in its place.
+// CheckWrite refuses commands in a cluster that differs from its archive. A backup never votes, so
+// the difference cannot come from a copy, and the cluster must have lost committed entries. The
+// archive of a single node may have been written by a test copy, so that node goes on unless an
+// operator has put another writer in its place.
 func (g *Guard) CheckWrite() error {
 	if c := g.Last(); c.alone && !c.fenced() {
 		return nil
@@ -154,6 +170,7 @@ func (g *Guard) CheckFence() error {
 func (g *Guard) DefersDeadlines() bool {
 	c := g.last.Load()
 	if c == nil {
+		// Before the first comparison, only a node that is waiting for one defers.
 		return g.comparing.Load()
 	}
 	return c.differs() || g.catchesUp(c)

@@ -77,7 +77,8 @@ func (c *Comparison) fault() error {
 	return c.timeline.Fault
 }
 
-// knows reports whether the directory continues a writer, or was told to replace it.
+// knows reports whether a writer is part of the directory's history, or its order replaces that
+// writer.
 func (c *Comparison) knows(w lineage.Writer) bool {
 	return c.own.MayInclude(w) || slices.Contains(c.order.Replaces, w)
 }
@@ -116,7 +117,7 @@ func (c *Comparison) awaitsRecord() bool {
 }
 
 // needsRecord is awaitsRecord for an archive that has files. t is its winning timeline, own has the
-// directory's writers, and o is its order. configured says that the setting archive names this
+// directory's writers, and o is its order. configured says that the "archive" setting names this
 // archive.
 func needsRecord(
 	t *archivefile.Timeline, own lineage.Writers, o lineage.Order, ledger juno.ClusterID,
@@ -211,6 +212,8 @@ func (c *Comparison) FirstAbandoned() juno.Index {
 		// Fork is only an upper bound, because the log may have dropped the first entries that
 		// differ. The histories may differ from the first entry of the first foreign writer on.
 		return min(c.Fork, cmp.Or(c.writers.Other(c.own, 0, c.Fork), w).First)
+	// No fork is proven, but the log goes beyond both the archive and the new primary's first
+	// entry.
 	case c.Tip >= w.First && c.Tip > c.Proven:
 		// The new primary's entries from w.First on are its own, even if they are not archived yet.
 		return max(w.First, c.Proven+1)
