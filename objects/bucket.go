@@ -61,7 +61,8 @@ func openBucket(address string) (*bucket, error) {
 		credentials: &awsCredentials{source: s.Credentials}, stalls: &stallDetector{base, idleMax},
 	}
 	var transport http.RoundTripper = &paced{b.stalls, b.pace}
-	// Some providers show their endpoint with the bucket appended; it is not named twice.
+	// Some providers show their endpoint with the bucket's name as its path. Such a path is
+	// ignored, because the client adds the bucket's name itself.
 	if at := strings.Trim(s.endpoint.Path, "/"); at != "" && at != name {
 		transport = &prefixed{transport, s.endpoint, b.credentials}
 		b.hasPath = true
@@ -135,7 +136,8 @@ func (b *bucket) put(
 ) error {
 	o.ContentType = "application/octet-stream"
 	o.SendContentMd5 = true // buckets with Object Lock require a checksum
-	// Signatures of chunks would depend on the request's signature, which prefixed replaces.
+	// The client would sign each chunk of the body, starting from the request's signature. The
+	// transport prefixed replaces that signature, so chunks are not signed if it is in use.
 	o.DisableContentSha256 = b.hasPath
 	_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, name), from, size, o)
 	return b.explain(name, err)

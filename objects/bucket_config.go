@@ -110,8 +110,8 @@ func (s *settings) roots() *x509.CertPool {
 }
 
 // awsCredentials gives the credentials of AWS's loader to the S3 client. A configured source that
-// fails is an error. Requests are anonymous only if no source is configured and the loader's last
-// resort, the machine's role, has never given any.
+// fails is an error. If no source is configured, the loader asks for the role of the EC2 machine.
+// Requests are anonymous only if that fails and has never succeeded before.
 type awsCredentials struct {
 	// source caches and renews the credentials.
 	source aws.CredentialsProvider
@@ -119,8 +119,8 @@ type awsCredentials struct {
 	mu sync.Mutex
 	// signed is true once source has given credentials.
 	signed bool
-	// missing is the reason why requests are anonymous, or nil. They stay so without asking source
-	// again before the time until.
+	// missing is the reason why requests are anonymous, or nil. Before the time until, they stay
+	// anonymous, and source is not asked again.
 	missing error
 	until   time.Time
 }

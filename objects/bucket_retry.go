@@ -125,6 +125,8 @@ func (d *download) resume(ctx context.Context, b *bucket, name string) (again bo
 			status != http.StatusRequestedRangeNotSatisfiable {
 		return false, err
 	}
+	// Start over if the object has changed, or if the response does not continue the bytes received
+	// so far. Without an ETag, the next attempt asks for the whole object.
 	start := int64(0)
 	_, _ = fmt.Sscanf(header.Get("Content-Range"), "bytes %d-", &start) // none: the whole object
 	if err != nil || start != 0 && (start != d.size || info.ETag != d.etag) {

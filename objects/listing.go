@@ -55,6 +55,8 @@ func collect(ctx context.Context, scan scanFunc, folder, after string) (all []st
 // Scan calls visit for the names that ListAfter would return. It requests no further page once
 // visit returns false.
 func (b *bucket) Scan(ctx context.Context, folder, after string, visit func(string) bool) error {
+	// root is the part of an object's key that precedes its name in the store: the prefix and a
+	// slash, or nothing.
 	root := strings.TrimPrefix(b.prefix+"/", "/")
 	o := minio.ListObjectsOptions{Prefix: root, Recursive: true}
 	if folder != "" {
@@ -118,7 +120,9 @@ func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []st
 	} else if dir == "" {
 		first = after
 	}
-	// earlier reports whether a name, and every path below it, sorts before first.
+	// earlier reports whether a name, and every path below it, sorts before first. If first begins
+	// with the name, the next byte decides: all of "a/…" sorts before "a0", but not before "a/b" or
+	// "a-b".
 	earlier := func(name string) bool {
 		rest, leads := strings.CutPrefix(first, name)
 		return name < first && (!leads || rest[0] > '/')

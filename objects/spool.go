@@ -10,8 +10,9 @@ import (
 )
 
 const (
-	// spoolMemoryBytes is the size up to which an object is kept in memory. The files of an
-	// archiver that follows a ledger are far smaller, so a takeover does not depend on TMPDIR.
+	// spoolMemoryBytes is the size up to which an object is kept in memory. The files of an archive
+	// that is extended continuously are far smaller, so a standby can read the newest ones and take
+	// over even if TMPDIR is unusable.
 	spoolMemoryBytes = 4 << 20
 	// spoolMemoryMax is the size up to which an object is kept in memory if TMPDIR is missing,
 	// read-only or full.

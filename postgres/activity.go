@@ -31,7 +31,8 @@ func (s *session) register() {
 	s.process = uint32(s.activity.Process)
 }
 
-// beginStatement tells the registry what runs.
+// beginStatement records in the registry that a statement begins, and forgets an earlier
+// cancellation.
 func (s *session) beginStatement(text string) {
 	s.canceled.Store(false)
 	s.activity.Begin(text)
@@ -56,22 +57,24 @@ var idleStates = [...]activity.State{
 	transaction.Failed: activity.Aborted,
 }
 
-// reportIdle tells the registry that the session waits for its client.
+// reportIdle records in the registry that the session waits for its client.
 func (s *session) reportIdle() {
 	s.activity.SetApplication(s.settings.get("application_name"))
 	s.activity.End(idleStates[s.tx.State()])
 }
 
 // withCause replaces the error of an interrupted call by the reason for the interruption, such as a
-// statement timeout. The client of a cluster reports only context.Canceled or juno.ErrNoQuorum
-// then. The error of a write that was sent is kept, because it tells the outcome of that write.
+// statement timeout. That is needed because the client of a cluster reports only context.Canceled
+// or juno.ErrNoQuorum then. The error of a write that was sent is kept, because it tells the
+// outcome of that write.
 func (s *session) withCause(ctx context.Context, err error) error {
 	cause, interrupted := errors.AsType[*failure](context.Cause(ctx))
 	_, committed := errors.AsType[*transaction.CommittedError](err)
 	switch {
 	case err == nil || !interrupted || committed || outcome.IsUnknown(err) || s.caller.Writing():
 		return err
-	case errors.Is(err, juno.ErrNoQuorum) && cause == errTimeout: // it says why the time ran out
+	// After a timeout, the lack of a quorum is kept, because it says why the time ran out.
+	case errors.Is(err, juno.ErrNoQuorum) && cause == errTimeout:
 		return err
 	case errors.Is(err, juno.ErrNoQuorum), errors.Is(err, context.Canceled):
 		return cause

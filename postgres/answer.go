@@ -27,7 +27,9 @@ type answer struct {
 	paused *time.Timer
 }
 
-// context returns the context of the rows, and what cancels them.
+// context returns the context in which the query runs, and the function that cancels it. It stops
+// the timer of pause, so the rows stay open while the caller uses them. If the rows are closed, it
+// derives a new context from the session's.
 func (a *answer) context(session context.Context) (context.Context, context.CancelCauseFunc) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -27,7 +27,8 @@ type parameter struct {
 	called  bool // it is an argument of a CALL
 }
 
-// take gives a parameter the type of a kind, if it has none yet.
+// take gives a parameter the PostgreSQL type for a kind of value, unless it has a type already or
+// the kind is unknown (juno.Null).
 func (p *parameter) take(kind juno.ValueKind) {
 	if p.oid == 0 && kind != juno.Null {
 		p.oid = catalog.TypeOf(kind)
@@ -35,8 +36,8 @@ func (p *parameter) take(kind juno.ValueKind) {
 }
 
 // typeNames returns the names of the types, separated by commas, for query.Settings.Parameters. An
-// unknown type gets an empty name. A type that Juno lacks, and a pseudo-type (category P), become
-// text.
+// unknown type gets an empty name. A type that Juno lacks, a pseudo-type (category P), and
+// types.Dynamic, whose values may have any type, become text.
 func typeNames(oids []uint32) string {
 	names := make([]string, len(oids))
 	for i, oid := range oids {
@@ -66,8 +67,9 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 			return v, err
 		}
 	}
-	// Most arguments are passed on as text. The exceptions are a bytea, a ratio such as 1%3, and
-	// the numbers, booleans and dates of a write. A binary date in a CALL becomes midnight in UTC.
+	// Most arguments are passed on as text, which the SQL engine converts to the declared type. The
+	// exceptions are a bytea, a ratio such as 1%3, which is no valid numeric, and the numbers,
+	// booleans and dates of a write. A binary date in a CALL becomes midnight in UTC.
 	switch {
 	case !p.written && (!utf8.ValidString(text) || strings.IndexByte(text, 0) >= 0):
 		return v, fail("22021", `invalid byte sequence for encoding "UTF8" in an argument`)
@@ -83,7 +85,8 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 	return juno.TextValue(text), nil
 }
 
-// readValue reads the text form of a type as a value of its kind.
+// readValue parses the text form of a type, and returns the ledger's value for it. The name of a
+// catalog object, as in a regclass, stays text. An ambiguous date adds a warning to d.
 func readValue(t types.Type, text string, d *types.Warnings) (juno.Value, error) {
 	if catalog.IsObject(uint32(t)) {
 		return juno.TextValue(text), nil

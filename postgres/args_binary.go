@@ -102,8 +102,9 @@ func readTime(t types.Type, data []byte) (string, error) {
 // arrayBytesMax limits a decoded array. It is more than the arguments of a query may have.
 const arrayBytesMax = 4 * juno.ArgsBytesMax
 
-// readArray reads what appendArray writes.
+// readArray converts an array in binary format, which appendArray describes, to its text form.
 func readArray(t types.Type, data []byte) (string, error) {
+	// next reads a 32-bit word. Once the data has run out, it returns 0 and short stays true.
 	short := false
 	next := func() int {
 		if short = short || len(data) < 4; short {

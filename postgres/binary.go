@@ -16,7 +16,8 @@ import (
 
 // This file writes cells in PostgreSQL's binary format.
 
-// utc is the environment in which the port reads and writes values that need no session.
+// utc is the environment, with the time zone UTC, in which values are parsed and formatted if the
+// session's settings do not matter.
 var utc = builtin.NewEnv(types.Postgres)
 
 // epoch is where PostgreSQL counts days and microseconds from.
@@ -101,6 +102,7 @@ func appendValue(out []byte, t types.Type, v types.Value) ([]byte, error) {
 		return hex.AppendDecode(out, []byte(strings.ReplaceAll(v.Text, "-", "")))
 	case types.JSONB:
 		out = append(out, jsonbVersion)
+	// The type "char" is one byte, which is zero for the empty text.
 	case types.Char:
 		return append(out, (v.Text + "\x00")[0]), nil
 	}
@@ -133,7 +135,9 @@ func appendTime(out []byte, t types.Type, v types.Value) ([]byte, error) {
 func appendArray(out []byte, t types.Type, v types.Value) ([]byte, error) {
 	list, err := types.ParseList(v.Text)
 	header := []int{1, 0, int(t.Element()), len(list.Items), list.Lower}
-	if len(list.Items) == 0 && t.Element().Array() == t { // a vector always has its dimension
+	// An empty array has no dimensions. The types int2vector and oidvector, for which the second
+	// test fails, have one even then.
+	if len(list.Items) == 0 && t.Element().Array() == t {
 		header = []int{0, 0, int(t.Element())}
 	}
 	start := len(out)
@@ -144,6 +148,7 @@ func appendArray(out []byte, t types.Type, v types.Value) ([]byte, error) {
 		at := len(out)
 		// Append the length -1, which means NULL. It is overwritten if the element has a value.
 		if out = append(out, 0xff, 0xff, 0xff, 0xff); list.Items[i].Value.IsNull() {
+			// This sets the second word of the header, which says that there is a NULL.
 			out[start+7] = 1
 			continue
 		}

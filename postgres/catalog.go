@@ -85,7 +85,8 @@ func (c *catalogs) close() {
 
 // catalogFor returns the catalog for a statement, and the cache to release it to. Any client can
 // enlarge the full catalog by deploying contracts. So a statement that cannot see the tables of
-// contracts (see dialect.Statement.Public) gets a small catalog without them.
+// contracts (see dialect.Statement.Public) gets a small catalog without them, provided that this
+// catalog has every oid that the statement names.
 func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {
@@ -157,7 +158,8 @@ func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) 
 	return answer, nil
 }
 
-// catalogSetting returns a setting that only pg_settings has.
+// catalogSetting returns a setting that the session does not know, from the defaults in
+// pg_settings.
 func (s *session) catalogSetting(name string) (value string, err error) {
 	ctx, of := s.context(), &dialect.Statement{Public: true}
 	err = s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) error {

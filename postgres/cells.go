@@ -108,7 +108,7 @@ func (c *column) format() int16 {
 	return pgproto3.TextFormat
 }
 
-// appendRow appends the message of a row.
+// appendRow appends the DataRow message of a row. After an error, out is returned as it was.
 func appendRow(out []byte, columns []column, row []juno.Value) ([]byte, error) {
 	start := len(out)
 	out = append(out, 'D', 0, 0, 0, 0)

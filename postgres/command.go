@@ -89,7 +89,8 @@ func (s *session) channelCommand(tag string) error {
 	return fail("0A000", "%s is not supported", tag).advise(hint)
 }
 
-// discard is DEALLOCATE and DISCARD. DISCARD ALL also resets the settings and closes the portals.
+// discard runs DEALLOCATE and DISCARD. DEALLOCATE ALL and DISCARD ALL drop all prepared statements.
+// DISCARD ALL also resets the settings and closes all portals, including cursors WITH HOLD.
 func (s *session) discard(c *dialect.Statement) error {
 	switch {
 	case c.Verb == dialect.Deallocate && !c.All:
@@ -113,8 +114,9 @@ func (s *session) discard(c *dialect.Statement) error {
 	return nil
 }
 
-// putBack restores earlier settings, but not an earlier juno.request. A command with that number
-// may be in the ledger, and the next payment would be mistaken for its retry.
+// putBack restores earlier settings, but not an earlier juno.request, which it clears instead. A
+// command with that number may be in the ledger, and the next payment would be mistaken for its
+// retry.
 func (s *session) putBack(to settings) {
 	if to.request != s.settings.request {
 		to = to.with(settingRequest, "")
@@ -138,7 +140,7 @@ func (s *session) restore(to settings) {
 	}
 }
 
-// set is SET and RESET.
+// set runs SET and RESET.
 func (s *session) set(c *dialect.Statement) error {
 	name := strings.ToLower(c.Name)
 	if name == settingRequest || name == "all" {
@@ -149,6 +151,8 @@ func (s *session) set(c *dialect.Statement) error {
 		return nil
 	}
 	value := c.Value
+	// SET SESSION CHARACTERISTICS sets the default isolation level, the default access mode, or
+	// both.
 	if name == "session characteristics" {
 		if c.Isolation != "" {
 			s.restore(s.settings.with(settingDefaultIsolation, c.Isolation))
@@ -180,6 +184,7 @@ func (s *session) set(c *dialect.Statement) error {
 	if err := s.reserveKept(counted("", to.memory)); err != nil {
 		return err
 	}
+	// SET transaction_isolation acts like SET TRANSACTION ISOLATION LEVEL.
 	if name == settingIsolation {
 		return s.startTransaction(&dialect.Statement{Name: name, Isolation: to.get(name)})
 	}
@@ -206,7 +211,8 @@ func (s *session) setReadOnly(value string, reset bool) (err error) {
 	return s.tx.SetReadOnly(on)
 }
 
-// setConfig is set_config. A nil value resets the setting.
+// setConfig implements the SQL function set_config, and returns the new value. A nil value resets
+// the setting. Errors are converted to the type that the SQL engine passes on.
 func (s *session) setConfig(name string, value *string, local bool) (string, error) {
 	c := &dialect.Statement{Verb: dialect.Set, Name: name, Local: local, Default: value == nil}
 	if value != nil {
@@ -285,7 +291,8 @@ const (
 	settingBytesMax = 4 << 10
 )
 
-// travel sets juno.as_of, which makes the following statements read at an earlier log entry.
+// travel sets juno.as_of, which makes the following statements read at an earlier log entry. The
+// value is an index or a time, and is resolved to an index now. The index 0 means the present.
 func (s *session) travel(to settings, value string) (settings, error) {
 	asOf := typed.AsOf{
 		Query: s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,
@@ -303,9 +310,9 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	return to, err
 }
 
-// show is SHOW. Three settings are computed: juno.head is the log index at which statements read,
-// juno.transactions is the mode that the ledger can actually provide, and juno.request, if it is
-// not set, reserves new request numbers for the client.
+// show runs SHOW. Three settings are computed. juno.head is the log index at which statements read.
+// juno.transactions is the mode that the ledger can actually provide. And if juno.request is not
+// set, showing it reserves new request numbers for the client.
 func (s *session) show(p *portal) error {
 	name := strings.ToLower(p.of.statement.Name)
 	if name == "all" {
@@ -387,6 +394,7 @@ func (s *session) start() error {
 	if s.writes {
 		to = to.with(settingReadOnly, "off")
 	}
+	// The settings in the parameter "options" come last, and so override the other parameters.
 	var given [][2]string
 	for name, value := range s.parameters { // order: the last word on options is below
 		name = strings.ToLower(name)
@@ -401,8 +409,10 @@ func (s *session) start() error {
 	}
 	asOf := ""
 	for _, g := range given {
+		// There is no transaction yet, so transaction_read_only=on can only mean the default for
+		// all.
 		if on, _ := readBoolean(g[1]); on && g[0] == settingAccess {
-			g[0] = settingReadOnly // there is no transaction yet, so it can only mean them all
+			g[0] = settingReadOnly
 		}
 		if g[0] == typed.AsOfSetting { // it comes last, because it depends on the time zone
 			asOf = g[1]
@@ -415,6 +425,8 @@ func (s *session) start() error {
 			return err
 		}
 	}
+	// RESET returns to the initial settings. They have no request number, which is for one write
+	// only.
 	s.settings, s.initial = to, to.with(settingRequest, "")
 	return nil
 }

@@ -160,6 +160,7 @@ func (f *copyFormat) appendLine(
 		switch {
 		case f.Format == "csv":
 			out = f.quote(out, at, i, len(row) == 1)
+		// Numbers, booleans and times contain no byte that would need an escape.
 		case f.Delimiter == '\t' && columns[i].plain():
 		default:
 			out = f.escape(out, at)

@@ -16,6 +16,7 @@ type copyFields interface {
 	next() (row [][]byte, err error)
 }
 
+// rowsOf returns the reader for the format of the data. Text and CSV must be in UTF-8 already.
 func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 	if o.Format == "binary" {
 		return &copyTuples{rest: data}
@@ -52,8 +53,9 @@ func (l *copyLines) header() error {
 	if err != nil {
 		return err
 	}
+	// A header of one field, without a line end, suggests a UTF-16 file without a byte order mark:
+	// psql sends only the first character of such a file.
 	if !l.Match && !l.feeds && !l.returns && len(names) == 1 && len(l.Columns) > 1 {
-		// psql sends only the first character of a UTF-16 file without a byte order mark.
 		return errors.New("the data ends in its first field; if the file is UTF-16, save it " +
 			"as UTF-8")
 	}
@@ -105,7 +107,8 @@ func (l *copyLines) over() (bool, error) {
 	return true, errors.New("the line is empty")
 }
 
-// plain takes the bytes before the next special one. Appending to them makes a copy.
+// plain consumes and returns the bytes before the next special one. The result has no spare
+// capacity, so appending to it does not overwrite the data.
 func (l *copyLines) plain() []byte {
 	all, n := l.rest, 0
 	for n < len(all) && !l.special[all[n]] {
@@ -115,7 +118,8 @@ func (l *copyLines) plain() []byte {
 	return all[:n:n]
 }
 
-// end takes the end of a value, if that comes next, and reports whether the row goes on.
+// end consumes a delimiter or a line end, if one comes next. found reports whether the value ends
+// here, which it also does at the end of the data, and more whether the row has another value.
 func (l *copyLines) end() (found, more bool) {
 	switch {
 	case len(l.rest) == 0:
@@ -136,7 +140,8 @@ func (l *copyLines) end() (found, more bool) {
 	return false, false
 }
 
-// nullable reports whether the null string means NULL in the current column of CSV.
+// nullable reports whether the null string means NULL in the current column of CSV. Normally it
+// does only without quotes; FORCE_NULL and FORCE_NOT_NULL change that.
 func (l *copyLines) nullable(quoted bool) bool {
 	if l.column >= len(l.Columns) {
 		return !quoted
@@ -167,7 +172,8 @@ func (l *copyLines) text() (field []byte, more bool, err error) {
 	}
 }
 
-// escaped reads what stands after a backslash: a letter, the number of a byte, or a byte.
+// escaped reads the rest of an escape after its backslash: up to three octal digits, an x with up
+// to two hexadecimal digits, a letter such as n, or any other byte, which stands for itself.
 func (l *copyLines) escaped() byte {
 	c := l.rest[0]
 	if n, length := leadingByte(l.rest, 8, 3); length > 0 {
@@ -239,8 +245,8 @@ type copyTuples struct {
 	begun bool
 }
 
-// copyNameBytes is the length of the signature of binary COPY data. In copyHeadBytes it is followed
-// by the flags and the length of the header extension.
+// copyNameBytes is the length of the signature of binary COPY data. copyHeadBytes also includes the
+// two words after it: the flags, and the length of the header extension.
 const (
 	copyNameBytes = 11
 	copyHeadBytes = copyNameBytes + 4 + 4

@@ -10,8 +10,10 @@ import (
 	"juno/postgres/dialect"
 )
 
-// checkHeader compares the header line with the column list. Without MATCH, PostgreSQL skips any
-// first line. A payment cannot be rolled back, so a line that contradicts the list is refused here.
+// checkHeader compares the header line with the column list. Without MATCH, PostgreSQL skips the
+// first line whatever it says. But a committed payment cannot be undone, so two likely mistakes are
+// refused here: a header that has a listed column in another position, and a first line that is a
+// payment.
 func checkHeader(o *dialect.CopyOptions, header [][]byte) error {
 	if o.Match {
 		return matchHeader(o.Columns, header)

@@ -102,8 +102,8 @@ func checkCopyFrom(o *dialect.CopyOptions) (copyEncoding, error) {
 	return encodingOf(o)
 }
 
-// copied returns a one-row INSERT with a parameter for each column, which each row of a COPY is
-// bound to.
+// copied describes the one-row INSERT that each row of a COPY is bound to. It has a parameter for
+// each column. An error loses its offset, because the client has not written that INSERT.
 func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 	quote := func(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
 	text := "INSERT INTO " + quote(c.Name)

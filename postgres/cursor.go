@@ -11,7 +11,7 @@ import (
 // fetchedBackMax limits the rows of one backward FETCH, which are all held in memory.
 const fetchedBackMax = 10_000
 
-// declare opens a cursor. It is a portal with a name, as PostgreSQL has it.
+// declare runs DECLARE. As in PostgreSQL, a cursor is a portal with a name.
 func (s *session) declare(p *portal) error {
 	c := p.of.statement
 	if !s.inBlock() && !c.Hold {
@@ -155,7 +155,8 @@ func (s *session) seek(cursor *portal, number int64) error {
 	return nil
 }
 
-// backward reads the rows before row at, the nearest one first.
+// backward reads up to count rows before row number at, the nearest one first. It reads them
+// forwards into memory, and sends them in reverse.
 func (s *session) backward(
 	cursor *portal, at, count int64, write rowWriter,
 ) (int64, error) {

@@ -28,6 +28,8 @@ func (s *Server) InternalUseContext(_ inside.Key, ctx context.Context) {
 	s.life, s.stop = context.WithCancelCause(ctx)
 }
 
+// databaseName returns the database in a startup message. As in PostgreSQL, it defaults to the
+// user's name.
 func databaseName(parameters map[string]string) string {
 	return cmp.Or(parameters["database"], parameters["user"])
 }

@@ -13,25 +13,37 @@
 //   - An answer is the result of a portal's query.
 //   - A block is a transaction that the client has begun with BEGIN. Outside a block, statements
 //     of one simple query, or before one Sync, form an implicit transaction.
-//   - The mode is the setting juno.transactions: atomic, strict or immediate.
+//   - A command is a signed text that asks the ledger for a change. Each becomes an entry of the
+//     ledger's log. The number of that entry, its index, is also called a position here.
+//   - The mode is the setting juno.transactions. In the mode strict, a transaction's writes are
+//     buffered and applied atomically. The mode atomic, the default, is the same, except that some
+//     writes with RETURNING are sent at once. The mode immediate sends every write at once.
 //   - A request number identifies a command, which is executed at most once under it. A client
-//     chooses one with SET juno.request, so that it can retry a write safely.
+//     chooses one with SET juno.request, so that it can retry a write safely. A repeated command is
+//     replayed: it gets its first result again.
 //   - The catalog is pg_catalog and information_schema, as opposed to the tables of the ledger.
 //   - A limited login may see only some accounts, which are its scope; see Login.Limit.
-//   - A book is one of several ledgers that one process serves.
+//   - A book is one of several ledgers that one process serves. The budget is the memory that the
+//     sessions of all books share (package budget); a session reserves memory there before use.
 //   - A server is unfit if clients should try another one; see health.Verdict.
+//   - A quorum is enough nodes of a cluster to commit an entry. The setting juno.read says whether
+//     a query trusts one node or asks several; see Reading.
 //   - A token is a named password from the operator's token file. Its name is the user name.
+//   - The caller (package caller) stands for a session in the access log, and can revoke it. The
+//     registry (package activity) lists the sessions for pg_stat_activity.
 //   - A contract is a program that a client has deployed in the ledger. It may have tables.
 //   - A kind is the type of a value in the ledger (juno.ValueKind). An oid is the number of a type
 //     in PostgreSQL.
 //   - The rules version says which commands and SQL semantics a ledger has. An upgrade raises it.
 //   - The dialect of a query is postgres, or juno, which follows SQLite.
+//   - The prefix of a query is SET STATEMENT … FOR, which this package puts before the client's
+//     text to pass on the session's settings, such as the dialect and the time zone.
 //   - A deferred write is an INSERT that has not been validated yet, and to settle is to validate
 //     such writes (pipeline.go). Held rows wait in the output for a commit (returning.go).
 //
-// Five-character strings such as "42601" are SQLSTATEs. Letters are the protocol's message types.
-// A client sends Q (Query), P (Parse), B (Bind), D (Describe), E (Execute), C (Close), S (Sync),
-// H (Flush) and X (Terminate), and in a COPY d (CopyData), c (CopyDone) and f (CopyFail).
+// Five-character strings such as "42601" are SQLSTATEs. Letters are the protocol's message types. A
+// client sends Q (Query), P (Parse), B (Bind), D (Describe), E (Execute), C (Close), S (Sync), H
+// (Flush) and X (Terminate), and in a COPY d (CopyData), c (CopyDone) and f (CopyFail).
 //
 // # How a statement is executed
 //
@@ -58,8 +70,9 @@
 //
 // # What is exact
 //
-// An amount is a numeric. A fraction without a finite decimal form, such as 1%3, is shown rounded
-// as PostgreSQL rounds a quotient. After SET juno.exact = 'text' it is shown exactly, as text.
+// An amount is a numeric. A fraction without a finite decimal form, such as 1%3 (one third), is
+// shown rounded as PostgreSQL rounds a quotient. After SET juno.exact = 'text' it is shown exactly,
+// as text.
 //
 // # Untrusted clients
 //

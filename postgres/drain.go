@@ -16,8 +16,11 @@ func (s *Server) InternalDrain(inside.Key) {
 	}
 }
 
-// nextMessage reads a message, unless it would begin a statement during a drain. busy is set before
-// draining is read, so a session that InternalDrain interrupts has begun nothing.
+// nextMessage reads a message. During a drain it returns errClosing instead, unless the session is
+// busy: then the client may send the rest of its messages, up to the next ReadyForQuery.
+//
+// busy is set before draining is read for the second time. So either InternalDrain sees that the
+// session is busy and leaves it alone, or the session sees the drain and begins nothing.
 func (s *session) nextMessage() (kind byte, body []byte, err error) {
 	if s.busy.Load() {
 		return s.in.next()

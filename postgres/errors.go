@@ -36,7 +36,7 @@ func fail(state, format string, args ...any) *failure {
 	return &failure{state: state, message: fmt.Sprintf(format, args...)}
 }
 
-// advise adds what a user can do.
+// advise sets the hint of the error, which says what the user can do.
 func (f *failure) advise(hint string) *failure {
 	f.hint = hint
 	return f

@@ -12,7 +12,7 @@ import (
 // one Sync, outside a block. PostgreSQL runs them as one transaction, and so does Juno as far as
 // the mode allows. If some writes had to commit early, a later error names them.
 type implicit struct {
-	// started is true once s.tx has been given its access mode.
+	// started is true once s.tx has been started as read-only or read-write.
 	started bool
 	// before holds the settings as they were at the start.
 	before settings
@@ -28,8 +28,9 @@ type implicit struct {
 	open bool
 	// committed describes the writes that have committed early, for the message of a later error.
 	committed []string
-	// resent is the log entry that an earlier transaction of the same message turned out to repeat
-	// under its request number, or 0. Later writes may then be repetitions too.
+	// resent is set if an earlier transaction of the same message was a retry: its request number
+	// was in the log already, at this index. The later writes of the message may then be retries
+	// too. Otherwise it is 0.
 	resent juno.Index
 }
 
@@ -50,9 +51,10 @@ func (s *session) mode() transaction.Mode {
 }
 
 // openImplicit begins a transaction block on the server's own initiative, so that the running
-// statement and the following ones commit together. It does nothing if no statement follows. The
-// mode strict always opens a block, the mode atomic only if the ledger executes atomic batches, and
-// the mode immediate never.
+// statement and the following ones commit together. It does nothing if a block is open or no
+// statement follows. Otherwise the mode strict opens a block, and the mode immediate does not. The
+// mode atomic opens one if the ledger's rules version has atomic batches, which apply many commands
+// as one.
 func (s *session) openImplicit(ctx context.Context) (err error) {
 	if s.tx.State() != transaction.Idle || !s.implicit.several || s.implicit.last {
 		return nil
@@ -68,8 +70,9 @@ func (s *session) openImplicit(ctx context.Context) (err error) {
 	return err
 }
 
-// joinImplicit puts a write into the implicit transaction. If the write cannot join the buffered
-// writes, it commits them first.
+// joinImplicit puts a write outside a block into the implicit transaction. In the mode atomic, some
+// writes cannot join the buffered ones (see transaction.Session.Joins). Those are then committed
+// first, and the write either begins a new transaction or commits by itself.
 func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) error {
 	if s.inBlock() {
 		return nil

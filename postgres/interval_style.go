@@ -14,6 +14,7 @@ const (
 	styleISO             = "iso_8601"
 )
 
+// isoCodec formats an interval in ISO 8601, such as P1DT2H.
 var isoCodec = &types.Codec{
 	Type: types.Interval,
 	Output: func(_ *types.Env, v types.Value) (string, error) {

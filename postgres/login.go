@@ -40,8 +40,10 @@ type Login struct {
 }
 
 const (
-	mechanism      = "SCRAM-SHA-256"
-	mechanismBound = mechanism + "-PLUS" // to the certificate of the server
+	mechanism = "SCRAM-SHA-256"
+	// mechanismBound is SCRAM with channel binding, which ties the exchange to the server's TLS
+	// certificate.
+	mechanismBound = mechanism + "-PLUS"
 	// iterations is PostgreSQL's default. Tokens are long and random, so more iterations would only
 	// cost time.
 	iterations = 4096
@@ -112,6 +114,7 @@ func (s *session) limit() (err error) {
 	if !s.scope.Limited() {
 		return nil
 	}
+	// Only a guarded ledger enforces the scope in the context of a call.
 	if _, guarded := s.server.ledger.(caller.Guarded); !guarded {
 		return caller.ErrUnguarded
 	}
@@ -121,8 +124,8 @@ func (s *session) limit() (err error) {
 	return nil
 }
 
-// mayLock reports whether the session may take row locks. Its login must be allowed to submit, and
-// to use the client as which the server signs, if there is one.
+// mayLock reports whether the session may take row locks. Its login must be allowed to submit. If
+// the server signs writes, the login must also be allowed to act as the signer's client.
 func (s *session) mayLock() bool {
 	signer := s.server.options.Sign
 	return s.submits && (signer == nil || s.scope.Owns(signer.Name()))
@@ -150,8 +153,8 @@ func (s *session) authenticate() (err error) {
 	return err
 }
 
-// logLogin logs the result of authentication. A client that hangs up has not failed: psql does so
-// before it asks for the password.
+// logLogin logs the result of authentication. A client that hangs up is not logged as a failed
+// login, because psql disconnects before it asks its user for the password.
 func (s *session) logLogin(err error) {
 	refusal, refused := errors.AsType[*failure](err)
 	switch {
@@ -207,8 +210,9 @@ func (s *session) askPassword(user string, logins []Login) (Login, error) {
 	return Login{}, refusePassword(user)
 }
 
-// askProof authenticates by SCRAM, and returns the login whose password the client knows. An
-// unknown user gets the same exchange, and fails as for a wrong password.
+// askProof authenticates by SCRAM, and returns the login whose password the client knows. A user
+// may have several passwords, so it runs one conversation for each (passwords.go). An unknown user
+// gets the same exchange, and fails as for a wrong password.
 func (s *session) askProof(user string, logins []Login) (Login, error) {
 	var binding scram.ChannelBinding
 	offered := []string{mechanism}
@@ -262,7 +266,7 @@ func bindingOf(config *tls.Config) scram.ChannelBinding {
 	if err != nil || len(chain) == 0 {
 		return scram.ChannelBinding{}
 	}
-	// The library takes the connection as a client has it.
+	// The library expects the state of a client's connection, in which the server is the peer.
 	binding, _ := scram.NewTLSServerEndpointBinding(&tls.ConnectionState{
 		PeerCertificates: chain,
 	})

@@ -10,10 +10,10 @@ import (
 
 // These estimates of memory follow measurements of the live heap.
 const (
-	// messageCopies is how often a message is in memory while it is answered.
+	// messageCopies is how many copies of a message are in memory while it is handled.
 	messageCopies = 4
-	// copyCopies is how often the data of a COPY is in memory. Its buffer grows, and may be
-	// transcoded.
+	// copyCopies is how many copies of the data of a COPY are in memory. There is more than one
+	// because the buffer grows, and the data may be converted to UTF-8.
 	copyCopies = 2
 	// splitBytes is the memory for each statement of a text that has several.
 	splitBytes = 64
@@ -21,8 +21,9 @@ const (
 	objectBytes = 512
 	// valueBytes is the memory of an argument, a column, a cell or a setting, without its text.
 	valueBytes = 128
-	// uncountedBytes is how much a session keeps without reserving it, as a part of its connection.
-	// So the unnamed statement and portal of a payment are never refused.
+	// uncountedBytes is how much memory a session may keep for one purpose without reserving it, as
+	// part of the cost of a connection. So the unnamed statement and portal of a payment are never
+	// refused.
 	uncountedBytes = 16 << 10
 )
 
@@ -137,11 +138,13 @@ func (s *session) parsingAgain(p parsed, parse func() error) error {
 	return parse()
 }
 
-// parserStep is the unit in which the parser's memory is reserved. A payment takes less than one.
+// parserStep is the unit in which the parser's memory is reserved. Amounts are rounded down to it,
+// so a small statement, such as a payment, reserves nothing.
 const parserStep = 64 << 10
 
-// parserMeter reserves the memory of the parser as it grows. A short text can need very much, for
-// example if it repeats a wide table many times. It implements resolve.Meter.
+// parserMeter reserves the memory of the parser as it grows. The length of the text is no guide: a
+// short one can need a lot of memory, for example if it names a wide table many times. It
+// implements resolve.Meter.
 type parserMeter struct {
 	session *session
 	bytes   int
@@ -150,7 +153,8 @@ type parserMeter struct {
 	isLong  bool        // long is held
 }
 
-// beginLong waits until no other session reads a long text.
+// beginLong waits until no other session parses a long text, and keeps others from doing so until
+// endLong.
 func (m *parserMeter) beginLong() {
 	if !m.isLong {
 		m.long.Lock()

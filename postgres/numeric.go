@@ -39,6 +39,8 @@ func appendNumeric(out []byte, text string) []byte {
 			weight--
 		}
 	}
+	// The whole part is cut into groups of four decimal digits, counted from the point, so the
+	// first group may be shorter. weight is the power of 10,000 of that group.
 	if n := len(whole); n > 0 {
 		weight = (n - 1) / digitPlaces
 		first := n - weight*digitPlaces
@@ -79,7 +81,7 @@ func decimal(digits string) (n uint16) {
 // few bytes can stand for a hundred thousand.
 const numericDigitsMax = 1000
 
-// readNumeric reads what appendNumeric writes.
+// readNumeric converts a numeric in binary format to its decimal text.
 func readNumeric(data []byte) (string, error) {
 	word := func(i int) int { return int(binary.BigEndian.Uint16(data[2*i:])) }
 	if len(data) < 8 || len(data) != 8+2*word(0) {

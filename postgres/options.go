@@ -23,7 +23,8 @@ type Options struct {
 	TLS *tls.Config
 	// RequireTLS refuses clients that do not encrypt their connection.
 	RequireTLS bool
-	// Idle, if not nil, is called when a connection begins and stops waiting for its client.
+	// Idle, if not nil, is called with true when a connection begins to wait for its client's next
+	// message, and with false when that wait ends.
 	Idle func(conn net.Conn, idle bool)
 	// Traffic, if not nil, counts what clients do.
 	Traffic *Traffic

@@ -67,7 +67,7 @@ func (s *session) spill() error {
 
 // takeBack removes the buffered responses that an error replaces. It cuts the output at the
 // deferred write that the error names, or at the first one if a commit has failed for another
-// reason.
+// reason. Either way it forgets the deferred writes and the held rows.
 func (s *session) takeBack(err error) {
 	i := -1
 	if e, ok := errors.AsType[*transaction.Error](err); ok {

@@ -229,8 +229,9 @@ func (s *session) open(p *portal) error {
 	return s.answering(p, func() error { return nil })
 }
 
-// answering calls f with the portal's query open and positioned. Meanwhile a cancel request, a
-// timeout or a disconnect can end the query. The first call also logs the read.
+// answering calls f with the portal's query open and positioned after the rows that were already
+// returned. Meanwhile a cancel request, a timeout or a disconnect can end the query. The first call
+// also writes the query to the access log.
 func (s *session) answering(p *portal, f func() error) error {
 	s.tx.NoteQuery()
 	if p.answer.ask == nil {
@@ -252,15 +253,19 @@ func (s *session) answering(p *portal, f func() error) error {
 	return s.withCause(ctx, err)
 }
 
-// asking returns a function that runs a portal's query. Later calls repeat the query with the same
-// clock and, unless it is a query of the catalog, at the same log entry.
+// asking returns a function that runs a portal's query. That function is called again after a pause
+// (see answer). It then repeats the query with the same clock, so that now() keeps its value, and,
+// unless it is a query of the catalog, at the same log entry.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
+	// The last argument says whether the statement shares an implicit transaction with others, and
+	// thus the time of that transaction.
 	clock := query.ClockFrom(s.tx.Timed(s.context(),
 		juno.Query{Text: text, Args: juno.Args(args...)},
 		s.implicit.several && s.mode() != transaction.Immediate))
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
+		// Rows of the catalog cannot be locked. Lock makes COMMIT check the later reads instead.
 		if p.of.statement.Locking {
 			s.tx.Lock()
 			s.warnOfUnlocked()
@@ -270,6 +275,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		}
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
+	// Whole makes a result that would lack entries an error; see partial.go.
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
 	return func(ctx context.Context) (rows, error) {
@@ -293,7 +299,9 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 				s.warnOfUnlocked()
 			}
 		} else if p.of.statement.Locking {
-			s.tx.Lock() // the past cannot change, but what is read after it can
+			// The query reads at a fixed entry, whose rows cannot change and are not locked. Lock
+			// makes COMMIT check the later reads.
+			s.tx.Lock()
 			s.warnOfUnlocked()
 		}
 		rows, err := ledger.Query(caller.Reading(ctx), q)
@@ -343,7 +351,8 @@ func sameColumn(a, b column) bool { return a.oid == b.oid && a.name == b.name }
 // rowWriter appends the message of a row.
 type rowWriter func(out []byte, columns []column, row []juno.Value) ([]byte, error)
 
-// stream sends rows, and reports how many, and whether there may be more.
+// stream sends up to rowsMax rows of a portal, or all if rowsMax is 0. It reports how many it has
+// sent, and whether there may be more.
 func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 	count int64, more bool, err error,
 ) {

@@ -112,7 +112,8 @@ func (s *session) once(one juno.Statement) error {
 // extended answers a message of the extended protocol.
 func (s *session) extended(kind byte, body []byte) error {
 	if s.in.refusal != nil {
-		s.numbering.writing = true // nobody has read the message, so it may be a write
+		// The message was skipped for lack of memory, so it may have been a write; see request.go.
+		s.numbering.writing = true
 		return s.in.refusal
 	}
 	switch kind {
@@ -190,7 +191,8 @@ func (s *session) forget(name string) {
 	}
 }
 
-// answerDescribe says what a statement takes, and what it or a portal returns.
+// answerDescribe responds to Describe. For a statement (type S) it sends the types of the
+// parameters. For a statement or a portal it sends the result columns.
 func (s *session) answerDescribe(m *pgproto3.Describe) error {
 	var columns []column
 	if m.ObjectType == 'S' {

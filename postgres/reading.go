@@ -30,7 +30,8 @@ func (s *session) checkReading(how Reading) error {
 	if _, asks := s.server.ledger.(optional.Replica); asks && how == ReadQuorum {
 		return nil
 	}
-	// The only node of a ledger is a quorum. One node of several is not.
+	// Any other ledger can provide the stronger levels only if it has a single node, which is a
+	// quorum by itself.
 	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
 	if err != nil {
 		return err
@@ -49,7 +50,8 @@ type confirmed struct {
 	replica optional.Replica
 }
 
-// Query implements Ledger. An entry that the node has does not change, so it needs no quorum.
+// Query implements Ledger. A query at an earlier entry that the node already has needs no
+// confirmation, because that entry cannot change.
 func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err error) {
 	if q.At == 0 || q.At > l.Head().Index {
 		if ctx, err = l.replica.Confirm(ctx); err != nil {

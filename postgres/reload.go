@@ -17,8 +17,8 @@ var errRevoked = fail("57P01", "terminating connection: %v", caller.ErrRevoked).
 	advise("An open transaction is rolled back.")
 
 // SetLogins replaces Options.Logins. It ends the sessions of users who are gone, have another
-// password, may no longer write or have lost accounts; a write that has been submitted is answered
-// first.
+// password, or have lost a right or access to some accounts. A write that has been submitted gets
+// its response first.
 func (s *Server) SetLogins(logins map[string]Login) {
 	var all map[string][]Login
 	if logins != nil {
@@ -53,7 +53,8 @@ func (s *session) terminate(cause error) {
 	s.in.interrupt()
 }
 
-// stillAdmitted reports whether the current logins allow all that the session was given.
+// stillAdmitted reports whether the user still has a login with the same password, and with at
+// least the rights and the scope that the session was given.
 func (s *session) stillAdmitted() bool {
 	logins := *s.server.logins.Load()
 	return logins == nil || slices.ContainsFunc(logins[s.parameters["user"]], func(now Login) bool {

@@ -26,14 +26,16 @@ type numbering struct {
 	lost juno.RequestID
 }
 
-// noteWrite remembers that a write was meant to have the number that is set.
+// noteWrite records that a write was to use the current juno.request, if that is set, and whether
+// the write has failed.
 func (s *session) noteWrite(failed bool) {
 	if s.settings.request != 0 {
 		s.numbering.tried, s.numbering.failed = s.settings.request, failed
 	}
 }
 
-// endNumber resets juno.request at the end of a transaction in which a write did not use it up.
+// endNumber resets juno.request at the end of a transaction in which a write was to use it but did
+// not, because the write failed or had no rows. Inside a block it does nothing.
 func (s *session) endNumber() {
 	n := &s.numbering
 	if n.tried == 0 || s.inBlock() {

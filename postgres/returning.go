@@ -13,7 +13,8 @@ import (
 // heldBytesMax is how much output may wait for a commit. The largest transaction needs less.
 const heldBytesMax = 128 << 20
 
-// heldRows is the rows of one RETURNING, between two offsets of the output.
+// heldRows is the result of one RETURNING, whose messages are the bytes [start, end) of the output
+// buffer.
 type heldRows struct {
 	result     *transaction.Result
 	columns    []column
@@ -28,8 +29,9 @@ func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
 }
 
 // awaitsCommit reports whether the rows of a write's RETURNING * are to be held until its implicit
-// transaction commits. A write that is alone in its transaction commits at once instead. In the
-// mode atomic, so does a write with a request number, whose retry must be the same command.
+// transaction commits. They are held if the transaction has earlier buffered writes, or if further
+// statements follow. A write that is alone in its transaction commits at once instead. In the mode
+// atomic, so does a write with a request number, whose retry must be the same command.
 func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
 	switch {
 	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,

@@ -15,8 +15,9 @@ func (s *session) rules() uint8 {
 	return version
 }
 
-// describeByRules is Ledger.Describe under the rules version that the query was parsed for.
-// Ledger.Describe itself cannot be given a log index.
+// describeByRules is like Ledger.Describe, but uses the rules version that the query was parsed
+// for, if its columns depend on one. That may be an older version than the ledger's, because of
+// juno.as_of, and Ledger.Describe cannot be given a log index.
 func (s *session) describeByRules(
 	p *prepared, given []juno.ValueKind,
 ) ([]juno.ValueKind, []juno.Column, error) {

@@ -120,6 +120,8 @@ func (s *Server) survive(conn net.Conn) {
 // acceptPause is the wait after a temporary error of Accept.
 const acceptPause = 50 * time.Millisecond
 
+// track records a connection, so that Close ends it and waits for it. It reports false if the
+// server is closing. After true, the caller must call forget.
 func (s *Server) track(conn net.Conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -24,8 +24,10 @@ const secretBytes = 4
 // session is one connection after its startup message. One goroutine reads its messages and
 // responds in their order. Other goroutines can cancel its statement or terminate it.
 type session struct {
-	server  *Server
-	raw     net.Conn // as the listener returned it
+	server *Server
+	// raw is the connection as the listener returned it, without TLS. slot is its entry in the
+	// listener's count of connections.
+	raw     net.Conn
 	slot    caller.Slot
 	in      *reader
 	out     *writer
@@ -109,7 +111,8 @@ func (s *session) begin() bool {
 	}
 	verdict := health.Of(s.server.ledger)
 	if err == nil {
-		err = verdict.Reads // The session could do nothing here, so libpq should try its next host.
+		// A server that cannot read refuses the login, so that libpq tries its next host.
+		err = verdict.Reads
 	}
 	if err == nil {
 		err = s.limit()
@@ -119,7 +122,8 @@ func (s *session) begin() bool {
 		err = s.slot.Claim(s.server.budget, s.caller.Token, s.evict)
 	}
 	if err == nil {
-		// This comes first, because drivers accept no notice during authentication.
+		// AuthenticationOk comes before start, which may send notices, because drivers accept no
+		// notice during authentication.
 		s.out.send(&pgproto3.AuthenticationOk{})
 		err = s.start()
 	}
@@ -140,7 +144,8 @@ func (s *session) begin() bool {
 
 // refuse ends the connection with an error.
 func (s *session) refuse(err error) {
-	if len(s.deferred) > 0 { // they are rolled back
+	// The deferred writes are rolled back, so their success responses must not be sent.
+	if len(s.deferred) > 0 {
 		s.out.out = s.out.out[:s.deferred[0].offset]
 	}
 	r := responseTo(err)
@@ -172,7 +177,9 @@ func (s *session) ready() {
 	s.protect()
 	s.in.idle = s.idleLimit()
 	s.busy.Store(false)
-	s.settleMemory() // before the client can begin anything in another session
+	// The memory is released before the client learns that it may go on, so that the client finds
+	// it free in another session too.
+	s.settleMemory()
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 
@@ -230,8 +237,8 @@ func (s *session) leave(err error) {
 // answer handles one message. A returned error ends the connection. The error of a statement is
 // sent to the client instead.
 func (s *session) answer(kind byte, body []byte) error {
-	// The flag is cleared first, because an error from settleBefore is not about this message. A
-	// Query or a Parse counts as a write until its text has been parsed.
+	// numbering.writing is cleared first, because an error from settleBefore is not about this
+	// message. A Query or a Parse counts as a write until its text has been parsed.
 	s.numbering.writing = false
 	s.settleBefore(kind, body)
 	s.numbering.writing = kind == 'Q' || kind == 'P'
@@ -313,7 +320,8 @@ func (s *session) cancel(cause error) {
 	}
 }
 
-// execute calls f while the statement can be canceled by cancel.
+// execute calls f as the running statement. Meanwhile a cancel request or statement_timeout ends
+// the statement by calling the function cancel.
 func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error {
 	s.mu.Lock()
 	s.running = cancel

@@ -140,6 +140,7 @@ func newSettings(version string) settings {
 // serverVersion is the PostgreSQL version whose behaviour clients may expect.
 const serverVersion = "15.0"
 
+// get returns the value of a setting, or "" for an unknown one that was never set.
 func (s settings) get(name string) string {
 	name = strings.ToLower(name)
 	if value, set := s.changed[name]; set {
@@ -148,7 +149,8 @@ func (s settings) get(name string) string {
 	return known[name].value
 }
 
-// with returns the settings with another value of one.
+// with returns a copy of the settings in which one has a new value, and updates the parsed form of
+// that value. The name must be in lower case, and the value must have been validated.
 func (s settings) with(name, value string) settings {
 	changed := maps.Clone(s.changed)
 	if changed == nil {
@@ -193,8 +195,9 @@ func (s settings) with(name, value string) settings {
 }
 
 // scoped records how long the new value of a setting lasts: for the transaction if local is true,
-// or else for the session. The argument before has the previous value. Only the first SET LOCAL of
-// a setting saves that value, and a plain SET drops the saved one.
+// or else for the session. The argument before has the previous value. The first SET LOCAL of a
+// setting saves that value in hidden, and a plain SET drops the saved one. Otherwise nothing
+// changes.
 func (s settings) scoped(name string, local bool, before settings) settings {
 	if _, isLocal := s.hidden[name]; isLocal == local {
 		return s

@@ -66,7 +66,8 @@ func (s *Server) serve(conn net.Conn) {
 	}
 }
 
-// converse runs the session of a client that has sent its startup message.
+// converse runs the session of a client that has sent its startup message. conn is the accepted
+// connection, and secure is the same one with TLS if the client uses that.
 func (s *Server) converse(conn, secure net.Conn, parameters map[string]string) {
 	session := newSession(s, conn, secure, parameters)
 	defer session.end()
@@ -212,8 +213,9 @@ func readParameters(conn net.Conn, version uint32, body []byte) (map[string]stri
 		}
 		parameters[string(name)] = string(value)
 	}
-	// A client that wants a later minor version, or protocol options (_pq_.), is told to do
-	// without.
+	// A client that wants a later minor version, or protocol options (_pq_.), gets a message which
+	// says that only 3.0 is supported. As in PostgreSQL, its field for the minor version has the
+	// whole version number.
 	if version&0xffff == 0 && unknown == nil {
 		return parameters, nil
 	}

@@ -38,7 +38,7 @@ type prepared struct {
 func (p *prepared) size() int { return len(p.text) + p.statement.Size() }
 
 // place wraps an error of the statement, so that its position refers to the text that the client
-// sent.
+// sent. It returns nil for nil.
 func (p *prepared) place(err error) error {
 	if _, placed := err.(*misplaced); err == nil || placed {
 		return err
@@ -68,7 +68,8 @@ func (s *session) statementSettings() query.Settings {
 	return with
 }
 
-// read reads a statement with the settings of the session and the declared types.
+// read parses a statement with the settings of the session. oids has the parameter types that the
+// client has declared.
 func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	p := &prepared{text: text, with: s.statementSettings(), declared: oids}
 	key := textKey{p.with, text}
@@ -139,7 +140,8 @@ func (s *session) learnSchemaAtLogin() {
 	}
 }
 
-// prepare reads a statement. The types of its parameters are 0 where the client leaves them open.
+// prepare parses a statement, and finds the types of its parameters and its result columns. oids
+// has the parameter types that the client has declared, with 0 for each that it leaves open.
 func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 	p, err := s.read(text, oids)
 	if err != nil {
@@ -161,8 +163,8 @@ func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 	copy(all, oids)
 	p.parameters = make([]parameter, count)
 	for i := range all {
-		// A type that the client has left open is inferred from the statement, or stays 0 for
-		// describe.
+		// For a type that the client has left open, use the one that the parser has inferred. If
+		// there is none, it stays 0, and describe chooses it.
 		if all[i] == 0 || all[i] == catalog.Unknown {
 			if all[i] = 0; i < len(c.ParamTypes) {
 				all[i] = c.ParamTypes[i]
@@ -198,7 +200,7 @@ func (s *session) current(name string) (*prepared, error) {
 		return old, nil
 	}
 	oids := old.declared
-	// The other dialect may infer other types, so keep the ones that the client has been told.
+	// The other dialect may infer other types, so keep the ones that were reported to the client.
 	if old.with.Dialect != s.statementSettings().Dialect {
 		oids = make([]uint32, len(old.parameters))
 		for i := range oids {
@@ -209,7 +211,8 @@ func (s *session) current(name string) (*prepared, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.columns = old.columns // which the client has been told
+	// The client may have been sent these columns, so they must not change.
+	p.columns = old.columns
 	s.statements[name] = p
 	s.count(name, old, -1)
 	s.count(name, p, 1)

@@ -11,11 +11,15 @@ import (
 	"juno/postgres/dialect"
 )
 
-// PostgreSQL parses all statements of a simple query before it runs the first, so a syntax error
-// after COMMIT commits nothing. Every other error must wait for its turn, even with the SQLSTATE of
-// a syntax error: a client whose BEGIN was skipped would go on outside a transaction.
+// PostgreSQL parses all statements of a simple query before it runs the first. So in "BEGIN; INSERT
+// …; COMMIT; SELEC 1" nothing is committed. This file does the same.
+//
+// Only errors of the grammar are reported early. Every other error must wait until its statement
+// runs, even if it has the SQLSTATE of a syntax error. Otherwise an earlier BEGIN would be skipped
+// that PostgreSQL executes, and the client would go on outside a transaction.
 
-// checkSyntax returns the first syntax error in the statements of a simple query.
+// checkSyntax returns the first syntax error in the statements of a simple query. It returns
+// juno.ErrBusy if there is no memory to check one. A single statement needs no check.
 func (s *session) checkSyntax(text string, all []juno.Statement) error {
 	if len(all) < 2 {
 		return nil
@@ -27,7 +31,8 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 	}
 	for _, one := range all {
 		err := s.syntaxError(textKey{own, one.Text})
-		// An earlier statement may change the dialect.
+		// An earlier statement may change the dialect, so a statement fails here only if both
+		// dialects refuse it.
 		if err != nil && s.syntaxError(textKey{other, one.Text}) != nil {
 			return within(err, text, one.Offset)
 		}
@@ -48,10 +53,10 @@ func (s *session) syntaxError(key textKey) error {
 	return within(s.syntaxErrorOfRead(body, read, err), key.text, start)
 }
 
-// syntaxErrorOfRead is syntaxError, given the result of package dialect. That result is not enough
-// by itself. The package also resolves a query, which can fail with the same SQLSTATE, so such a
-// query is parsed again without resolving. And it parses only the beginning of a write, so the rest
-// is checked here.
+// syntaxErrorOfRead decides from read and err, the results of readText, whether a statement has a
+// syntax error. They are not enough by themselves, for two reasons. Package dialect also resolves
+// the names of a query, which can fail with the same SQLSTATE, so such a query is parsed again
+// without resolving. And it parses only the beginning of a write, so the rest is checked here.
 func (s *session) syntaxErrorOfRead(key textKey, read parsed, err error) error {
 	c := read.statement
 	switch {

@@ -15,7 +15,8 @@ import (
 // the map newer is full it replaces older, so that unused statements are dropped.
 type texts struct {
 	mu sync.Mutex
-	// dialect knows the tables of schema, so that types and orders are PostgreSQL's.
+	// dialect parses statements. It knows the tables of schema, so that it can find the types of a
+	// query's parameters and results.
 	dialect *dialect.Dialect
 	schema  juno.Schema
 	own     juno.Schema // the same without the tables of contracts
@@ -33,7 +34,8 @@ type textKey struct {
 
 // read parses the text. The session's dialect applies to queries and writes of the ledger.
 // Statements about the session and queries of the catalog, which tools send, are parsed in
-// PostgreSQL's dialect.
+// PostgreSQL's dialect. rules returns the ledger's rules version, and is called only if the
+// statement depends on it.
 func (k textKey) read(
 	reader *dialect.Dialect, rules func() uint8, meter resolve.Meter,
 ) (p parsed, err error) {
@@ -53,6 +55,8 @@ func (k textKey) read(
 	}
 	k.with.Dialect = ""
 	standard, refusal := k.read(reader, rules, meter)
+	// The second result is used if it is not for the ledger. If both attempts fail, its error is
+	// used for a text that seems to be meant for the catalog.
 	if refusal == nil && !usesLedger(standard.statement) ||
 		refusal != nil && err != nil && namesCatalog(k.text) {
 		return standard, refusal
@@ -144,7 +148,9 @@ func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parse
 		}
 		var err error
 		p, err = key.read(reader, rules, meter)
-		if meter.refusal != nil { // the parser may have taken it for a reason to try another way
+		// A lack of memory overrides the result, because the parser may have taken it for an error
+		// in the text and tried another reading.
+		if meter.refusal != nil {
 			return parsed{}, meter.refusal
 		}
 		p.memory = meter.bytes

@@ -96,8 +96,10 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	}
 	s.closePortals(false)
 	if s.tx.State() == transaction.Failed || c.Verb == dialect.Rollback {
+		// Restore a request number that was set before BEGIN. Nothing was sent under it, so it is
+		// still valid for the next transaction.
 		if number := s.tx.Request(); number != 0 && number == s.block.before.request {
-			s.settings.request = number // nothing was sent under it, so its SET still holds
+			s.settings.request = number
 			s.numbering.tried = 0
 		}
 		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
@@ -109,7 +111,8 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 		}
 	} else {
 		err = s.commit()
-		s.implicit.committed = nil // the client expects them to stay
+		// The client has asked for the commit, so a later error need not name the committed writes.
+		s.implicit.committed = nil
 		s.implicit.resent = cmp.Or(s.implicit.resent, s.tx.Resent())
 	}
 	if after := s.block.before; explicit {
@@ -128,8 +131,9 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	return err
 }
 
-// rollback discards a transaction. The operator is warned of writes that stay, because the client
-// may have gone, or may discard the error, as Django does.
+// rollback discards a transaction. It returns an error if some writes were committed already and
+// cannot be undone. The operator is warned of that too, because the client may have gone, or may
+// discard the error, as Django does. cause begins the warning.
 func (s *session) rollback(cause string) error {
 	s.closeDiscarded(0)
 	s.held = nil
@@ -176,7 +180,8 @@ func (s *session) abort(err error) error {
 	if s.implicit.started && !s.inBlock() {
 		s.putBack(s.implicit.before)
 	}
-	// Add to the error which writes stay committed. An error with SQLSTATE 25000 names them itself.
+	// Add to the error which writes stay committed. An error with SQLSTATE 25000 (invalid
+	// transaction state) already names the ones of its own transaction.
 	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" {
 		err = transaction.WithCommitted(err, s.tx.Committed())
 	}
@@ -210,7 +215,8 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 	return err
 }
 
-// signing is the ledger as package transaction uses it.
+// signing adapts a session to the interface transaction.Ledger, through which package transaction
+// reads the ledger and submits signed commands.
 type signing struct{ *session }
 
 // Client implements transaction.Ledger.

@@ -56,7 +56,7 @@ func newReader(conn net.Conn, o *Options) *reader {
 // four bytes.
 const headerBytes = 5
 
-// waiting reports whether the next message has not begun to come.
+// waiting reports whether no byte of the next message is buffered.
 func (r *reader) waiting() bool { return r.in.Buffered() == 0 }
 
 // follows reports whether the next message has begun to arrive, and has the type kind.
@@ -82,7 +82,8 @@ func (r *reader) onlySyncFollows() (bool, error) {
 	return len(b) > 0 && b[0] == 'S', nil
 }
 
-// next returns a message: its type and what follows, which is valid until the next call.
+// next returns the type and the body of the next message. The body is valid until the next call. If
+// its memory could not be reserved, the body is nil and r.refusal has the reason.
 func (r *reader) next() (kind byte, body []byte, err error) {
 	if err := r.await(); err != nil {
 		return 0, nil, err
@@ -199,7 +200,7 @@ func (r *reader) hurry(on bool) error {
 	return r.conn.SetReadDeadline(time.Time{})
 }
 
-// cutOff returns the error of an end in the middle of a message.
+// cutOff turns io.EOF into io.ErrUnexpectedEOF, for a read in the middle of a message.
 func cutOff(err error) error {
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF
@@ -231,7 +232,8 @@ func (w *writer) hurry() {
 	}
 }
 
-// write sends out within the time that the client has.
+// write sends the buffer to the client. It allows stuckAfter for that, or after hurry whatever is
+// left of closesWithin.
 func (w *writer) write() error {
 	w.mu.Lock()
 	began, within, hurried := time.Now(), w.stuckAfter, w.hurried

@@ -61,6 +61,7 @@ func (s *session) describeWrite(p *prepared) error {
 	return nil
 }
 
+// returned returns the result columns of a write's RETURNING, or nil if it has none.
 func (s *session) returned(w *juno.Write) []column {
 	if len(w.Returning) == 0 {
 		return nil
@@ -96,7 +97,8 @@ func (s *session) write(p *portal) error {
 		p.columns = s.returned(w)
 		s.out.send(describe(p.columns))
 	}
-	if w.Rows != nil { // its query is a read, even if the write is rolled back
+	// The query of an INSERT … SELECT is logged as a read, even if the write is rolled back.
+	if w.Rows != nil {
 		s.caller.LogRead("", p.of.text, juno.Args(p.args...))
 	}
 	r, err := s.submit(w, c.Locking, true)
@@ -130,8 +132,8 @@ func (s *session) acceptSQLiteForms(w *juno.Write) {
 	}
 }
 
-// submit executes or buffers an INSERT, a CALL or a COPY, under the number that the client has
-// chosen, if it has. locking says that its query has FOR UPDATE or FOR SHARE. deferrable lets its
+// submit executes or buffers an INSERT, a CALL or a COPY, under the request number in juno.request
+// if that is set. locking says that its query has FOR UPDATE or FOR SHARE. deferrable lets its
 // validation wait for the later statements of a pipeline; see pipeline.go.
 func (s *session) submit(
 	w *juno.Write, locking, deferrable bool,
@@ -143,6 +145,8 @@ func (s *session) submit(
 		Resent: s.implicit.resent, Brief: true,
 	}
 	s.noteWrite(false)
+	// The query of an INSERT … SELECT is a quorum read by default, and an ordered one if the
+	// session asks for that.
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}

@@ -18,7 +18,8 @@ import (
 // column. A missing column is NULL, or the zero value of its type if it cannot be NULL.
 type row map[string]any
 
-// builder fills the relations. After its first error, which it keeps, it adds no more rows.
+// builder fills the relations. After its first error, which it keeps, it adds no more rows. filling
+// has the relations that it has begun, by name, and oids has the oids that it has given out.
 type builder struct {
 	relations *pgcatalog.Relations
 	bytesMax  int
@@ -66,7 +67,8 @@ func (b *builder) table(name string) *table {
 	return t
 }
 
-// zero returns the value of a column that a row does not give.
+// zero returns the value of a column that a row does not give. That is the name of the database for
+// the columns that name it, NULL if the column allows it, and otherwise an empty or zero value.
 func (b *builder) zero(c system.Column, t types.Type) types.Value {
 	switch c.Name {
 	case "catalog_name", "table_catalog", "constraint_catalog", "udt_catalog":
@@ -127,7 +129,9 @@ func (b *builder) insert(name string, values row) {
 	}
 }
 
-// define stores the text that a function such as pg_get_indexdef returns for an object.
+// define stores the text that a function such as pg_get_indexdef returns for an object. kind says
+// which text it is, such as "index" or "constraint". place is the number of a column of the object,
+// from 1, or 0 for the whole object.
 func (b *builder) define(kind string, oid uint32, place int, definition string) {
 	if b.err == nil {
 		b.relations.Table(pgcatalog.Definitions, pgcatalog.DefinitionColumns).Append(

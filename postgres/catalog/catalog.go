@@ -73,7 +73,8 @@ func New(schema juno.Schema, version string) (*Catalog, error) {
 // Close releases everything. Queries that run may fail.
 func (c *Catalog) Close() error { return c.engine.Close() }
 
-// Has reports whether each number is an oid that is built in, or one of this catalog.
+// Has reports whether each number is below firstOID, where the built-in objects are, or is the oid
+// of an object of this catalog.
 func (c *Catalog) Has(oids []uint32) bool {
 	return !slices.ContainsFunc(oids, func(n uint32) bool { return n >= firstOID && !c.oids[n] })
 }

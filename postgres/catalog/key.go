@@ -19,9 +19,10 @@ const (
 	conflictTarget = "conflict"
 )
 
-// keys adds the keys of a table. If the table has an id column, that is shown as its primary key.
-// The real key is a log position, which a payment does not have before its commit, so an ORM could
-// not identify a new row by it. On nodes of earlier releases the tables have no id column.
+// keys adds the keys of a table. If the table has an id column, that is shown as its primary key,
+// and t.Key as a unique constraint. The reason is that t.Key is a position in the log, which a
+// payment does not have before its commit, so an ORM could not identify a new row by it. On nodes
+// of earlier releases the tables have no id column.
 func (b *builder) keys(r *relation, t *juno.TableInfo) {
 	id := r.writable.ID
 	if r.place(id) < 0 {
@@ -53,8 +54,8 @@ func (r *relation) spell(key []string) (places []string, list string) {
 	return places, "(" + strings.Join(quoted, ", ") + ")"
 }
 
-// equatesNulls reports whether a key needs NULLS NOT DISTINCT, because it is a unique key with a
-// nullable column. Other keys omit the clause, since Rails before 7.1 cannot read it.
+// equatesNulls reports whether a key is shown with NULLS NOT DISTINCT, because it is a unique key
+// with a nullable column. Other keys omit the clause, since Rails before 7.1 cannot read it.
 func (r *relation) equatesNulls(key []string, kind string) bool {
 	return kind == uniqueKey && slices.ContainsFunc(key, func(column string) bool {
 		return !r.columns[r.place(column)].notNull

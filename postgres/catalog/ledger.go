@@ -10,7 +10,8 @@ import (
 	"juno/postgres/system"
 )
 
-// relation is a table as the catalog shows it.
+// relation is a table as the catalog shows it. Its kind is "r" for a table, "v" for a view and "i"
+// for an index. writable says which columns an INSERT can give.
 type relation struct {
 	oid          uint32
 	schema, name string
@@ -30,7 +31,8 @@ type attribute struct {
 	doc     string
 }
 
-// tables makes the whole catalog.
+// tables fills the whole catalog: first PostgreSQL's own objects, then the ledger's tables and
+// functions, and last the tables of contracts.
 func (b *builder) tables(schema juno.Schema) {
 	b.system()
 	b.types()
@@ -57,21 +59,26 @@ func (b *builder) tables(schema juno.Schema) {
 		// A name with a dot, module.table, belongs to a contract.
 		switch module, _, found := strings.Cut(t.Name, "."); {
 		case t.Function, t.Name == "trial":
-			// The table trial only serves EXPLAIN CALL, and tools read every table that is listed.
+			// A table function is added by b.functions. The table trial is left out because it only
+			// serves EXPLAIN CALL, and tools read every table that is listed.
 		case !found:
 			b.ledgerTable(t, namespaces)
-		case !system.IsReservedSchema(module): // its tables would pass for the ledger's own
+		// A module with a name such as public is left out, because its tables would pass for the
+		// ledger's own.
+		case !system.IsReservedSchema(module):
 			ofContracts = append(ofContracts, t)
 		}
 	}
 	b.functions(schema)
-	for _, t := range ofContracts { // last, so that no other oid depends on them
+	// These come last, so that a collision of hashes cannot change the oid of any other object.
+	for _, t := range ofContracts {
 		if b.err == nil {
 			b.ledgerTable(t, namespaces)
 		}
 	}
 }
 
+// typeNamed returns PostgreSQL's type of that name, or text if it is unknown.
 func typeNamed(name string) *system.Type {
 	if oid := system.OIDOf(name); oid != 0 {
 		return system.TypeOf(oid)
@@ -185,7 +192,7 @@ func (b *builder) describe(oid uint32, column int, doc string) {
 	}
 }
 
-// attribute adds a column.
+// attribute adds a column of a relation or an index. place is its number, from 1.
 func (b *builder) attribute(r *relation, place int, a attribute) {
 	number := func(field string) any {
 		n, _ := strconv.Atoi(a.typ.Field(field))

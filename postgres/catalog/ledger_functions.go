@@ -55,7 +55,9 @@ func (b *builder) functions(schema juno.Schema) {
 	}
 }
 
-// function adds one function. Its usage is "name(arguments)".
+// function adds one function, as a member of the extension. Its usage is "name(arguments)", and
+// values has the columns of pg_proc that depend on its kind. It is shown as stable and parallel
+// safe ("s"), and in the language internal (oid 12).
 func (b *builder) function(name, usage, doc, result string, values row) {
 	_, arguments, _ := strings.Cut(strings.TrimSuffix(usage, ")"), "(")
 	oid := b.oid("function " + name)

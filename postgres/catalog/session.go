@@ -14,12 +14,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// statements numbers the queries, for txid_current.
+// statements counts the queries. Each reports its number as txid_current().
 var statements atomic.Int64
 
-// session returns what one statement knows of the catalog and of a session. The relations in
-// changing are filled when the statement first reads them. viewer decides which other sessions are
-// visible, and may be nil.
+// session returns the view that one statement has of the catalog and of its session. The relations
+// in the map changing are filled when the statement first reads them. viewer decides which other
+// sessions are visible, and may be nil.
 func (c *Catalog) session(s *Session, viewer *activity.Session) *pgcatalog.Session {
 	own := map[string]*pgcatalog.Table{}
 	return &pgcatalog.Session{

@@ -86,7 +86,7 @@ type Session struct {
 	// settings have their defaults.
 	Setting func(name string) (value string, known bool)
 	// SetSetting changes a setting for set_config, and returns its new value. A nil value resets
-	// it, and with local the change ends with the transaction. One call of set_config may ask
+	// it, and with local the change ends with the transaction. One call of set_config may call it
 	// twice. If SetSetting is nil, set_config is refused.
 	SetSetting func(name string, value *string, local bool) (string, error)
 }

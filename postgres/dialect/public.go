@@ -35,12 +35,14 @@ var owners = map[string]string{
 	"key_column_usage": "table_schema", "constraint_column_usage": "table_schema",
 }
 
-// confinement is the proof for one query.
+// confinement is the state of the proof for one query.
 type confinement struct {
 	open map[*tree.Source]bool // the tables that are not known to be confined
 	// follow maps a table to the tables that are confined if it is. The key nil has the tables that
 	// are confined unconditionally.
-	follow  map[*tree.Source][]*tree.Source
+	follow map[*tree.Source][]*tree.Source
+	// objects has the constants of the query that may be oids. failed is true once the query has
+	// something that the proof cannot handle.
 	objects []uint32
 	failed  bool
 	// reaches is true if the query can refer to an object of the catalog. Otherwise its numbers and
@@ -90,16 +92,16 @@ func (c *confinement) table(s *tree.Source) {
 	}
 }
 
-// selected collects what the conditions of a SELECT imply.
+// selected records which tables the WHERE clause and the join conditions of a SELECT confine.
 func (c *confinement) selected(s *tree.Select) {
 	if s.From != nil {
 		c.join(s.From, c.condition(s.Where, tables(s.From)))
 	}
 }
 
-// join collects what the conditions of a join imply. required lists the tables whose rows the WHERE
-// clause ties to a value, so that it rejects NULL for them. A LEFT JOIN with such a table on its
-// right acts like an inner join.
+// join records which tables the ON conditions of a join confine. required lists the tables whose
+// rows the WHERE clause ties to a value, so that it rejects NULL for them. A LEFT JOIN with such a
+// table on its right acts like an inner join.
 func (c *confinement) join(s *tree.Source, required []*tree.Source) {
 	j := s.Join
 	if j == nil {
@@ -124,8 +126,9 @@ func tables(s *tree.Source) []*tree.Source {
 	return append(tables(s.Join.Left), tables(s.Join.Right)...)
 }
 
-// condition collects what a condition implies for the tables whose rows it filters, and returns
-// those for which it implies something.
+// condition records in c.follow which of the tables in filtered a condition confines, and returns
+// them. filtered has the tables whose rows must meet the condition to reach the result. Only
+// equalities and tests of visibility count, alone or joined by AND.
 func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*tree.Source) {
 	tie := func(owner, to *tree.Expr) {
 		owner = uncast(owner)
@@ -207,13 +210,16 @@ func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 	switch {
 	case !isOID:
 		return nil, text && system.IsReservedSchema(e.Value.Text)
-	case text: // a number, or a name on the search path
+	// A text without a dot is a number or a name on the search path. A qualified name is accepted
+	// only for a built-in relation or type.
+	case text:
 		name, _ := strings.CutPrefix(e.Value.Text, "pg_catalog.")
 		space := schema.Relation("pg_catalog", name) != nil || types.Named(name) != 0
 		return nil, !strings.Contains(e.Value.Text, ".") || space
-	// A number is accepted on a condition: lookup records it in objects, which the caller checks.
+	// A number is accepted on a condition: lookup records it in c.objects, and the caller of
+	// publicObjects checks that it is public.
 	case e.Op == tree.OpConst:
-		return nil, true // see lookup
+		return nil, true
 	case e.Op != tree.OpColumn || e.Source.Table == nil || e.Type != types.Oid && !isObject(e.Type):
 		return nil, false
 	// The column belongs to a relation that has no rows about contracts.
@@ -223,7 +229,10 @@ func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 	return e.Source, true
 }
 
-// lookup notes the numbers that may be oids, and checks what a cast or a function looks up.
+// lookup is called for each expression of the query. It records the constants that may be oids. If
+// the expression looks up an object, as a cast to regclass or pg_get_indexdef does, the proof fails
+// unless that object is public. public's result by needs no check here, because the query is public
+// only if all its tables are confined.
 func (c *confinement) lookup(e *tree.Expr) {
 	c.reaches = c.reaches || mayLookUp(e)
 	switch {
@@ -250,6 +259,8 @@ func (c *confinement) lookup(e *tree.Expr) {
 		of := e.Args[0]
 		_, ok := public(of, e.Type != types.Regnamespace)
 		c.failed = c.failed || !ok
+	// This covers functions such as has_table_privilege, whose argument i names an object or a
+	// schema.
 	case e.Op == tree.OpCall:
 		if i, isSchema := pgcatalog.SecuredObject(e.Func); i >= 0 {
 			_, ok := public(e.Args[i], !isSchema || e.Args[i].Type == types.Oid)

@@ -46,8 +46,9 @@ func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
 	p.mayFail = resolved == nil || failsWhenRun(q, resolved)
 }
 
-// prefix returns the settings of the text from start to end. The user and the database are left
-// out unless it may use them, so that all sessions share its plan and no node learns them.
+// prefix returns SET STATEMENT … FOR with the settings for the query from start to end. The user
+// and the database are left out unless the query may use them. So all sessions share its plan, and
+// the nodes do not learn these names needlessly.
 func (p *parser) prefix(start, end int) string {
 	with := p.Settings
 	text := parse.Lower(p.Text[start:end])

@@ -33,8 +33,8 @@ func Split(text string) []juno.Statement { return parse.Split(text, types.Postgr
 func Read(text string) (*Statement, error) { return New(juno.Schema{}).Read(text) }
 
 // Read reads one statement; semicolons may follow it. It may begin with SET STATEMENT … FOR, whose
-// settings go into Statement.Text. An error is an *Error, whose offset is a place in text.
-// It assumes the newest rules version.
+// settings go into Statement.Text. An error is an *Error, whose offset refers to text. Read assumes
+// the newest rules version, which is the version of the ledger's commands and SQL semantics.
 func (d *Dialect) Read(text string) (*Statement, error) {
 	return d.ReadFor(text, juno.RulesVersion)
 }
@@ -76,7 +76,7 @@ type parser struct {
 	contracts schema.Contracts
 	rules     func() uint8
 	meter     resolve.Meter
-	// See sqlite_forms.go.
+	// The remaining fields steer the two attempts that sqlite_forms.go describes.
 	isQuery bool // the statement has a query in the dialect postgres
 	// mayFail is true if that query has been accepted, but may fail on the ledger.
 	mayFail bool
@@ -91,6 +91,7 @@ type parser struct {
 	hasRatio bool // it has a literal such as '1%3'
 }
 
+// read parses one statement. Errors unwind the parser by a panic, which parse.Catch recovers.
 func (p *parser) read(text string) (s *Statement, err error) {
 	defer parse.Catch(&err)
 	with, start, err := query.Cut(text)
@@ -102,6 +103,7 @@ func (p *parser) read(text string) (s *Statement, err error) {
 		return s, nil
 	}
 	p.Parser = parse.NewWith(text, start, with, p.meter)
+	// Chained allows comparisons in a row, such as a = b = c, as SQLite does.
 	p.Chained = p.asSQLite
 	s = &Statement{}
 	for p.Symbol(";") {
@@ -176,7 +178,8 @@ func init() {
 	}
 }
 
-// refuseCommand refuses what would change the ledger otherwise than by its commands.
+// refuseCommand refuses a statement such as UPDATE or CREATE, with a hint. A ledger changes only by
+// signed commands.
 func refuseCommand(p *parser, s *Statement) {
 	hint := writeHint
 	switch s.Tag {
@@ -202,12 +205,14 @@ func verbEnd(v Verb) command {
 	}
 }
 
+// transactionWord skips the optional word WORK or TRANSACTION.
 func (p *parser) transactionWord() {
 	if !p.Word("work") {
 		p.Word("transaction")
 	}
 }
 
+// noChain skips AND NO CHAIN, and refuses AND CHAIN.
 func (p *parser) noChain() {
 	p.Word("and", "no", "chain")
 	if p.IsWords("and", "chain") {
@@ -352,7 +357,7 @@ func (p *parser) fetch(s *Statement) {
 	s.Name = p.WantName("a cursor").Text
 }
 
-// count reads a number of rows, or ALL.
+// count reads a number of rows, or ALL. A minus sign reverses *backward.
 func (p *parser) count(s *Statement, backward *bool) {
 	if p.Word("all") {
 		s.All = true

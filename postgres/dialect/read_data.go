@@ -51,8 +51,9 @@ func (p *parser) inserted(s *Statement, q *parse.Query) {
 			cast++
 		}
 	}
-	// Only a parameter inside a larger expression needs the resolver. A plain parameter that comes
-	// out of it as text is reset to unknown, so that it still gets the type of its column.
+	// The resolver is needed only if some parameter is neither a whole cell nor cast as a whole
+	// cell. A plain parameter that comes out of it as text is reset to unknown, so that it still
+	// gets the type of its column.
 	if len(plain)+cast < len(p.Params) {
 		s.ParamTypes = p.inferred(q)
 		for _, n := range plain {
@@ -79,8 +80,9 @@ func (s *Statement) noteCast(n int, t *parse.TypeName) {
 	}
 }
 
-// call reads CALL module.function!(…), or a journal command that contains values of SQL, such as
-// CALL Post ref $1 …. The lexer begins such a command with a parse.TokenPiece.
+// call reads CALL module.function!(…), which calls a contract, or a journal command with values of
+// SQL, such as CALL Post ref $1 …. A journal command is a command of the ledger's bookkeeping
+// language. The lexer begins it with a parse.TokenPiece, which is a run of its text between values.
 func (p *parser) call(s *Statement) {
 	s.Verb = Call
 	start := p.Take().Start

@@ -6,7 +6,8 @@ import (
 	"juno/internal/sql/parse"
 )
 
-// set reads SET [SESSION|LOCAL] name TO value, and its spellings with words of their own.
+// set reads SET [SESSION|LOCAL] name TO value, and the special forms such as SET TIME ZONE and SET
+// TRANSACTION.
 func (p *parser) set(s *Statement) {
 	p.Take()
 	s.Verb = Set
@@ -236,7 +237,8 @@ func literal(e *parse.Expr) (text *string, ok bool) {
 	return nil, false
 }
 
-// explain reads EXPLAIN [(options)] query; what the ledger shows is its plan.
+// explain reads EXPLAIN [(options)] query. The result is the ledger's plan, so the types of the
+// query's own columns are dropped.
 func (p *parser) explain(s *Statement) {
 	s.Verb = Select
 	if p.IsWord(1, "call") { // EXPLAIN CALL command AS client is a statement of the ledger

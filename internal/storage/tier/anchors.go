@@ -12,8 +12,8 @@ import (
 	"juno/vfs"
 )
 
-// The file of anchors has version (1), ledger (32), the positions in ascending order (40 each), and
-// juno.AppendSum (32).
+// The file of anchors consists of its version (1 byte), the ledger hash (32 bytes), the positions
+// in ascending order (40 bytes each), and the checksum of juno.AppendSum (32 bytes).
 const (
 	anchorsVersion = 1
 	anchorsTag     = "juno1/anchors"
@@ -32,8 +32,9 @@ type anchors struct {
 	saved  int // how many the file has
 }
 
-// loadAnchors reads the file. If that is lost, reads only have to hash more of the archive. Anchors
-// after the start of the log are left out, because that log may have been put back from a backup.
+// loadAnchors returns the anchors in the file, the genesis, and the start of the log. If the file
+// is lost, reads only have to hash more of the archive. Stored anchors after the start of the log
+// are left out, because that log may have been restored from a backup.
 func loadAnchors(o *Options, start juno.Pos) *anchors {
 	a := &anchors{o: o, all: []juno.Pos{{Hash: o.Genesis.Origin()}}}
 	if o.AnchorsPath != "" {
@@ -136,7 +137,8 @@ func (a *anchors) newest() juno.Pos {
 // span is the entries after one anchor up to the next.
 type span struct{ after, last juno.Pos }
 
-// spanOf returns the span that has an entry, which is not after the last anchor.
+// spanOf returns the span that contains an entry. The index must be at least 1, and must not be
+// after the last anchor.
 func (a *anchors) spanOf(index juno.Index) span {
 	a.mu.RLock()
 	defer a.mu.RUnlock()

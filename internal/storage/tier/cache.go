@@ -12,7 +12,8 @@ import (
 	"juno/vfs"
 )
 
-// fileBytesMin is what a file takes on disk at least. A chunk may be a single entry.
+// fileBytesMin is the least disk space that is counted for a file, since a chunk may be a single
+// short entry.
 const fileBytesMin = 4 << 10
 
 // cache keeps the files of the chunks that were used last. They are never synced.
@@ -46,6 +47,8 @@ func (c *cache) clear() {
 	c.chunks, c.bytes = nil, 0
 }
 
+// search returns the position in c.chunks of the first chunk that ends at or after an entry, and
+// whether it ends exactly there.
 func (c *cache) search(index juno.Index) (int, bool) {
 	return slices.BinarySearchFunc(c.chunks, index, func(k *chunk, index juno.Index) int {
 		return cmp.Compare(k.last.Index, index)
@@ -65,7 +68,8 @@ func (c *cache) find(index juno.Index) *chunk {
 	return c.chunks[i]
 }
 
-// write makes space for a chunk and writes its file. Either publish or discard follows.
+// write makes space for a chunk and writes its file. After a success, the caller must call either
+// publish or discard.
 func (c *cache) write(k *chunk, data []byte) error {
 	c.mu.Lock()
 	c.clock++
@@ -90,7 +94,8 @@ func (c *cache) write(k *chunk, data []byte) error {
 	return nil
 }
 
-// evict removes the chunks that were used least recently, until the others fit.
+// evict removes the chunks that were used least recently, until the cache is within its limit or
+// has only pinned and unpublished chunks. The caller holds c.mu.
 func (c *cache) evict() {
 	for c.bytes > c.bytesMax {
 		var oldest *chunk
@@ -107,7 +112,7 @@ func (c *cache) evict() {
 	}
 }
 
-// publish lets readers find a chunk that is proven.
+// publish lets readers find a chunk that is proven. It replaces a chunk with the same last entry.
 func (c *cache) publish(k *chunk) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -126,10 +131,13 @@ func (c *cache) discard(k *chunk) {
 	c.remove(k)
 }
 
+// remove deletes a chunk and its file. A second call for the same chunk does no harm. The caller
+// holds c.mu.
 func (c *cache) remove(k *chunk) {
 	if i, known := c.search(k.last.Index); known && c.chunks[i] == k {
 		c.chunks = slices.Delete(c.chunks, i, i+1)
 	}
 	c.bytes, k.bytes = c.bytes-k.bytes, 0
-	_ = c.fsys.Remove(k.path) // or clear does it
+	// If this fails, clear removes the file later.
+	_ = c.fsys.Remove(k.path)
 }

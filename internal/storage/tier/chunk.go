@@ -12,17 +12,20 @@ import (
 )
 
 const (
-	// pageBytes is about what is read, and hashed, to return one entry or its position.
+	// pageBytes is the size at which a page is full. One page is read, and perhaps hashed, to
+	// return one entry or its position.
 	pageBytes = 8 << 10
-	// chunkBytesMax is where a chunk ends before its span does. A chunk is put together in memory.
+	// chunkBytesMax is the size at which a chunk ends even if its span goes on, because a chunk is
+	// assembled in memory.
 	chunkBytesMax = 4 << 20
 )
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // chunk is a range of entries with their certificates. Its file has pages of entries
-// (juno.AppendEntry), and then pages of records: index (8) and length-prefixed bytes. What locates
-// and checks the pages is only in memory.
+// (juno.AppendEntry), followed by pages of certificates. Each certificate is stored as the index of
+// its entry (8 bytes) and its length-prefixed bytes. The offsets and checksums of the pages are
+// only in memory.
 type chunk struct {
 	span
 	entries []entryPage
@@ -79,7 +82,8 @@ func (k *chunk) read(fsys vfs.FS, first, last *page) ([]byte, error) {
 	return b, nil
 }
 
-// cut returns a page from bytes that begin with it, and the rest.
+// cut verifies the checksum of the page p, with which b begins. It returns a decoder of that page,
+// and the bytes after it.
 func (k *chunk) cut(b []byte, p *page) (_ *juno.Decoder, rest []byte, err error) {
 	b, rest = b[:p.end-p.offset], b[p.end-p.offset:]
 	if crc32.Checksum(b, castagnoli) != p.sum {
@@ -88,7 +92,8 @@ func (k *chunk) cut(b []byte, p *page) (_ *juno.Decoder, rest []byte, err error)
 	return juno.NewDecoder(b), rest, nil
 }
 
-// builder puts a chunk together, and computes the chain over its entries.
+// builder assembles a chunk, and computes the chain hashes of its entries. data has the encoded
+// entries, and records the encoded certificates.
 type builder struct {
 	*chunk
 	data, records []byte

@@ -9,8 +9,8 @@ import (
 // finds no such beginning.
 //
 // The new beginning is not an anchor, but the position in a certificate of the entry's file or an
-// earlier one. That is as safe as an anchor, because no other hash leads to the anchor at the
-// span's end.
+// earlier one. That is as safe as an anchor: if its hash were wrong, the chain from it would not
+// lead to the anchor at the span's end.
 func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 	for inside := index; inside > s.after.Index; {
 		p, err := f.choose(inside, s.last.Index)
@@ -30,8 +30,9 @@ func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 	return s, nil
 }
 
-// firstCertified returns the position of a file's first certificate from an entry on; zero if it
-// has none. The signatures are verified, so that a later file is not blamed for a false claim.
+// firstCertified returns the position in a file's first certificate at or after the entry from, or
+// the zero position if there is none. It verifies the signatures, because a forged position would
+// break the chain, and a later file would be blamed for that.
 func (f *fetcher) firstCertified(p *file, from juno.Index) (juno.Pos, error) {
 	c, err := openCursor(f.ctx, f.store, p)
 	if err != nil {

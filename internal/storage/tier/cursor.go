@@ -18,16 +18,17 @@ import (
 // some thousand entries, and a certificate some kilobytes.
 const frameProofBytesMax = 64 << 20
 
-// file is a part of the archive. From and To come from its name. From is raised once the file's
-// snapshot is found, and To is lowered if cut is set.
+// file is a file of the archive, with the entries [From, To). At first both bounds come from its
+// name. If State is set, the file begins with a snapshot, and From is raised once a cursor has
+// found the first entry after it. To is lowered if cut is set.
 type file struct {
 	archivefile.Part
-	// cut says that the file belongs to a predecessor, and goes on with entries that the recovery
-	// has not kept.
+	// cut says that the file belongs to a predecessor of this ledger, and goes on with entries that
+	// the recovery has discarded.
 	cut bool
 }
 
-// frame is some entries, and the certificates of them in ascending order.
+// frame is a run of consecutive entries of a file, with their certificates in ascending order.
 type frame struct {
 	entries []juno.Entry
 	proofs  []juno.Record
@@ -45,6 +46,8 @@ type cursor struct {
 	close func()
 }
 
+// openCursor returns a cursor at the beginning of a file. A missing, oversized or cold file gives a
+// *fileError, and any other failure an unreachableError.
 func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, error) {
 	r, err := store.Open(ctx, f.Name, archivefile.BytesMax)
 	if errors.Is(err, fs.ErrNotExist) || errors.As(err, new(interface{ TooLong() })) ||
@@ -65,7 +68,8 @@ func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, err
 	return &cursor{file: f, next: f.From, pull: pull, close: func() { stop(); _ = r.Close() }}, nil
 }
 
-// advance skips to an entry. It reports false if the file begins with a snapshot after that entry.
+// advance skips to an entry, which then is c.entries[0]. It reports false without an error if the
+// file's snapshot stands in place of that entry.
 func (c *cursor) advance(index juno.Index) (bool, error) {
 	for len(c.entries) == 0 || c.entries[len(c.entries)-1].Index < index {
 		f, err, more := c.pull()

@@ -16,7 +16,8 @@ import (
 // the names of the files ahead of time.
 
 const (
-	// listEvery is how often the new files are listed. A drop then needs one request.
+	// listEvery is how often the new files are listed. At a drop, few names are then left to list,
+	// usually in one request.
 	listEvery = time.Hour
 	// listWithin is how long a drop waits for that request: well below an election timeout.
 	listWithin = 250 * time.Millisecond
@@ -25,7 +26,7 @@ const (
 	anchorWithin = 3 * time.Second
 )
 
-// fileEnds is the entries at which files of the archive end, from the start of the log on.
+// fileEnds holds the indexes at which files of the archive end, from the start of the log on.
 type fileEnds struct {
 	requests chan chan struct{} // each is closed after a listing
 
@@ -59,7 +60,8 @@ func (t *Tier) followEnds(after juno.Index) {
 	}
 }
 
-// listEnds adds the files that begin after an entry, and returns where the next listing begins.
+// listEnds lists the files that begin after an entry. It adds the last entry of each to t.ends, and
+// the entry before its first one. It returns the argument after for the next listing.
 func (t *Tier) listEnds(store objects.Store, after juno.Index) juno.Index {
 	l, _ := archivefile.List(t.ctx, store, t.o.Genesis.ID(), after+1)
 	e := &t.ends

@@ -30,8 +30,9 @@ type fetcher struct {
 	// anchors once the span is proven.
 	passed []juno.Pos
 
-	// These fields describe the present fetch. listed says that it has listed the archive, and cold
-	// that it has met a cold file. excluded has the files that it has found unusable, by name.
+	// These fields describe the present fetch. listed is true once it has listed the archive, and
+	// cold is true once it has met a cold file. excluded maps the name of each file that it has
+	// found unusable to the reason.
 	listed, cold bool
 	excluded     map[string]error
 }
@@ -54,6 +55,7 @@ func (f *fetcher) fetch(index juno.Index) error {
 		case err == nil:
 			f.warn("", "")
 			return nil
+		// Another attempt would fail in the same way, unless the error excludes a further file.
 		case !isFile || f.excluded[wrong.name] != nil:
 			return err
 		}
@@ -99,7 +101,7 @@ func (f *fetcher) attempt(index juno.Index) error {
 }
 
 // locate returns the span to load for an entry, after checking that the archive has files for it.
-// If a cold file is in the way, the span may be only the end of one.
+// If the span has a cold file, the result may be only its last part; see afterCold.
 func (f *fetcher) locate(index juno.Index) (s span, err error) {
 	if f.store == nil {
 		if f.store, err = f.openStore(); err != nil {
@@ -119,9 +121,9 @@ func (f *fetcher) locate(index juno.Index) (s span, err error) {
 	return s, f.covered(s)
 }
 
-// openUnlisted opens the file that has exactly the entries of a span, if both anchors look like
-// ends of files, because neither is a multiple of spanEntries. That spares a listing, which takes a
-// request for every 1,000 files.
+// openUnlisted tries to open the file that has exactly the entries of a span, by guessing its name.
+// That saves a listing, which takes a request for every 1,000 files. It guesses only if neither
+// anchor is a multiple of spanEntries, because such anchors are likely to be ends of files.
 func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	step := f.o.spanEntries
 	p := &file{Part: archivefile.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
@@ -136,8 +138,8 @@ func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	return err == nil, err
 }
 
-// covered returns an error unless the archive has files for all of a span. A span is proven only as
-// a whole, so none of its files is read in vain.
+// covered returns an error unless the archive has files for all entries of a span. A span can only
+// be proven as a whole, so it would be useless to read some of its files if another is missing.
 func (f *fetcher) covered(s span) error {
 	for next := s.after.Index + 1; next <= s.last.Index; {
 		p, err := f.choose(next, s.last.Index)
@@ -195,7 +197,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 }
 
 // fill adds entries to the builder until its chunk is full or has the entry last. It returns the
-// file that the newest came from.
+// file from which the newest entry came.
 func (f *fetcher) fill(last juno.Index) (*file, error) {
 	b, step := &f.builder, f.o.spanEntries
 	// A chunk also ends at each multiple of spanEntries, where the regular anchors are.
@@ -223,10 +225,13 @@ func (f *fetcher) fill(last juno.Index) (*file, error) {
 }
 
 // takeProofs moves the cursor past the certificates of the builder's newest entry, and adds the
-// first of them to the builder. The last certificate of a frame and of a file is compared with the
-// chain at once. That proves nothing, but tells which file is wrong when a span has several.
+// first of them to the builder. Most certificates are checked only when a reader asks for them. The
+// last one of a frame or a file is compared with the chain at once, which shows early which file is
+// wrong when a span has several. The span is still proven only by its anchor.
 func (f *fetcher) takeProofs(c *cursor) error {
 	b, proven := &f.builder, false
+	// A file must end with a certificate, whose signatures are verified too. A file that is cut
+	// does not end here, and so is exempt.
 	ends := c.next == c.To && !c.cut
 	for ; len(c.proofs) > 0 && c.proofs[0].Index == b.last.Index; c.proofs = c.proofs[1:] {
 		if proven {

@@ -54,8 +54,8 @@ func (f *fetcher) list() error {
 	return nil
 }
 
-// listLedger adds the files of one ledger, from the timeline that has the position at. If ends is
-// set, their entries after that position are left out.
+// listLedger adds the files of one ledger, from the timeline that has the position at. ends is true
+// for a predecessor, whose history ends at that position: its later entries are left out.
 func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, at juno.Pos, ends bool) error {
 	listed, err := archivefile.List(f.ctx, archivefile.Through(f.store, ledger, at), ledger, 0)
 	if err != nil {
@@ -82,7 +82,8 @@ func (l *listing) having(index juno.Index) (all []*file) {
 	return all
 }
 
-// gap describes the missing entries from one on, up to the next file or else to last.
+// gap returns the error for missing entries that begin at index. They reach up to the next file, or
+// to last if no file follows.
 func (l *listing) gap(index, last juno.Index) error {
 	if len(l.files) == 0 {
 		return errors.New("it has no file of this ledger: check the setting archive, and that " +

@@ -12,14 +12,15 @@ import (
 )
 
 const (
-	// piecePagesMax bounds a piece, which is the pages of one read of the cache. The first piece of
-	// a scan is one page, for callers that stop soon.
+	// piecePagesMax is the most pages that a scan reads from the cache at once. It begins with one
+	// page, for callers that stop soon, and doubles the number each time.
 	piecePagesMax = 32
-	// triesMax is how often in a row a chunk is fetched again that turns out to be unusable.
+	// triesMax limits how often one read tries a chunk that turns out to be unusable.
 	triesMax = 4
 )
 
-// Reader reads the entries up to the start of one log. Callers ask for no others.
+// Reader reads the entries up to and including the start position of one log. Callers must not ask
+// for later ones.
 type Reader struct {
 	tier    *Tier
 	ctx     context.Context
@@ -35,7 +36,9 @@ func (t *Tier) Below(ctx context.Context, start juno.Pos, timeout time.Duration)
 	return Reader{t, ctx, timeout}
 }
 
-// use calls read with the chunk that has an entry, and with a new one if that is unusable.
+// use calls read with the chunk that has an entry. If read fails, the chunk is discarded and
+// fetched again, for at most triesMax calls. A cache file that is gone causes no warning, because
+// it may just have been evicted.
 func (r Reader) use(index juno.Index, read func(*chunk) error) error {
 	t := r.tier
 	for try := 1; ; try++ {
@@ -70,6 +73,7 @@ func (r Reader) Pos(index juno.Index) (pos juno.Pos, err error) {
 	return pos, err
 }
 
+// posIn computes the position of an entry by hashing from the start of its page.
 func (r Reader) posIn(k *chunk, index juno.Index) (juno.Pos, error) {
 	p := &k.entries[k.pageOf(index)]
 	b, err := k.read(r.tier.o.FS, &p.page, &p.page)
@@ -163,8 +167,9 @@ func (r Reader) Proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {
 	}
 }
 
-// proofsIn returns the records of a page. They are verified at their first use, because signatures
-// cost a hundred times as much as entries, and most reads need none.
+// proofsIn returns the certificates of a page. They are verified at their first use rather than
+// when they are fetched, because checking signatures takes a hundred times as long as hashing
+// entries, and most reads need no certificate.
 func (r Reader) proofsIn(k *chunk, p *proofPage) (all []juno.Record, err error) {
 	b, err := k.read(r.tier.o.FS, &p.page, &p.page)
 	if err != nil {

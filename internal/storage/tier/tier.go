@@ -5,22 +5,32 @@
 //
 // # Concepts
 //
-// An anchor is a position that the node knows to be in its own chain: the genesis, the start of its
-// log, and some of the entries that it dropped or has proven since, among them the last entry of
-// each file. A span is the entries between two neighbouring anchors. They are proven when the chain
+// An archive is a copy of the log in a directory or a bucket. Each of its files has a range of
+// entries, which the file's name states, and their commit certificates. A commit certificate, also
+// called a proof, holds the signatures with which a quorum committed an entry. The first file may
+// begin with a snapshot of the state in place of the earliest entries.
+//
+// A position is the index of an entry with its chain hash, which covers all entries up to there. An
+// anchor is a position that the node knows to be in its own chain: the genesis, the start of its
+// log, and some of the entries that it dropped or has proven since, such as the last entries of
+// files. A span is the entries between two neighbouring anchors. They are proven when the chain
 // hash over them leads from one anchor to the other.
 //
 // A chunk is a range of proven entries with their certificates, in a file of the cache. One
 // goroutine fetches chunks, and any number read the cached ones. A file of the archive is cold if
 // it must be restored from its storage class before it can be read.
 //
+// A ledger that juno recover has created continues the chain of an older ledger, its predecessor,
+// whose files are in another folder. A timeline is a branch of one ledger's history. It begins when
+// a standby is promoted, and has a folder of its own too.
+//
 // # Guarantees
 //
 // No entry is returned before it is proven, and no certificate before its signatures and its
-// position are verified. A file that is damaged, cold or of another history is named, and another
-// file with the same entries is used in its place. A read fails with a *juno.QueryError with the
-// code query.StateUnavailable, unless its context has ended or the tier is closed. A later read
-// tries again.
+// position are verified. A file that is damaged, cold or of another history is named in a warning,
+// and another file with the same entries is used in its place. A read fails with a *juno.QueryError
+// with the code query.StateUnavailable, unless its context has ended or the tier is closed. A later
+// read tries again.
 //
 // # What it does not do
 //
@@ -44,8 +54,8 @@ import (
 )
 
 const (
-	// spanEntries is the distance of the regular anchors, which are at its multiples. Where they
-	// are known, it bounds what is hashed to read one entry.
+	// spanEntries is the distance between the regular anchors, which are at its multiples. Where
+	// these anchors are known, a read of one entry hashes a span of at most that many entries.
 	spanEntries = 16 << 10
 	// retryAfter is how long reads return the error of a slow fetch that could not reach the
 	// archive, without fetching again. Queries would otherwise queue up behind an archive that is
@@ -62,7 +72,8 @@ type Options struct {
 	Genesis *juno.Genesis
 	// Verify checks the signatures of a commit certificate. Any goroutine may call it.
 	Verify func(*juno.QuorumCertificate) error
-	// Warn is told of damaged files, and when the archive becomes unreachable.
+	// Warn is called with a message about a damaged file, an unreachable archive, or a failure of
+	// the cache or the file of anchors.
 	Warn func(text string)
 
 	// FS has the cache and the anchors. CacheDir is emptied by New and by Close.
@@ -79,7 +90,7 @@ type Options struct {
 	// guessed from its entries.
 	Branched bool
 
-	// Tests make spans short and stores fail.
+	// Tests set these fields to get short spans, or a store that fails.
 	spanEntries juno.Index
 	store       objects.Store
 }
@@ -106,7 +117,7 @@ type Tier struct {
 	warned map[string]string // the last warning about each subject
 }
 
-// job is the fetch of the chunk that has an entry.
+// job is one fetch, of the chunk that contains the entry index. err is valid once done is closed.
 type job struct {
 	index        juno.Index
 	began, ended time.Time
@@ -140,9 +151,10 @@ func (t *Tier) Close() {
 	t.cache.clear()
 }
 
-// Anchor stores anchors among the entries (after, to], before a log drops them. at returns the
-// position of an entry in that log. Without these anchors, the first read would have to hash the
-// archive from the anchor before the entries to the anchor after them.
+// Anchor stores anchors among the entries (after, to], before a log drops them: at the multiples of
+// spanEntries, and at the known ends of the archive's files. at returns the position of an entry in
+// that log. Without these anchors, the first read would have to hash the archive from the anchor
+// before the entries to the anchor after them.
 func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.Pos, error)) error {
 	all, step := []juno.Pos{after}, t.o.spanEntries
 	for index := after.Index - after.Index%step + step; index <= to; index += step {
@@ -206,6 +218,8 @@ func (t *Tier) chunk(
 			return c, nil
 		}
 		j, joined := t.jobFor(index)
+		// late stays nil for the stand-in of a failed job, which has no start time and is done
+		// already.
 		var late <-chan time.Time
 		if timeout > 0 && !j.began.IsZero() {
 			late = time.After(time.Until(j.began.Add(timeout)))
@@ -220,7 +234,8 @@ func (t *Tier) chunk(
 		case <-t.done:
 			return nil, errClosed
 		}
-		// A fetch that began before this read may have missed the return of the archive.
+		// A fetch that was running before this read began may have failed during an outage that is
+		// over now. So the read does not accept its error, and tries again.
 		stale := first && joined
 		if j.err != nil && !stale && t.failsToo(j, index) {
 			return nil, t.unavailable(index, j.err)
@@ -245,7 +260,8 @@ func (t *Tier) jobFor(index juno.Index) (*job, bool) {
 	return t.running, false
 }
 
-// failsToo reports whether the failure of a job applies to a read of the given entry too.
+// failsToo reports whether the failure of a job applies to a read of the given entry too: the job
+// was for that entry, or the archive was unreachable.
 func (t *Tier) failsToo(j *job, index juno.Index) bool {
 	return j.index == index || errors.As(j.err, new(unreachableError))
 }
@@ -256,6 +272,7 @@ type unreachableError struct{ error }
 // Error implements error.
 func (e unreachableError) Error() string { return "it is unreachable: " + e.error.Error() }
 
+// unavailable returns the error that a caller gets for an entry that cannot be read.
 func (t *Tier) unavailable(index juno.Index, cause error) error {
 	return &juno.QueryError{
 		Message: fmt.Sprintf("entry %d cannot be read from the archive %s: %v", index, t.o.Address,

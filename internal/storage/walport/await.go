@@ -8,13 +8,14 @@ import (
 	"juno/wal"
 )
 
-// proofWithin is how long after an entry a running node has written its certificate, with a margin.
+// proofWithin is the time in which a running node writes the certificate of a new entry, with a
+// margin.
 const proofWithin = 1500 * time.Millisecond
 
-// AwaitProof refreshes a read-only log until its last entry has a certificate, or until that entry
-// is proofWithin old. A running node writes the certificate shortly after the entry, and a copy of
-// the ledger that is made in between would lack an acknowledged command. It returns the newest
-// certified entry, or the start of the log. held is as in wal.Log.Refresh.
+// AwaitProof refreshes a read-only log until the entry that was last at the call has a certificate,
+// or until that entry is proofWithin old. A running node writes the certificate shortly after the
+// entry, and a copy of the ledger that is made in between would lack an acknowledged command. It
+// returns the newest certified entry, or the start of the log. held is as in wal.Log.Refresh.
 func AwaitProof(log *wal.Log, held juno.Pos) (proven juno.Index, err error) {
 	last, began := log.LastIndex(), time.Now().UnixMilli()
 	e, _ := log.Entry(last) // one that cannot be read has the time 0, and is not waited for
@@ -32,7 +33,8 @@ func AwaitProof(log *wal.Log, held juno.Pos) (proven juno.Index, err error) {
 	}
 }
 
-// OpenUnverified opens a log for reading without hashing its entries.
+// OpenUnverified opens a log for reading without hashing its entries. It passes the log's own last
+// position as wal.Options.Held, since only the entries after that position are verified.
 func OpenUnverified(fsys vfs.FS, dir string, g *juno.Genesis) (*wal.Log, error) {
 	r, err := wal.OpenReader(fsys, dir, g.ID())
 	if err != nil {

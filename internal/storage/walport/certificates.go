@@ -40,7 +40,7 @@ func Newest(
 	}
 }
 
-// CertificateOf returns the commit certificate in a proof or in the end of an epoch.
+// CertificateOf returns the commit certificate in a proof or in an epoch record.
 func CertificateOf(r juno.Record) (*juno.QuorumCertificate, error) {
 	if r.Kind != juno.RecordEpoch {
 		return juno.ParseProof(r.Bytes)

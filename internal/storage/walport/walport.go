@@ -1,12 +1,18 @@
 // Package walport presents a log of package wal, which may be damaged, as the consensus core reads
 // and repairs it. The node and the simulator share it.
 //
-// Reads return what is intact. The core sees damage as gaps, and the patches that it fetches from
-// peers are offered to the log. The package decides nothing: the core chooses what to fetch, and
-// the log verifies it. Read walport.go first.
+// Reads return what is intact. The core sees damage as gaps. It fetches patches, which are a peer's
+// copies of the lost data, and offers them to the log. The package decides nothing: the core
+// chooses what to fetch, and the log verifies it. Read walport.go first.
 //
-// A proof is a record with the commit certificate of an entry. A fenced log is one that early
-// releases refuse to open, because its entries may need rules that they do not know.
+// Beside its entries, a log stores records about them. A proof is a record with the commit
+// certificate of an entry, which holds the votes of a quorum. A checkpoint record has the voters'
+// signatures on the hash of the state. An epoch is a period with one membership, and an epoch
+// record proves its end.
+//
+// The rules version of a ledger says how its commands are executed, and an upgrade raises it. A
+// fenced log is one that early releases refuse to open, because its entries may need rules that
+// they do not know.
 package walport
 
 import (
@@ -23,9 +29,10 @@ import (
 	"juno/wal"
 )
 
-// Options returns the options for a ledger's log in the folder dir. held is as in wal.Options. A
-// new log is fenced if the genesis has rules that the first releases do not know. The field
-// Genesis.Contracts holds the rules version.
+// Options returns the options for a ledger's log in the folder dir. held, unless it is zero, is a
+// position at which the caller has the ledger's state; see wal.Options.Held. A new log is fenced if
+// the genesis has rules that the first releases do not know. The field Genesis.Contracts holds the
+// rules version.
 func Options(fsys vfs.FS, dir string, g *juno.Genesis, held juno.Pos) wal.Options {
 	return wal.Options{
 		FS: fsys, Dir: dir, Cluster: g.ID(), Origin: g.Origin(), Held: held,
@@ -85,8 +92,8 @@ func Collect(
 	return all, nil
 }
 
-// Gaps implements optional.RepairableLog. Each damage gives one Gap for its entries, which is zero
-// if none is lost, and one for each range of lost records.
+// Gaps implements optional.RepairableLog. Each damaged part of the log gives one Gap for its
+// entries, which is zero if no entry is lost, and one Gap for each range of lost records.
 func Gaps(log *wal.Log) (all []optional.Gap) {
 	for _, d := range log.Damage() {
 		all = append(all, optional.Gap{})
@@ -101,9 +108,9 @@ func Gaps(log *wal.Log) (all []optional.Gap) {
 	return all
 }
 
-// Offer implements optional.RepairableLog. Entries that a peer has not committed count as a
-// separate source, so that the peer is not blamed for them: a correct node may have other entries
-// there.
+// Offer implements optional.RepairableLog. A patch that is not marked Committed is offered under a
+// separate source name, so that its sender is not reported as wrong: a correct node may have
+// different entries at indexes that are not committed.
 func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 	source := fmt.Sprintf("%s%d", sourcePrefix, p.From)
 	if !p.Committed {
@@ -138,8 +145,9 @@ func FenceBefore(log *wal.Log, g *juno.Genesis, entries []juno.Entry) error {
 	return nil
 }
 
-// raisesRules reports whether an entry is an upgrade, or enables contracts where the genesis has
-// none. Whether its signer may do so is known only when it is executed, which is too late.
+// raisesRules reports whether an entry asks for an upgrade, or enables contracts where the genesis
+// has none. It does not check that the signer is allowed to. That is known only when the entry is
+// executed, and the log must be fenced before the entry is written.
 func raisesRules(g *juno.Genesis, e *juno.Entry) bool {
 	switch {
 	case e.Type == juno.EntryMode:

@@ -46,8 +46,8 @@ func Used() int64 {
 	return pool.bytes
 }
 
-// clientBytesMax is the memory of one client's statements: enough for the largest statement, which
-// has half of the total, and small ones beside it.
+// clientBytesMax returns the memory limit of one client's statements. It is enough for the largest
+// statement, which may have half of the total, and for small ones beside it.
 func clientBytesMax() int64 { return pool.bytesMax / 8 * 5 }
 
 // Account counts the memory of one SQLite connection and of the statement that runs on it. It
@@ -95,7 +95,7 @@ func (a *Account) add(n int64) {
 }
 
 // A statement of up to smallStatementBytes may exceed the shared limits by 1/reserveShare of the
-// total. So reports that use up the memory do not fail the lookups of a payment.
+// total. So the small lookups of a payment still succeed while large reports use up the memory.
 const smallStatementBytes, reserveShare = 512 << 10, 16
 
 // grant adds n bytes unless a limit refuses them. While no statement is running, there is no limit.
@@ -137,6 +137,7 @@ func (a *Account) Add(n int64) {
 }
 
 // Take takes n bytes until Drop or End. If a limit refuses them, it returns the error of Refusal.
+// It counts nothing if a is nil, or if no statement is running.
 func (a *Account) Take(n int64) error {
 	if a == nil {
 		return nil
@@ -165,7 +166,7 @@ func (a *Account) Drop(n int64) {
 	a.add(-n)
 }
 
-// Bytes returns what the account has.
+// Bytes returns how many bytes the account counts now.
 func (a *Account) Bytes() int64 {
 	pool.Lock()
 	defer pool.Unlock()
@@ -187,8 +188,9 @@ func (a *Account) Spare() bool {
 // StateOutOfMemory is the SQLSTATE for a statement that exceeds its own memory limit.
 const StateOutOfMemory = "53200"
 
-// Refusal returns the reason for the latest refusal: a *juno.QueryError if the statement itself
-// needs too much memory, and juno.ErrBusy if other statements have used it up.
+// Refusal returns the reason for the latest refusal. It is a juno.ErrBusy if the limit of the
+// client or of the process was reached, and otherwise a *juno.QueryError which says that the
+// statement itself needs too much memory.
 func (a *Account) Refusal() error {
 	pool.Lock()
 	defer pool.Unlock()

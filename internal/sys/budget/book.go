@@ -8,8 +8,9 @@ import (
 	"juno"
 )
 
-// Book is one ledger of a server, such as the tenant north's, as a user of the memory and the
-// connections that all ledgers of the server share. A nil *Book has no limits.
+// Book is one ledger of a server, such as the ledger of the tenant north. It accounts for that
+// ledger's use of the memory and the connections that all ledgers of the server share. A nil *Book
+// has no limits.
 type Book struct {
 	// Name is empty for the only ledger of a server.
 	Name string
@@ -23,7 +24,8 @@ type Book struct {
 	turn    chan struct{} // taken by the book's first caller that waits in Work
 }
 
-// Spooled returns the counter of the bytes that all books have in spooled HTTP responses.
+// Spooled returns the counter of the bytes that HTTP responses have in temporary storage while they
+// wait for their readers. All books of a server share it.
 func (b *Book) Spooled() *atomic.Int64 { return &b.buffers.spooled }
 
 // Limit names a resource that books and tokens share.
@@ -56,8 +58,8 @@ func (r *Refusal) Error() string { return r.Message }
 // Unwrap returns juno.ErrBusy.
 func (r *Refusal) Unwrap() error { return juno.ErrBusy }
 
-// Whose names the share of a token in a message, as in `token "web" of book "north"`. It names
-// nothing that the token's holder does not know.
+// Whose names the share of a token in a message, as in `token "web" of book "north"`. The text
+// reveals nothing that the token's holder does not know already.
 func (b *Book) Whose(token string) string {
 	switch {
 	case token == "":

@@ -26,7 +26,8 @@ const (
 
 	// evictAfter is how long a caller waits for larger holders to finish before one is ended.
 	evictAfter = 2 * time.Second
-	// waitMax bounds the whole wait. An ended session keeps its memory until its write is answered.
+	// waitMax bounds the whole wait. An eviction may free memory only late, because the evicted
+	// session keeps it until its write has a result.
 	waitMax = 30 * time.Second
 	// pollEvery is the time between two attempts of a caller that waits.
 	pollEvery = 10 * time.Millisecond
@@ -159,8 +160,8 @@ func (h *Holding) Grow(ctx context.Context, n int) error {
 	}
 	switch {
 	case more >= collectStep:
-		// A large block may not fit between garbage. The heap would then map more memory, which
-		// counts against ulimit -d for ever.
+		// A large block may not fit into the gaps between garbage. The heap would then map more
+		// memory, which counts against ulimit -d for ever. So collect at half of the limit.
 		collectIfOver(debug.SetMemoryLimit(-1) / 2)
 	case int64(n)/collectStep > h.bytes/collectStep:
 		collectIfOver(debug.SetMemoryLimit(-1))

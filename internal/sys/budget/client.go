@@ -7,10 +7,12 @@ import (
 
 // Client holds the resources that the statements of one client key share.
 type Client struct {
-	// Running has a slot for each statement that is computing. Quick has a slot for each further
-	// statement that is tried for a short time beside them.
+	// Running has a slot for each statement that is computing. When these are all taken, a further
+	// statement may run for a short time in a slot of Quick, so that a short query need not wait
+	// for long ones.
 	Running, Quick *Slots
 
+	// bytes is the memory of the client's running statements. The mutex of pool guards it.
 	bytes int64
 }
 

@@ -9,9 +9,9 @@
 // A [Cache] holds data that statements share. It may use memory of the total that no statement
 // needs.
 //
-// A [Client] also has the slots that bound how many of its statements execute at once. Both travel
-// in the context of a query. A query whose context has no Account or no Client is not subject to
-// its limits.
+// A [Client] also has the slots that bound how many of its statements execute at once. The Account
+// and the Client travel in the context of a query. A query whose context lacks one of them is not
+// subject to its limits.
 //
 // [Buffers] is the memory that a server keeps for its callers, such as their open transactions.
 // Each ledger of the server is a [Book], and a [Share] says which book and token gives way. A token

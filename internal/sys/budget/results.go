@@ -5,11 +5,12 @@ import (
 	"sync/atomic"
 )
 
-// resultShare is the part of Go's soft memory limit that buffered results may have.
+// resultShare limits buffered results to 1/resultShare of Go's soft memory limit.
 const resultShare = 8
 
-// ResultBytesMax returns how much memory the results of quorum reads may take together while they
-// wait for their signatures or their reader.
+// ResultBytesMax returns how much memory the results of quorum reads may take together. A quorum
+// read is a query whose result several nodes sign, so the result is buffered until the signatures
+// have arrived and the client has read it.
 func ResultBytesMax() int64 { return debug.SetMemoryLimit(-1) / resultShare }
 
 var (

@@ -35,13 +35,16 @@ type Shares struct {
 	Cache   int64 // the account cache
 }
 
-// heapOf returns the part of memory_bytes that is Go's. Half of the rest is for SQLite.
+// heapOf returns the part of memory_bytes that is for Go's heap. Half of the rest is for SQL
+// statements.
 func heapOf(total int64) int64 { return total / 4 * 3 }
 
 // Divide returns the shares for the settings memory_bytes (total) and cache_bytes; 0 means that a
 // setting is absent. Without memory_bytes the shares have their defaults, or less if Go's soft
 // memory limit is low: a node does not assume that it has a large machine to itself.
 func Divide(total, cache int64) (Shares, error) {
+	// most is the largest cache that is chosen automatically, and fits is the largest that the heap
+	// has space for.
 	heap, most := debug.SetMemoryLimit(-1), int64(CacheBytesDefault)
 	s := Shares{Queries: DefaultTotal(), Cache: cache}
 	if total != 0 {

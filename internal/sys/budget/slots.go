@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// Horizon is how far in the future a waiter may be due, and still be protected from starving. See
-// Slots.
+// Horizon limits the protection against starvation: it covers the waiters whose due time is at most
+// this far in the future. See Slots.
 const Horizon = 30 * time.Second
 
 // Slots is a semaphore that serves its waiters in the order of their due times. For example, a new

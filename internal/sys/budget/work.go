@@ -21,14 +21,16 @@ func (b *Book) Work(ctx context.Context, n int) (done func(), _ error) {
 	}
 	p := b.buffers
 	limit := p.bytesMax() / workShare
-	// The largest steps run one at a time, and leave memory for modest ones beside them.
+	// No step counts as more than three quarters of the limit. So even a step that exceeds the
+	// limit can run, but only one at a time, and a quarter is left for smaller steps.
 	bytes := min(int64(n), limit/4*3)
 	done = func() { p.addWork(-bytes, limit) }
 	// A small step skips the queue if its memory is free.
 	if bytes <= limit/16 && p.addWork(bytes, limit) {
 		return done, nil
 	}
-	// Each book has one caller in the server's queue, so a book with many cannot delay the others.
+	// A caller first waits for its turn within its book, and then among the books. So each book has
+	// at most one caller in the server's queue, and a book with many cannot starve the others.
 	for _, turn := range []chan struct{}{b.turn, p.turn} {
 		select {
 		case turn <- struct{}{}:

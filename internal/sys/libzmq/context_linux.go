@@ -48,8 +48,9 @@ var Start = sync.OnceValue(func() (err error) {
 // servers has the Proven channel of every server socket, by its ZAP domain.
 var servers sync.Map
 
-// reportKeys answers libzmq's authentication requests (ZeroMQ RFC 27), the only place where it
-// tells a client's key. It accepts every key: the owner of the socket decides.
+// reportKeys answers libzmq's authentication requests (ZAP, ZeroMQ RFC 27), because only they
+// reveal a client's key. It sends the key to the socket's channel Proven, and accepts it: the owner
+// of the socket decides whether the client may stay.
 func reportKeys(zap *zmq4.Socket) {
 	const version, id, domain, key = 0, 1, 2, 6 // parts of a request
 	for {

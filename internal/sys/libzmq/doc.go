@@ -3,5 +3,9 @@
 // relays between such a socket and a TCP connection; docs/adr/0025-zeromq-without-its-library.md
 // says why libzmq does not get the TCP connection itself.
 //
-// Without the tag the package only says so, in its constant and its version.
+// The pipe is the Unix socket through which libzmq exchanges the bytes of the protocol with this
+// process. CURVE is ZeroMQ's encryption, in which one end is the server and the other the client.
+// ZAP is the protocol by which libzmq asks the application whether to accept a client's key.
+//
+// Without the build tag, the package has only Descriptors and VersionSuffix.
 package libzmq

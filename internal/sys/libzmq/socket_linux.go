@@ -40,7 +40,8 @@ type Socket struct {
 	Pipe *net.UnixConn
 	// Ready is signalled when Receive may have a message.
 	Ready chan struct{}
-	// Proven has the client's key before a server socket sends the command READY.
+	// Proven receives the client's key on a server socket, before the socket completes the
+	// handshake with the command READY.
 	Proven chan Key
 
 	name   string
@@ -74,7 +75,8 @@ func (s *Socket) configure(o Options) error {
 	z, z85 := s.socket, func(k Key) string { return zmq4.Z85encode(string(k[:])) }
 	// The options are: drop queued messages at Close, no limits on the queues, and no reconnection.
 	err := errors.Join(z.SetLinger(0), z.SetSndhwm(0), z.SetRcvhwm(0), z.SetReconnectIvl(-1),
-		// The caller detects silence. libzmq would take a long message on a slow link for it.
+		// The heartbeat timeout is off, because libzmq would mistake a long message on a slow link
+		// for a dead peer. The caller detects a dead peer itself.
 		z.SetHeartbeatIvl(o.HeartbeatEvery), z.SetHeartbeatTimeout(0),
 		z.SetCurvePublickey(z85(o.Public)), z.SetCurveSecretkey(z85(o.Secret)))
 	if o.Server != nil {
@@ -133,6 +135,8 @@ func (s *Socket) connect(ctx context.Context) error {
 	return nil
 }
 
+// fromThisProcess reports whether the peer of a Unix socket is this process. The pipe has an
+// abstract address, to which any local process could connect.
 func fromThisProcess(conn *net.UnixConn) (is bool) {
 	raw, err := conn.SyscallConn()
 	return err == nil && raw.Control(func(fd uintptr) {

@@ -4,6 +4,21 @@
 // A caller finds these methods by a type assertion, which a wrapper defeats silently. So each is
 // declared only here, and every type of Juno that should have one has a compile-time check. The
 // optional methods of rows and views are in package query.
+//
+// The comment of each interface names the released interface that it extends. The comments use
+// these terms, which docs/GLOSSARY.md explains in full:
+//
+//   - A position is the index of a log entry with its chain hash, which covers all entries up to
+//     there. The head is the position of the last committed entry.
+//   - A voter is a node whose votes commit entries. A certificate holds the votes of a quorum.
+//   - The core is the consensus algorithm, and its host is the code that does its I/O.
+//   - A record is data that the log stores about an entry, such as its certificate.
+//   - A checkpoint is an index at which the voters sign the hash of the state.
+//   - A halt is a stop of all writes that the administrators have ordered.
+//   - A deadline is the time at which the ledger ends a pending payment by itself.
+//   - A scrub is a pass in which a node rereads its files to find damage.
+//   - An archive is a copy of the log in a directory or a bucket.
+//   - A frame is one message between nodes, and a lane carries one class of frames.
 package optional
 
 import (
@@ -13,16 +28,17 @@ import (
 	"juno"
 )
 
-// ModeValidator is a consensus.Validator that knows the mode after its last entry.
+// ModeValidator is a consensus.Validator that knows whether its entries have halted the ledger.
 type ModeValidator interface {
-	// Halted reports whether the ledger is halted, and the nonce of the change that set this mode.
+	// Halted reports whether the ledger is halted after the last entry, and the nonce of the
+	// juno.ModeChange that halted or resumed it.
 	Halted() (halted bool, nonce uint64)
 }
 
 // StateRebuilder is a cluster.States, or a consensus.Validator, that can replace a wrong state.
 type StateRebuilder interface {
-	// RebuildState is called when the voters contradict this node's state at a checkpoint. It
-	// returns at once, with false if a rebuild would not help.
+	// RebuildState is called when the voters have agreed on another state hash at a checkpoint than
+	// this node's own. It returns at once, with false if a rebuild would not help.
 	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
 }
 
@@ -98,7 +114,7 @@ type ScrubbedLedger interface {
 
 // LegacyChannel is a stream.Channel or a wire.Line that reports which protocol its peer speaks.
 type LegacyChannel interface {
-	// Legacy reports whether the peer speaks the protocol of release 5d3b088.
+	// Legacy reports whether the peer speaks the protocol of release 0.1.0.
 	Legacy() bool
 }
 
@@ -136,7 +152,8 @@ type HeadCache interface {
 
 // Replica is a gateway.Ledger or a postgres.Ledger that has the rows of one node.
 type Replica interface {
-	// Writers returns the takeovers of the ledger, as package lineage writes them.
+	// Writers returns the history of takeovers, in which a copy of a single-node ledger became the
+	// one that writes. Package lineage defines the format.
 	Writers() string
 	// Confirm waits until queries see every write that any node had acknowledged before the call.
 	// Reads under the returned context are not stale.
@@ -171,7 +188,8 @@ type ArchivedLog interface {
 }
 
 // WatchedLog is the db.Log of a db.CompareWithReplay whose caller wants state hashes of the replay,
-// so that it need not execute the log itself. A stop that is not reported was not reached.
+// so that it need not execute the log itself. If Reached is not called for an index of Stops, the
+// replay did not get that far.
 type WatchedLog interface {
 	// Stops returns the entries after which the caller wants state hashes, in ascending order.
 	Stops() []juno.Index
@@ -188,10 +206,10 @@ type RebuildingSource interface {
 	Rebuilding() error
 }
 
-// BatchSource is a sql.Source that knows its atomic batches without the entries, which its log may
-// have dropped.
+// BatchSource is a sql.Source that knows where its atomic batches end without reading the entries,
+// which its log may have dropped. An atomic batch is a run of entries that take effect together.
 type BatchSource interface {
-	// BatchEnd returns the index of HeadAt.
+	// BatchEnd returns the index of the head that sql.Source.HeadAt returns for at.
 	BatchEnd(at juno.Index) (juno.Index, error)
 }
 
@@ -201,7 +219,8 @@ type HaltLog interface {
 	KeepHalt(order *juno.ModeChange)
 }
 
-// ContinuableLog is a cluster.Log that an archive can continue, so that no state need replace it.
+// ContinuableLog is a cluster.Log that can read the entries after its end from an archive. A node
+// that has fallen behind can then catch up without replacing its state by a snapshot.
 type ContinuableLog interface {
 	// ReadArchive passes runs of the entries after a position to adopt, each with the commit
 	// certificate of its last entry, until adopt fails. adopt owns and verifies them. Any goroutine

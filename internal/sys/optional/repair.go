@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// ErrDamaged marks the error of a start that needs entries or records which the log cannot read.
+// ErrDamaged marks the error of a node that cannot start, because it needs entries or records that
+// the log cannot read.
 var ErrDamaged = errors.New("the log is damaged")
 
 // Gap describes what a log has lost in one place: entries, or the records of one kind about some
@@ -27,12 +28,12 @@ type Patch struct {
 	From juno.NodeID
 	// Entries are not verified: the log proves them by its chain hashes.
 	Entries []juno.Entry
-	// Committed is true if both nodes have committed these indexes, so that only a faulty sender
-	// has different entries there.
+	// Records have been verified by the caller.
 	Committed bool
 	// Records are verified.
 	Records []juno.Record
-	// Known has positions of this log that its own records attest.
+	// Known has positions that the core knows to be in its log, such as the committed one. The log
+	// can prove entries against them.
 	Known []juno.Pos
 }
 

@@ -6,13 +6,13 @@ import (
 	"runtime"
 )
 
-// processorsVariable is Go's own: how many processors a program runs on at a time.
+// processorsVariable is the variable that limits how many cores a Go program uses at a time.
 const processorsVariable = "GOMAXPROCS"
 
-// Share returns the environment for one of several nodes on this machine. Each node gets its share
-// of the processors, at least one: an idle node looks for work on every processor that it may use,
-// and where nodes outnumber processors that search is what the time goes to. A number that is set
-// in the environment already is kept.
+// Share returns the environment for one of several nodes on this machine. It sets GOMAXPROCS to an
+// equal share of the cores, at least one, unless the variable is set already. The scheduler of an
+// idle node looks for work on every core that it may use, and with more nodes than cores that
+// search would take most of the CPU time.
 func Share(nodes int) []string {
 	all := os.Environ()
 	if os.Getenv(processorsVariable) == "" {

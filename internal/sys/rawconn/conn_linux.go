@@ -46,7 +46,8 @@ func Wrap(conn net.Conn) net.Conn {
 	return q
 }
 
-// once makes the call. It reports false where the socket is not ready.
+// once makes one system call, and repeats it after EINTR. It is a callback for syscall.RawConn, and
+// so returns false if the socket is not ready and the poller has to wait.
 func (t *transfer) once(fd uintptr) bool {
 	for {
 		n, _, errno := syscall.RawSyscall(t.call, fd, uintptr(unsafe.Pointer(&t.bytes[0])),
@@ -92,6 +93,8 @@ func (q *quickConn) Read(b []byte) (int, error) {
 // Write implements net.Conn.
 func (q *quickConn) Write(b []byte) (int, error) { return q.run(&q.write, q.raw.Write, b, "write") }
 
+// run transfers b in the direction t. wait is the method Read or Write of the syscall.RawConn, and
+// name is the operation's name in an error.
 func (q *quickConn) run(
 	t *transfer, wait func(func(uintptr) bool) error, b []byte, name string,
 ) (int, error) {

@@ -57,8 +57,8 @@ func newIn(base, name string) (*Dir, error) {
 	return &Dir{Path: path, lock: lock}, nil
 }
 
-// NewOrName is New for a caller that can do without files. If TMPDIR cannot be used, it returns
-// an unused name in the place of a directory.
+// NewOrName is like New, for a caller that can do without files. If TMPDIR cannot be used, it
+// returns a Dir whose Path is an unused name: nothing is created or locked.
 func NewOrName() *Dir {
 	d, err := New()
 	if err != nil {
@@ -68,7 +68,8 @@ func NewOrName() *Dir {
 	return d
 }
 
-// removeAbandoned removes a directory that nobody uses. After an error the next process tries it.
+// removeAbandoned removes a directory unless it is in use. Errors are ignored, because the next
+// process tries again.
 func removeAbandoned(path string) {
 	info, err := os.Lstat(path)
 	if err != nil || !info.IsDir() {
@@ -83,14 +84,15 @@ func removeAbandoned(path string) {
 	}
 }
 
-// hasSubdirectory reports whether the owner has begun its work, and so has taken the lock.
+// hasSubdirectory reports whether a directory has a subdirectory. If so, its owner has begun its
+// work, and has therefore taken the lock before.
 func hasSubdirectory(path string) bool {
 	entries, _ := os.ReadDir(path)
 	return slices.ContainsFunc(entries, fs.DirEntry.IsDir)
 }
 
-// Remove removes the directory while it is locked, or another process could take it for abandoned
-// and put its own lock file there.
+// Remove removes the directory. It keeps the lock meanwhile, because otherwise another process
+// could take the directory for abandoned, and put its own lock file there.
 func (d *Dir) Remove() error {
 	if d.lock == nil { // it is only a name, unless TMPDIR has become usable since
 		_ = os.RemoveAll(d.Path)

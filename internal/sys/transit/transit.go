@@ -16,7 +16,8 @@ const (
 	bytesPerSecond = 32 << 10
 	// bytesMin is below TCP's initial window. The usual timeouts cover a shorter message.
 	bytesMin = 4 << 10
-	// timeMax bounds how long the size of a command lets a Byzantine leader ignore it.
+	// timeMax limits the time for the first copy of a message. Otherwise a Byzantine leader could
+	// ignore a large command for very long.
 	timeMax = 48 * time.Second
 	// doublingsMax is how often the time doubles for a connection that is slower still.
 	doublingsMax = 6
@@ -24,9 +25,9 @@ const (
 	tick = 10 * time.Millisecond
 )
 
-// Time returns how long a message of the given size may be in transit, if copies of it have been
-// sent before. For example, the first copy of a batch of 640 KiB has 20 seconds, and the second 40.
-// A message shorter than bytesMin gets 0.
+// Time returns how long a message of the given size may be in transit. copies is how often it has
+// been sent before. For example, the first copy of a batch of 640 KiB has 20 seconds, and the
+// second 40. A message shorter than bytesMin gets 0.
 func Time(bytes, copies int) time.Duration {
 	if bytes < bytesMin {
 		return 0

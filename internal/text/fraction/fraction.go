@@ -1,8 +1,9 @@
-// Package fraction shows exact fractions to people, who cannot read 2912097%2200.
+// Package fraction shows exact fractions in a form that people can read. Juno writes a fraction
+// with a percent sign, so one third is 1%3, and an amount may look like 2912097%2200.
 //
 // A fraction becomes a rounded decimal after a mark, so that neither a person nor a parser takes it
-// for the amount itself. That is for terminals and web pages: files, pipes and protocols always
-// carry the exact text.
+// for the amount itself. That is for terminals and web pages; formats for programs do not use this
+// package.
 package fraction
 
 import (

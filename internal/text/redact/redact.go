@@ -32,8 +32,9 @@ func URL(address string) string {
 	return u.Scheme + "://" + u.Host + "/" + hidden
 }
 
-// Location returns a directory or s3://BUCKET/PREFIX as it is, because neither holds a secret and
-// operators need them whole. It treats any other URL, and one with a user or a query, as URL does.
+// Location is like URL for the address of an archive. It returns a directory or s3://BUCKET/PREFIX
+// unchanged, because neither holds a secret and operators need them whole. An s3 address with a
+// user or a query is shortened like any other URL.
 func Location(address string) string {
 	scheme, rest, isURL := strings.Cut(address, "://")
 	bucket, _, _ := strings.Cut(rest, "/")
@@ -44,7 +45,8 @@ func Location(address string) string {
 	return URL(address)
 }
 
-// Incomplete reports whether an address is an output of URL that omits its path.
+// Incomplete reports whether an address looks like a result of URL that cannot be used, because it
+// omits a path or a query, or stands for an invalid URL.
 func Incomplete(address string) bool {
 	return strings.HasSuffix(address, "/"+hidden) || strings.HasSuffix(address, invalid)
 }
@@ -81,7 +83,8 @@ func Error(err error) error {
 	if !errors.As(err, &request) {
 		return err
 	}
-	text := request.Op + " " + invalid // the reason quotes a part of it
+	// The reason for a parse error quotes a part of the URL, and so is left out.
+	text := request.Op + " " + invalid
 	if request.Op != "parse" {
 		text = request.Op + " " + URL(request.URL) + ": " + Text(request.Err.Error(), request.URL)
 	}

@@ -116,6 +116,8 @@ type wideReader struct {
 func (w *wideReader) Read(p []byte) (int, error) {
 	if len(w.pending) == 0 {
 		r, err := w.unit()
+		// A surrogate must be the first of a valid pair. Otherwise r becomes -1, which is refused
+		// below.
 		if err == nil && w.UnitBytes == 2 && utf16.IsSurrogate(r) {
 			low, _ := w.unit()
 			if r = utf16.DecodeRune(r, low); r == utf8.RuneError {
@@ -135,6 +137,7 @@ func (w *wideReader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
+// unit reads one code unit.
 func (w *wideReader) unit() (rune, error) {
 	var b [4]byte
 	if w.BigEndian {

@@ -60,6 +60,7 @@ func (s *Scanner) Before() string { return s.before }
 // from the start of any line, where joining two files leaves one.
 func Lines(data []byte) ([]string, error) {
 	var lines []string
+	// No line can reach this limit, since UTF-16 grows by at most half when it becomes UTF-8.
 	for s := NewScanner(bytes.NewReader(data), 2*len(data)); ; {
 		line, err := s.Next()
 		if errors.Is(err, io.EOF) {

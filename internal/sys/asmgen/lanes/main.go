@@ -1,4 +1,7 @@
-// Command lanes writes the assembly of package db/internal/lanes.
+// Command lanes writes the assembly of package db/internal/lanes, with the generator avo.
+//
+// Each generated function encrypts 2048 bytes of counter blocks with AES-256, which gives a key
+// stream. It adds that stream to the lanes, which are 1024 numbers of 16 bits, or subtracts it.
 package main
 
 import (
@@ -11,8 +14,8 @@ const (
 	streamBytes = 2048
 	blockBytes  = 16
 	rounds      = 14 // of AES-256
-	// inFlight is how many registers are encrypted side by side: a round takes four cycles, and
-	// two can begin in each.
+	// inFlight is how many registers are encrypted side by side to keep the processor busy: an AES
+	// round takes four cycles, and two rounds can begin in each cycle.
 	inFlight = 8
 
 	signature = "func(lanes *[256]uint64, key *[32]byte, counters *[2048]byte)"
@@ -20,6 +23,8 @@ const (
 
 func main() {
 	ConstraintExpr("!purego")
+	// This PSHUFB mask applies RotWord to the last word of a register, and copies the result to all
+	// four words.
 	rotate := GLOBL("rotateLastWord", RODATA|NOPTR)
 	DATA(0, U64(0x0c0f0e0d0c0f0e0d))
 	DATA(8, U64(0x0c0f0e0d0c0f0e0d))
@@ -55,8 +60,9 @@ func kernel(name string, rotate Mem, width int, body func(step)) {
 	RET()
 }
 
-// expandKey writes the key schedule of FIPS 197, section 5.2. On four equal words ShiftRows does
-// nothing, so AESENCLAST is SubWord and the round constant; AESKEYGENASSIST is slower.
+// expandKey writes the key schedule of FIPS 197, section 5.2. It avoids AESKEYGENASSIST, which is
+// slow. ShiftRows does not change a register with four equal words, so on such a register
+// AESENCLAST just applies SubWord and adds the round constant.
 func expandKey(key, roundKeys, rotate Mem) {
 	older, newer, mask, constant, zero := XMM(), XMM(), XMM(), XMM(), XMM()
 	MOVOU(key, older)
@@ -65,6 +71,7 @@ func expandKey(key, roundKeys, rotate Mem) {
 	MOVOU(newer, roundKeys.Offset(blockBytes))
 	MOVOU(rotate, mask)
 	PXOR(zero, zero)
+	// The round constant begins as 1 in each word.
 	PCMPEQL(constant, constant)
 	PSRLL(Imm(31), constant)
 	for round := 2; round <= rounds; round++ {
@@ -79,6 +86,7 @@ func expandKey(key, roundKeys, rotate Mem) {
 			PSHUFD(Imm(0xff), newer, word)
 			AESENCLAST(zero, word)
 		}
+		// The two shifts make each word the XOR of itself and all words before it.
 		for _, bytes := range []uint64{4, 8} {
 			MOVO(older, shifted)
 			PSLLDQ(Imm(bytes), shifted)

@@ -16,10 +16,12 @@ const (
 	steps       = 16 // of four rounds
 )
 
-// tables are the constants in memory.
+// tables has the addresses of the constants in memory: the round constants, the initial state, and
+// two PSHUFB masks. swapWords reverses the bytes of each word, and reverse all 16 bytes.
 type tables struct{ rounds, initial, swapWords, reverse Mem }
 
-// lane is one message. The instructions want the eight words of its state in two registers.
+// lane holds the registers for one message. The SHA instructions expect the eight words of its
+// state, A to H, in two registers.
 type lane struct {
 	block      Register
 	abef, cdgh VecVirtual
@@ -47,6 +49,7 @@ func writeTables() (t tables) {
 	}
 	t.initial = GLOBL("initialState", RODATA|NOPTR)
 	initial := primes.Roots(2, 8)
+	// These are the words of abef and cdgh, from the lowest to the highest.
 	for i, word := range "FEBAHGDC" {
 		DATA(4*i, U32(initial[word-'A']))
 	}
@@ -59,7 +62,9 @@ func writeTables() (t tables) {
 	return t
 }
 
-// sum writes a function body. Each round waits for the one before, so a second lane is nearly free.
+// sum writes the body of a function that hashes one message for each of the names, which are the
+// suffixes of its parameters. Each round must wait for the result of the previous one, so a second
+// message can be hashed in the gaps at almost no cost.
 func sum(t tables, names ...string) {
 	lanes := make([]lane, len(names))
 	for i, name := range names {
@@ -97,6 +102,7 @@ func sum(t tables, names ...string) {
 	}
 	DECQ(left)
 	JNZ(LabelRef("next"))
+	// Put the words of each state into the order A to H, in big-endian bytes.
 	MOVOU(t.reverse, mask)
 	for i, l := range lanes {
 		digest := Mem{Base: Load(Param("digest"+names[i]), GP64())}
@@ -110,7 +116,8 @@ func sum(t tables, names ...string) {
 	RET()
 }
 
-// fourRounds also replaces the four words that it uses by the words for 16 rounds later.
+// fourRounds writes four rounds. It also replaces the four words of the message schedule that they
+// use by the words for 16 rounds later.
 func (l lane) fourRounds(step int, constants Mem) {
 	word := func(i int) VecVirtual { return l.words[(step+i)%4] }
 	MOVOU(constants, X0)

@@ -8,24 +8,30 @@ import (
 	"juno/internal/sys/asmgen/primes"
 )
 
-// Without the SHA extensions, AVX-512 hashes one message in half the instructions of scalar code.
-// The two halves of a round have the same form, so they share registers: word 0 has a value of e,
-// and word 1 the value that a had two rounds earlier. In the names of FIPS 180-4, with ′ for the
-// round after:
+// Without the SHA extensions, AVX-512 hashes one message in half the instructions of scalar code. A
+// round computes two new values, e′ and a′. In the names of FIPS 180-4:
 //
 //	e′ = Σ1(e) + Ch(e, f, g) + h + d + K + W
 //	a′ = Σ0(a) + Maj(a, b, c) − d + e′
+//
+// These two halves of a round have the same form, so the same instructions compute both, in two
+// words of one register. Since a′ depends on e′, the half for a runs two rounds behind: word 0 of a
+// register has a value of e, and word 1 the value that a had two rounds earlier.
 
 // Truth tables of VPTERNLOGD.
 const parity, choice, majority = U8(0x96), U8(0xca), U8(0xe8)
 
-// stepBytes is what the schedule has for four rounds: K + W of one block, and of the next.
+// stepBytes is the size of the message schedule for four rounds: four sums K + W for one block,
+// followed by four for the next block.
 const stepBytes = 2 * vectorBytes
 
 // stateWords names the two words of each register of the state, before and after a block.
 var stateWords = [4]string{"EC", "FD", "GA", "HB"}
 
-// halves is the registers of the rounds.
+// halves has the registers with which both halves of a round are computed. sign is (1, −1), and
+// turns the oldest register of the state into (h, −d). sum accumulates the new values. rotations
+// has the three rotation counts of Σ1 in word 0, and of Σ0 in word 1. The masks e, a and both
+// select word 0, word 1 and both words.
 type halves struct {
 	state      [4]VecPhysical // newest first; physical, because VPSIGND has only the first 16
 	sign, sum  VecPhysical
@@ -33,10 +39,13 @@ type halves struct {
 	e, a, both OpmaskVirtual
 }
 
-// sumVector writes a function body. It loops, so that it fits the cache of decoded instructions.
+// sumVector writes the body of a function that hashes one message. The code has loops instead of
+// being unrolled, so that it fits into the processor's cache of decoded instructions.
 func sumVector(t tables) {
 	block, left := Mem{Base: Load(Param("message"), GP64())}, Load(Param("blocks"), GP64())
 	scheduled, h := AllocLocal(steps*stepBytes), newHalves()
+	// The schedule is computed for a pair of blocks. half is the offset of the current block's
+	// words in it, and alternates between 0 and vectorBytes.
 	half, words := GP64(), GP64()
 	Label("pair")
 	schedule(t, block, scheduled)
@@ -65,6 +74,7 @@ func sumVector(t tables) {
 	RET()
 }
 
+// newHalves writes the code that loads the initial state and the constants into registers.
 func newHalves() *halves {
 	load := func(to Op, e, a uint32) {
 		words := GP64()
@@ -93,7 +103,8 @@ func newHalves() *halves {
 	return h
 }
 
-// schedule is step 1 of section 6.2.2 for two blocks, one in each half of a register.
+// schedule writes step 1 of FIPS 180-4, section 6.2.2, for two blocks, one in each half of a
+// 256-bit register. It stores each word with its round constant added.
 func schedule(t tables, block, scheduled Mem) {
 	w, swap := [4]VecVirtual{YMM(), YMM(), YMM(), YMM()}, YMM()
 	constants, at := Mem{Base: GP64()}, GP64()
@@ -141,7 +152,8 @@ func addSigma(sum, x VecVirtual, first, second, shift U8) {
 	VPADDD(x, sum, sum)
 }
 
-// compress is steps 2 to 4. Only e changes in the first two rounds, and only a in two extra ones.
+// compress writes steps 2 to 4 of section 6.2.2. Because a runs two rounds behind e, only e changes
+// in the first two rounds, and two extra rounds at the end change only a.
 func (h halves) compress(words Mem) {
 	var before [4]VecVirtual
 	state, changing, left := h.state, K(), GP32()
@@ -166,7 +178,9 @@ func (h halves) compress(words Mem) {
 	}
 }
 
-// round replaces the words of the oldest register that a mask selects, and makes it the newest.
+// round writes one round. word is the address of K + W, or nil in the extra rounds. The results
+// replace those words of the oldest register that the mask changing selects, and that register
+// becomes the newest.
 func (h *halves) round(word Op, changing OpmaskVirtual) {
 	s, x := h.state, XMM()
 	VPSIGND(h.sign, s[3], h.sum)

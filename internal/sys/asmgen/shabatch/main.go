@@ -1,6 +1,7 @@
 // Command shabatch writes the assembly of package internal/sys/shabatch: SHA-256 (FIPS 180-4) of
-// eight padded messages with AVX-512. A register has the same word of each message. Its width is
-// 256 bits, because the processors that need this code lower their clock for 512.
+// eight padded messages with AVX-512. A register has the same word of each message. The registers
+// are 256 bits wide, because the processors that need this code lower their clock rate for 512-bit
+// instructions.
 package main
 
 import (
@@ -29,6 +30,8 @@ func main() {
 	})
 	TEXT("sumEight", NOSPLIT,
 		"func(digests *[8][32]byte, messages *[8][512]byte, blocks *[8]uint32, most int)")
+	// blocks has the number of blocks of each message, and most is the largest of these numbers.
+	// Until the end, the memory of digests holds the words of the eight states.
 	pointer := func(name string) Mem { return Mem{Base: Load(Param(name), GP64())} }
 	words, block, blocks := pointer("digests"), pointer("messages"), pointer("blocks")
 	most, done := Load(Param("most"), GP64()), GP64()
@@ -68,7 +71,8 @@ func table(name string, words []uint32) Mem {
 	return m
 }
 
-// loadBlock transposes a block of each message, four words at a time.
+// loadBlock loads a block of each message, and transposes them four words at a time, so that w[i]
+// has word i of all eight blocks.
 func loadBlock(block, swap Mem) (w [16]VecVirtual) {
 	for first := 0; first < len(w); first += 4 {
 		rows := w[first : first+4]
@@ -113,8 +117,8 @@ func transpose(rows []VecVirtual) {
 	}
 }
 
-// compress is steps 1 to 3 of section 6.2.2. It loops, so that it fits the cache of decoded
-// instructions.
+// compress writes steps 1 to 3 of FIPS 180-4, section 6.2.2. The code has a loop instead of being
+// unrolled, so that it fits into the processor's cache of decoded instructions.
 func compress(s [8]VecVirtual, w [16]VecVirtual, table Mem) {
 	constants, left := Mem{Base: GP64()}, GP32()
 	LEAQ(table, constants.Base)
@@ -127,7 +131,9 @@ func compress(s [8]VecVirtual, w [16]VecVirtual, table Mem) {
 	JNZ(LabelRef("rounds"))
 }
 
-// sixteenRounds renames the registers instead of moving them. They end with their first names.
+// sixteenRounds writes the rounds from first on. Between two rounds it renames the registers of the
+// state instead of moving their values. After 16 rounds each has its original name again, so the
+// code can be the body of a loop.
 func sixteenRounds(s [8]VecVirtual, w [16]VecVirtual, constants Mem, first int) {
 	for t := first; t < first+len(w); t++ {
 		a, b, c, d, e, f, g, h := s[0], s[1], s[2], s[3], s[4], s[5], s[6], s[7]
@@ -158,6 +164,7 @@ func sigma(x VecVirtual, first, second, third U8, last func(...Op)) VecVirtual {
 	return p
 }
 
+// logic returns the bitwise function of x, y and z that a truth table defines.
 func logic(truth U8, x, y, z VecVirtual) VecVirtual {
 	result := YMM()
 	VMOVDQA32(x, result)
