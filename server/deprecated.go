@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// This file keeps the names that release 5d3b088 exported. See docs/UPGRADING.md.
+// This file keeps the names that release 0.1.0 exported. See docs/UPGRADING.md.
 
 // The names of facts.
 //

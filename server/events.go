@@ -26,7 +26,7 @@ const (
 	EventQuorumReached Event = "quorum_reached"
 	EventHalted        Event = "halted"
 	EventResumed       Event = "resumed"
-	EventNotVoting     Event = "not_voting" // it follows; the text says why
+	EventNotVoting     Event = "not_voting" // the node only replicates; the text says why
 
 	EventConnected    Event = "connected"    // to a member, for the first time in this run
 	EventDisconnected Event = "disconnected" // from a member
@@ -44,7 +44,7 @@ const (
 	EventTransferDone     Event = "transfer_done"
 	eventTransferFailed   Event = "transfer_failed"
 
-	EventDiskSlow    Event = "disk_slow"    // a write or sync hangs, told while it does
+	EventDiskSlow    Event = "disk_slow"    // a write or sync hangs; logged before it ends
 	EventDiskAnswers Event = "disk_answers" // it has ended
 	EventDiskLow     Event = "disk_low"     // the node will stop if the disk fills up further
 	EventDiskEnough  Event = "disk_enough"
@@ -55,7 +55,7 @@ const (
 	EventEvidence   Event = "evidence"
 	EventAlarm      Event = "alarm"
 	EventQuarantine Event = "quarantine"
-	EventWitness    Event = "witness" // one cosigns what the node holds, or says why not
+	EventWitness    Event = "witness" // a witness cosigns the log, or says why not
 	EventWarning    Event = "warning" // anything else that an operator should know
 )
 

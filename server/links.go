@@ -17,7 +17,8 @@ type links struct {
 
 	mu  sync.Mutex
 	all map[juno.NodeID]*linkState
-	// starting is true while members that were started together may not listen yet.
+	// starting is true during the first startSkew. Members that were started together with this
+	// node may not listen yet, so a failure to reach them is not logged before endStart.
 	starting bool
 }
 
@@ -37,7 +38,8 @@ type linkState struct {
 	// twice is the time of the last logged sign that two processes use the member's key.
 	twice time.Time
 
-	// lines counts the lines that were logged in the minute that began at the time minute.
+	// lines is how many lines were logged in the current window of one minute, and minute is when
+	// that window began.
 	minute time.Time
 	lines  int
 	// omitted counts the changes that were not logged since the last line.

@@ -17,9 +17,9 @@ import (
 	"juno/verify"
 )
 
-// A node of a recovered ledger looks for nodes of the predecessor at their last addresses, because
-// they must not go on running. They do not admit it, but the handshake proves that they run with
-// their keys. These constants are the interval and the time limit of the probes.
+// The nodes of a recovered ledger's predecessor must not go on running, so each new node probes
+// their last addresses. They do not admit the probe, but the handshake still proves that they run
+// with their keys. These constants are the interval and the time limit of the probes.
 const (
 	predecessorEvery  = 30 * time.Second
 	predecessorWithin = 5 * time.Second
@@ -89,6 +89,7 @@ func (s *Server) watchPredecessor(ctx context.Context) {
 		var probes sync.WaitGroup
 		for _, m := range members.Of(r.Term.Epoch()).Config().Voters {
 			probes.Go(func() {
+				// D1 names the rule on recoveries in docs/SPECIFICATION.md.
 				text := fmt.Sprintf("D1: %s of the superseded ledger %s runs at %s: halt it with "+
 					"juno recover fence, then stop and retire it", m.ID,
 					r.Change.Predecessor.Short(), m.Address)

@@ -12,8 +12,9 @@ import (
 // allows for several attempts to connect.
 const reachedWithin = 20 * time.Second
 
-// reachedBy logs, once for each voter, whether that voter can connect to this node. Connections go
-// one way, so a node behind a firewall reaches all others and looks healthy to its owner.
+// reachedBy logs, once for each voter, whether that voter can connect to this node. Each node sends
+// over connections that it has opened itself. So a node behind a firewall reaches all others, and
+// looks healthy to its owner although nothing reaches it.
 type reachedBy struct {
 	journal
 	reached, warned map[juno.NodeID]bool

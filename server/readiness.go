@@ -30,8 +30,9 @@ func (s *Server) watchReadiness(ctx context.Context) {
 	}
 }
 
-// observeReadiness sets r.Stalled if the node lacks recovered entries or has a network fault, and
-// passes the report to the ledger.
+// observeReadiness completes r.Stalled, the reason why writes cannot complete at this node, with
+// the causes that only this package knows: missing recovered entries, a refused key, or too few
+// outgoing connections. It then passes the report to the ledger.
 func (s *Server) observeReadiness(r *juno.NodeReport, links map[juno.NodeID]wire.PeerStatus) {
 	switch waits := s.awaitsHistory(r.Last); {
 	case waits != "":

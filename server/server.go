@@ -12,9 +12,22 @@
 // # Terms
 //
 // The membership lists the nodes of a cluster, its members, with their keys and addresses. A member
-// is a voter or an observer. An epoch is the period in which one membership is in force. The
-// journal, in this package, is the operator's event log (see [Event]), and not the accounting
-// journal. The predecessor of a recovered ledger is the ledger that juno recover has replaced.
+// is a voter or an observer, and a quorum is enough voters to commit an entry. Administrators hold
+// the keys that approve a change of the membership or a halt of all writes. An epoch is the period
+// in which one membership is in force, and a term is a period with one leader.
+//
+// An endpoint is the node's listener together with its connections to the other members. Each
+// connection is authenticated by keys: a node admits a peer whose key it knows, and refuses any
+// other. A rotation replaces the key of a member, by a change of the membership.
+//
+// A node is stalled if writes cannot complete there, and its readiness is what /readyz reports. It
+// is quarantined if the other voters contradict its state or its history. A node that is too far
+// behind fetches a snapshot instead of entries, which is a state transfer. A witness is a third
+// party that cosigns the newest entry, in order to detect a fork of the history.
+//
+// The journal, in this package, is the operator's event log (see [Event]), and not the accounting
+// journal. A recovery (juno recover) continues a ledger with new nodes, for example after the loss
+// of a quorum. The ledger that it replaces is the predecessor of the recovered ledger.
 //
 // # Guarantees
 //
@@ -160,6 +173,8 @@ func Open(path string, o Options) (*Server, error) {
 	return s, nil
 }
 
+// whyReadOnly returns the error for a directory that has opened read-only, and so cannot run a
+// node.
 func whyReadOnly(ledger *embedded.Ledger) error {
 	path := ledger.Directory().Path
 	return cmp.Or(takeover.CheckVoter(vfs.OS{}, path, ledger.Membership(), ledger.NodeID()),
@@ -174,6 +189,7 @@ func (s *Server) serve(client juno.PublicKey, request []byte, reply func([]byte)
 	}
 }
 
+// serveLegacy is like serve, for a client of release 0.1.0.
 func (s *Server) serveLegacy(client juno.PublicKey, request []byte, reply func([]byte)) {
 	if r := s.serving(); r != nil {
 		r.ServeLegacy(client, request, reply)

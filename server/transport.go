@@ -40,14 +40,15 @@ type transport struct {
 	Changed func(wire.PeerStatus)
 	// Serve handles the requests of clients. If it is nil, no clients are served.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// ServeLegacy handles the requests of clients of release 5d3b088.
+	// ServeLegacy handles the requests of clients of release 0.1.0.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// Warn, if not nil, receives the transport's errors and warnings.
 	Warn func(text string)
 
 	// connections maps the juno.NodeID of each connected member to the result of Connection.
 	connections sync.Map
-	// keyRefused is true while more voters than may be faulty refuse every key of the node.
+	// keyRefused is true while the node has tried all its keys in vain. A key counts as refused if
+	// more voters refuse it than may be faulty.
 	keyRefused atomic.Bool
 
 	mu       sync.Mutex
@@ -64,7 +65,7 @@ type transport struct {
 	closed  bool
 	// rechecking is true while a call of resolve is scheduled.
 	rechecking bool
-	// tried counts the attempts with a key that the members have refused.
+	// tried counts the attempts with a key that the members have refused, since the refusals began.
 	tried int
 	// warned is true once the operator has been warned of the current refusals.
 	warned bool
@@ -170,9 +171,11 @@ func (w *transport) explainListen(address string, err error) error {
 		"behind NAT, add --listen 0.0.0.0:%s", err, port)
 }
 
-// ownAddress returns where the node is to listen. A node that was replaced stays where it was,
-// because the membership's address is for its replacement. A new node starts at that address even
-// if it has not yet heard of the membership with its key. The caller holds w.mu.
+// ownAddress returns where the node is to listen: an address from the flags or the settings, or
+// else its address in the membership. If the membership names a key that this node lacks, the node
+// may have been replaced, and that address may be its replacement's. It then stays where it last
+// listened. A new node has no such earlier address, and so starts at the membership's even if it
+// has not yet learned of the membership with its own key. The caller holds w.mu.
 func (w *transport) ownAddress() string {
 	if w.Listen != "" {
 		return w.Listen
@@ -218,9 +221,10 @@ func (w *transport) noteRefusal() {
 	}
 }
 
-// resolve repeats every recheckAfter while the refusals last. If this node's key is refused, it
-// tries the next key: once a member admits one, the side that is behind learns the newer
-// memberships. It warns the operator if no key is left to try.
+// resolve runs every recheckAfter while the refusals last. If this node's key is refused, it tries
+// the next one of keys. Once a member admits a key, the side that is behind learns the newer
+// memberships over that connection. resolve warns the operator if every key has been tried, or if
+// the other members have unexpected keys.
 func (w *transport) resolve() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -386,6 +390,7 @@ func (t outgoing) Connection(to juno.NodeID) uint64 {
 	return connection
 }
 
+// noteConnection updates w.connections. The time at which a connection began identifies it.
 func (w *transport) noteConnection(s *wire.PeerStatus) {
 	if s.Connected {
 		w.connections.Store(s.ID, uint64(s.Since.UnixNano()))

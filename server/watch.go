@@ -24,8 +24,9 @@ const (
 	diskSlowAfter = 3 * time.Second
 	// clockLeap is how far the wall clock may diverge from the monotonic clock between two checks.
 	clockLeap = time.Second
-	// Catching up is logged from a lag of catchupBegins entries, which takes a node seconds, until
-	// the lag is below catchupEnds, which ordinary load can cause.
+	// A node is logged as catching up once it is more than catchupBegins entries behind, which
+	// takes it seconds to execute. It has caught up once it is fewer than catchupEnds entries
+	// behind, since ordinary load can cause such a lag.
 	catchupBegins = 20_000
 	catchupEnds   = 1_000
 )
@@ -42,7 +43,10 @@ type watcher struct {
 	wall int64
 	// alone is since when too few voters have been reachable, or zero if enough are.
 	alone time.Time
-	// lost is true once EventQuorumLost has been logged for the current outage.
+	// lost is true once EventQuorumLost has been logged for the current outage. The next five
+	// fields do the same for a hanging disk, low disk space, few inodes, catching up, and a clock
+	// that is far from the leader's. progressAt is when progress was last logged, and fetchBegan is
+	// when the current state transfer began.
 	lost       bool
 	hanging    bool
 	low        bool
@@ -57,7 +61,8 @@ type watcher struct {
 	fetched   uint64
 }
 
-// news is the part of a node's status whose changes are logged at once.
+// news is the part of a node's status whose changes are logged at once. See cluster.Status for the
+// fields.
 type news struct {
 	role       consensus.Role
 	term       juno.Term
@@ -162,6 +167,7 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	}
 }
 
+// logTerm logs a new epoch and a new leader.
 func (w *watcher) logTerm(s *cluster.Status, before news) {
 	if s.Term.Epoch() != before.term.Epoch() {
 		w.info(EventEpoch, "another membership is in force", "epoch", s.Term.Epoch(), "voters",
@@ -208,8 +214,9 @@ func (w *watcher) logTransfer(at time.Time, now, before, committed juno.Index) {
 	}
 }
 
-// look is called about every lookEvery, with the time, the clock of the machine, the newest status
-// and the free space of the disk.
+// look logs the conditions that depend on time. It is called about every lookEvery, with the
+// monotonic time, the wall clock, the newest status, and the free bytes of the disk, which are
+// negative if they are unknown.
 func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free int64) {
 	if !w.looked.IsZero() {
 		passed := now.Sub(w.looked)
@@ -241,8 +248,9 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 	w.lookAtOffset(s)
 }
 
-// lookAtQuorum logs that too few voters have been reachable for quorumLostAfter. A node that joins
-// cannot verify their votes before it has reached their epoch, so catching up does not count.
+// lookAtQuorum logs that too few voters have been reachable for quorumLostAfter. That time starts
+// again whenever the node makes progress in catching up, because a node that joins cannot verify
+// the others' votes before it has reached their epoch.
 func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
 	catchesUp := s.Committed.Index > w.committed || s.Fetched > w.fetched
 	w.committed, w.fetched = s.Committed.Index, s.Fetched

@@ -9,7 +9,8 @@ import (
 	"juno/internal/query"
 )
 
-// codeNames are the standard terms for the codes of docs/COMMANDS.md.
+// codeNames maps the error codes of docs/COMMANDS.md to short names, which a terminal shows beside
+// them.
 var codeNames = map[juno.Code]string{
 	"E-ACCT-EXISTS": "already exists",
 	"E-AMOUNT":      "invalid amount",

@@ -55,7 +55,8 @@ func (s *session) findPast(ctx context.Context, value string) (past, error) {
 	return past{value, index}, nil
 }
 
-// checkPresent refuses a write while the session reads the past, which would not show it.
+// checkPresent refuses a write while juno.as_of is set, because the session's queries would not
+// show its effect.
 func (s *session) checkPresent() error {
 	if s.asOf.index == 0 {
 		return nil

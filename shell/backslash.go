@@ -231,6 +231,8 @@ func findBackslash(name string) *backslashCommand {
 
 // backslash runs a backslash command.
 func (s *session) backslash(ctx context.Context, u unit) error {
+	// The name ends at a blank or a parenthesis, as in \copy(SELECT …). A raw command gets the rest
+	// of the line without any splitting.
 	end := strings.IndexAny(u.text+" ", " \t(")
 	if b := findBackslash(strings.TrimSuffix(u.text[:end], ";")); b != nil && b.raw {
 		return b.run(s, ctx, []string{strings.TrimSpace(u.text[end:])})

@@ -90,6 +90,8 @@ func newBindings() *bindings {
 	return &bindings{named: map[string]juno.Value{}, unused: map[string]bool{}}
 }
 
+// set stores one value. Positions that it skips are filled with noValue, which gap reports unless a
+// later call sets them.
 func (b *bindings) set(one binding) {
 	switch {
 	case one.name != "":

@@ -23,8 +23,8 @@ type tally struct {
 	refused                             map[juno.Code]int
 	why                                 map[juno.Code]string // the first message of each code
 	first, last                         juno.Index
-	// err is the error of a command without a result. It is the first one, unless there is an
-	// unknown outcome.
+	// err is the error of the first command without a result. If there are unknown outcomes, it is
+	// the error of the last of those.
 	err error
 }
 

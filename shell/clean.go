@@ -8,14 +8,15 @@ import (
 )
 
 // clean makes a text from the ledger safe for a terminal. Any client can choose the name of an
-// account, and ESC ] 52 in a name must not write to the reader's clipboard. A control character
-// becomes its symbol (␛ for ESC, ␊ for a line feed), which takes one column. Other unsafe
-// characters and invalid bytes become their numbers, such as <202e> and <xff>.
+// account, and the sequence ESC ] 52 in a name must not write to the reader's clipboard. An ASCII
+// control character becomes its symbol (␛ for ESC, ␊ for a line feed), which takes one column.
+// Other unsafe characters and invalid bytes become their numbers, such as <202e> and <xff>.
 func clean(s string) string { return cleanBut(s, false) }
 
 // cleanLines is like clean, but keeps line feeds.
 func cleanLines(s string) string { return cleanBut(s, true) }
 
+// cleanBut implements clean, and cleanLines if lines is true.
 func cleanBut(s string, lines bool) string {
 	first := firstUnsafe(s, lines)
 	if first < 0 {
@@ -31,6 +32,7 @@ func cleanBut(s string, lines bool) string {
 			fmt.Fprintf(&b, "<x%02x>", s[i])
 		case lines && r == '\n', !unsafe(r):
 			b.WriteRune(r)
+		// Unicode's block Control Pictures begins at U+2400.
 		case r < 0x20:
 			b.WriteRune(0x2400 + r)
 		case r == 0x7f:

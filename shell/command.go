@@ -52,7 +52,8 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	err = s.committed(ctx, &o, s.now().Sub(started))
 	s.hintAtAccount(ctx, &o.Result, w.Texts)
-	// A command that withdraws a deal is easily mistaken for one that cancels it for all parties.
+	// A deal is a command that several clients sign. Withdrawing from one only uses up the client's
+	// own reference, but is easily mistaken for cancelling the deal for all parties.
 	if c, invalid := journal.Parse(u.text); err == nil && invalid == nil && c.Withdraws() {
 		s.say("note:", "this uses up only your own reference, and ends no deal that another "+
 			"client has proposed; --cancel FILE does, if that deal has an id")
@@ -89,9 +90,9 @@ func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.D
 	return nil
 }
 
-// misread refuses a command that no ledger could parse, before it is signed. Positions in the
-// message count from the beginning of the command, so in a script it also names the line at which
-// the command begins.
+// misread refuses a command that no ledger could parse, before it is signed. It prints the refusal
+// and returns errFailed, or returns nil for any other command. Positions in the message count from
+// the beginning of the command, so in a script it also names the line at which the command begins.
 func (s *session) misread(u unit) error {
 	result := s.ledger.Misread(u.text)
 	if e := u.invalid; e != nil {
@@ -146,7 +147,8 @@ func (s *session) printValues(line, value string) error {
 	return err
 }
 
-// printValue prints a line, and a value after a separator, or as a table below.
+// printValue prints a line, followed by the separator and a command's value if there is one. The
+// value of ObserveAccount is printed as a table below the line instead.
 func (s *session) printValue(line, separator, value string) error {
 	out, err := s.output()
 	if err != nil {
@@ -254,7 +256,8 @@ func outcomeRow(o *juno.Outcome) []juno.Value {
 	}
 }
 
-// changes prints the book balances of the accounts that an entry touched, before and after.
+// changes prints the balances of the accounts that an entry touched, before and after. It uses book
+// balances if the ledger has them; see hasBooks.
 func (s *session) changes(ctx context.Context, index juno.Index) error {
 	s.readPlaces(ctx, FormatTable)
 	text := changesText
@@ -267,6 +270,7 @@ func (s *session) changes(ctx context.Context, index juno.Index) error {
 		return err
 	}
 	defer rows.Close()
+	// Each row has the columns name, currency, change, delta and balance.
 	type account struct{ name, currency string }
 	type change struct{ before, after juno.Value }
 	changed := make(map[account]change)

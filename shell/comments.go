@@ -22,16 +22,18 @@ func markIsText(text string) bool {
 	return is
 }
 
-// isCommand reports whether a line is a ledger command. A line with juno.CodeMark looks like a memo
-// followed by a program, but the mark may instead be inside a string that a later line closes.
-// Text.Detect sees only the line itself, so the following lines are checked here.
+// isCommand reports whether a line is a ledger command. A line with the mark looks like a memo
+// followed by a program. But the mark may instead be inside a string that a later line closes, and
+// a part of that string must not be run as a program. Text.Detect sees only the line itself, so the
+// following lines are checked here.
 func (a *assembler) isCommand(line string) bool {
 	found := a.reader.Detect(line).Command
 	return found && (markIsText(line) || !syntax.MarkIsTextBefore(line, a.following))
 }
 
-// checkCommand refuses a command if the ledger would execute a part that looks like a string or a
-// comment.
+// checkCommand refuses a command if the ledger would execute a part that the user has probably
+// meant as a string or a comment: a program after a mark that is inside a string of several lines,
+// or one of the cases of checkComments.
 func (a *assembler) checkCommand(command string) error {
 	plain := a.withoutApostrophe(command)
 	if syntax.MarkIsTextBefore(plain, a.following) && !a.isCommand(plain) {

@@ -195,6 +195,7 @@ func inCaseOf(word string, keywords []string) []string {
 	return out
 }
 
+// isVerb reports whether a text begins like one of verbs, or has the mark.
 func isVerb(text string) bool {
 	for _, v := range verbs {
 		if hasPrefixFold(text, strings.TrimRight(v.begins, " ")) {
@@ -211,8 +212,10 @@ func (c *completer) command(text string) completion {
 	if i := strings.LastIndex(text, "->"); i >= 0 {
 		start = max(start, i+2)
 	}
+	// After a comma comes the amount of a transfer, after a colon the count of a load test, and
+	// after CreateAccount a new name. None of them can be completed.
 	if strings.ContainsAny(text, ",:") || hasPrefixFold(text, "CreateAccount") {
-		return completion{} // an amount, a count, or a new name
+		return completion{}
 	}
 	return c.accounts(start, text[start:], "")
 }
@@ -308,6 +311,7 @@ func (c *completer) sql(text string, skip int) completion {
 	case "AS":
 		return choose(start-skip, word, inCaseOf(word, []string{"OF"}))
 	}
+	// The word follows a dot, so the name before that dot is a table or an alias.
 	if table < start {
 		return choose(start-skip, word, qualifiedColumns(schema, text+c.after, text[table:start-1]))
 	}

@@ -76,8 +76,8 @@ func (c *completer) journal(text string, skip int) completion {
 	verb, start := "", len(text)
 	for _, m := range journalToken.FindAllStringSubmatchIndex(text, -1) {
 		token := text[m[0]:m[1]]
-		// A quoted text is finished by its closing quote, and a delimiter always. An unfinished
-		// token at the end of the text is the word to complete.
+		// A quoted text is finished by its closing quote, which is submatch 1 or 2, and a delimiter
+		// is always finished. An unfinished token at the end of the text is the word to complete.
 		closed := m[3] > m[2] || m[5] > m[4] || strings.Contains(",;{}", token)
 		if m[1] == len(text) && !closed {
 			start = m[0]
@@ -106,6 +106,8 @@ func (c *completer) journal(text string, skip int) completion {
 	// The cases below use the last one or two tokens to decide what comes next. If journalValues
 	// has the last token, its candidates are used, unless accounts or currencies follow that token.
 	switch {
+	// After expect comes either the word unchanged or an account. An opening quote selects the
+	// account.
 	case slices.Contains(beforeAccount, last) &&
 		(last != "expect" || strings.IndexAny(word, `"'`) == 0):
 		return c.quotedAccounts(start-skip, word)

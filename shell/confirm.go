@@ -13,7 +13,8 @@ import (
 )
 
 // confirm warns of a valid command that probably does not mean what was intended. At a prompt it
-// asks before a currency is created without a scale, which cannot be corrected.
+// also asks before a currency is created without a number of decimal places, because that cannot be
+// corrected later.
 func (s *session) confirm(ctx context.Context, text string) error {
 	verb, rest := cutLineVerb(text)
 	label := s.screen.errStyle.bad("warning:")
@@ -29,8 +30,9 @@ func (s *session) confirm(ctx context.Context, text string) error {
 		"the currency was not created")
 }
 
-// confirmRows prints the notes of the query of an INSERT, which has yielded a number of rows. At a
-// prompt it asks before it lets rows with a warning be written: a payment cannot be deleted.
+// confirmRows prints the notes that the query of an INSERT … SELECT has produced. rows is how many
+// rows that query returned. If a note is a warning, it asks at a prompt before the rows are
+// written, because a payment cannot be deleted.
 func (s *session) confirmRows(ctx context.Context, notes []query.Note, rows int) error {
 	warned := false
 	for _, note := range notes {

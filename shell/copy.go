@@ -20,7 +20,8 @@ func (s *session) copyCommand(ctx context.Context, args []string) error {
 	return s.copyTo(ctx, "COPY "+trimSemicolon(args[0]))
 }
 
-// copyTo is COPY … TO. Its query becomes the one that \receipt proves.
+// copyTo runs COPY … TO. Its query becomes the session's last query, which \g repeats and \receipt
+// proves.
 func (s *session) copyTo(ctx context.Context, text string) error {
 	c, err := readCopy(text, s.sql.Dialect)
 	if err != nil {
@@ -92,8 +93,9 @@ func (s *session) writeTo(path string, write func(*output) error) error {
 	return errors.Join(err, out.close())
 }
 
-// replaceFile writes a file under another name first, so that a failed query leaves neither half a
-// result nor a damaged earlier one. A pipe, a device or a link is written to directly.
+// replaceFile writes a file under another name and then renames it, so that a failed query leaves
+// no partial result, and an earlier file stays intact. A pipe, a device or a link is written to
+// directly.
 func replaceFile(path string, write func(io.Writer) error) error {
 	name, mode := filepath.Join(filepath.Dir(path), ".juno-"+rand.Text()), os.FileMode(0o666)
 	if old, err := os.Lstat(path); err == nil && old.Mode().IsRegular() {

@@ -54,7 +54,7 @@ func readCopy(text, dialect string) (_ *copyStatement, err error) {
 	return c, nil
 }
 
-// copyDirection returns the word TO that ends the source.
+// copyDirection reads tokens up to the word TO outside parentheses, and returns that token.
 func copyDirection(l *parse.Lexer) parse.Token {
 	for depth := 0; ; {
 		switch t := l.Next(); {
@@ -72,6 +72,8 @@ func copyDirection(l *parse.Lexer) parse.Token {
 	}
 }
 
+// readSource reads the part of the statement before TO, and sets c.query. A table becomes a SELECT
+// of its columns.
 func (c *copyStatement) readSource(p *parse.Parser) {
 	p.WantWord("copy")
 	if p.Symbol("(") {

@@ -2,7 +2,7 @@ package shell
 
 import "juno"
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps the names that release 0.1.0 exported. See docs/UPGRADING.md.
 
 // Deprecated: use [juno.Fact].
 type Fact = juno.Fact

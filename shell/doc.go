@@ -10,21 +10,28 @@
 // and a printer (format.go) writes its result, which the source also calls an answer. The formats
 // "for people" are table and vertical; the others are for programs. To respell a command is to
 // rewrite it from the relaxed spelling that people type into the exact spelling that is signed.
-// "The mark" is juno.CodeMark, which separates a memo from a program.
 //
-// A ledger command is of one of these kinds:
-//   - A journal command is an accounting command, such as Post, Open or Group. It has clauses, and
-//     may take several lines.
+// A ledger command is a text that the client signs, and that becomes an entry of the ledger's log.
+// It is then applied or refused, which is its outcome. A command is of one of these kinds:
+//
+//   - A journal command is an accounting command, such as Post, Open or Group. It has clauses, such
+//     as ref "inv-17", and may take several lines. A group has several statements.
 //   - A one-line command is an administrative command, such as CreateCurrency.
 //   - A program is in parentheses. Its language is Hopper, the language of contracts, or Hoplite,
-//     the language of the 2016 prototype. A free text, the memo, and the mark may precede it.
+//     the language of the 2016 prototype. A free text, the memo, may precede it. "The mark" is
+//     juno.CodeMark, which ends the memo, as in invoice 4711##CODEtransfer(a->b, 1 USD).
 //
-// A request number identifies a command, which is executed at most once under it. A block is a
-// transaction that the user has begun with BEGIN.
+// The first word of a command is its verb. A request number identifies a command, which is executed
+// at most once under it; a repeated command is replayed, and gets its first outcome again. A block
+// is a transaction that the user has begun with BEGIN. A contract is a program that is deployed in
+// the ledger as a module, and may have tables. A dry run (EXPLAIN CALL) shows what a command would
+// do, and its gas, which measures its work. A receipt is a file that proves an entry or the result
+// of a query. The head is the newest entry of the log.
 //
 // # What can be typed
 //
 // The shell accepts three languages, and recognizes each from the text alone.
+//
 //   - A backslash begins a shell command; \? lists them. A dot begins a command of sqlite3.
 //   - A text that Text.Detect recognizes as a ledger command is sent to the ledger. It takes one
 //     line, or more while a program has open brackets. A semicolon at its end is dropped, since
@@ -69,6 +76,7 @@
 // The log_index is NULL if the text was not a valid command, and so was not sent.
 //
 // In the formats for people amounts have the decimal places of the currency beside them (\places).
+// An exact fraction is written with a percent sign: one third is 1%3.
 //
 // Texts in a ledger may come from untrusted clients. The formats for people replace control
 // characters, and characters that change the direction of writing or hide text, by visible symbols.

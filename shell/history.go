@@ -61,7 +61,7 @@ func openHistory(path string) (*history, error) {
 }
 
 // read keeps the last historyEntriesMax entries, and returns how many there were. It skips a line
-// that is too long, which the shell cannot have written.
+// that is longer than the reader's buffer.
 func (h *history) read(r *bufio.Reader) (total int, err error) {
 	for long := false; ; {
 		line, err := r.ReadSlice('\n')

@@ -58,8 +58,8 @@ type assembler struct {
 	following iter.Seq[string]
 	// findApostrophe is scriptLines.openApostrophe. It is nil at the prompt.
 	findApostrophe func(line string) int
-	// apostrophe is the offset of a quote that opens no string in the current command, or 0; see
-	// input_apostrophe.go.
+	// apostrophe is the offset of a quote in the current command that opens no string, as in the
+	// memo Rent Jan '26, or 0 if there is none. See input_apostrophe.go.
 	apostrophe int
 
 	line    int    // how many lines were added
@@ -138,9 +138,10 @@ func (a *assembler) end() ([]unit, error) {
 	if a.pending == "" {
 		return nil, nil
 	}
+	// An unfinished program is sent on as it is, so that the refusal names what is missing.
 	text, program := a.pending, a.program && !a.journal
 	a.clear()
-	if program { // the ledger's refusal names what is missing
+	if program {
 		return []unit{{kind: unitCommand, text: trimSemicolon(text), line: a.begins}}, nil
 	}
 	return a.take(text, false)
@@ -167,7 +168,8 @@ func (a *assembler) take(text string, more bool) ([]unit, error) {
 }
 
 // first returns the first units of a text that does not begin with a blank, and the number of bytes
-// that they take. That number is 0 if the rest of the text has been moved to a.pending.
+// that they take. Without an error, that number is 0 if the rest of the text has been moved to
+// a.pending. more is as for take.
 func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	line, _, _ := strings.Cut(text, "\n")
 	u := unit{line: a.begins}
@@ -279,12 +281,13 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 	return []unit{{kind: unitCommand, text: body, line: a.begins}}, len(typed), nil
 }
 
-// journalCommand takes the journal command that a text begins with, and the semicolons after it.
-// If it is not complete, it waits in a.pending.
+// journalCommand takes the journal command that a text begins with, and the semicolons after it. If
+// it is not complete, it waits in a.pending. The results are as for first.
 func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) {
 	c, ok := syntax.CutRelaxed(text)
-	// An open command waits for further lines. If ok is false, the text may be a memo with a
-	// program instead, and waits only if its mark is inside a string.
+	// A command is open if more must follow, for example after an unclosed quote or a comma. It
+	// then waits for further lines. If ok is false, the text may be a memo with a program instead,
+	// and waits only if its mark is inside a string.
 	if c.Open && more && (ok || markIsText(text)) {
 		a.pending, a.program, a.journal = text, true, true
 		return nil, 0, nil

@@ -28,8 +28,8 @@ func withCalledVerb(text string) string {
 }
 
 // endsInCalledString reports whether a CALL of a journal command ends inside an open string that
-// contains juno.CodeMark. Text.Split expects no further line, and so would take that string for a
-// memo and the statement for complete.
+// contains the mark, as in CALL Post memo 'a##CODEb. Text.Split assumes that no further line
+// follows. It would take the text before the mark for a memo, and the statement for complete.
 func endsInCalledString(text string) bool {
 	prefix := callPrefix.FindString(text)
 	if c, _ := syntax.CutRelaxed(text[len(prefix):]); !c.Open {

@@ -8,14 +8,16 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// A command such as Capture "r" is complete, and moves all the money. So before it is sent, the
-// shell checks whether the next line has further clauses, such as an amount. A line that begins no
-// other kind of unit also counts as part of the command. If that line is a mistake, the command is
-// thus refused instead of being sent without it.
+// A command such as Capture "r" is complete by itself, and pays out the whole amount that the
+// pending payment r has reserved. But the next line may limit it, with amount 5 USD. So before such
+// a command is sent, the shell checks whether the next line has further clauses. A line that begins
+// no other kind of unit also counts as part of the command. If that line is a mistyped clause, the
+// command is thus refused instead of being sent without it.
 
-// awaitsClauses reports whether a complete journal command must wait for the next line. It always
-// does if that line is available. Otherwise only a Capture and a respelled Post in a script wait,
-// because a program that writes a command to a pipe may be waiting for its outcome.
+// awaitsClauses reports whether a complete journal command must wait for the next line. A command
+// that takes clauses waits if that line is available already. If it is not, most commands are sent
+// at once, because a program that writes a command to a pipe may be waiting for its outcome. The
+// exceptions, in a script, are a Capture and a Post in the relaxed spelling.
 func (a *assembler) awaitsClauses(text string) bool {
 	verb := syntax.RelaxedVerb(text)
 	if verb == "Group" || journalClauses[verb] == nil {

@@ -29,7 +29,9 @@ func (a *assembler) beginsJournal(line string) bool {
 	memo, _, marked := strings.Cut(line, juno.CodeMark)
 	_, closed := syntax.CutRelaxed(line)
 	if marked && !closed && syntax.OpensCode(memo) && a.reader.Detect(line).Command {
-		// The line has two readings. Misread refuses it, as in every other front end.
+		// The line may be a memo with a program, or a journal command whose unclosed quote or
+		// parenthesis contains the mark. It is passed on as a plain command, which Text.Misread
+		// then refuses as ambiguous.
 		return false
 	}
 	return journal.BeginsRelaxed(line)
@@ -74,7 +76,8 @@ func (a *assembler) respelled(line string) (string, error) {
 		}
 	}
 	if words := strings.Fields(rest); verb == juno.VerbCreateCurrency && len(words) == 2 {
-		rest = words[0] + " " + strings.ToLower(words[1]) // ANY
+		// The scale is a number or the word any, which may be typed in any case.
+		rest = words[0] + " " + strings.ToLower(words[1])
 	}
 	return strings.TrimSuffix(verb+" "+rest, " "), nil
 }

@@ -264,7 +264,8 @@ const bookChangesText = "SELECT name, currency, change, " +
 	"CASE WHEN kind IN ('asset', 'expense') THEN -delta ELSE delta END, book_balance " +
 	"FROM accounts_history WHERE log_index = ?"
 
-// partRowsMax limits the rows of one part of \tx. A program has at most 10,000 steps.
+// partRowsMax limits the rows that are shown of one part of \tx. It equals the most steps that a
+// program can have.
 const partRowsMax = 10_000
 
 // part prints one part of \tx. In the formats for people it has a title, and is left out if it has

@@ -164,8 +164,8 @@ func (e *lineEditor) exitRaw() error {
 	return errors.Join(err, readline.Restore(e.fd, state))
 }
 
-// suspend does what Ctrl-Z does outside raw mode: it stops the whole job, and comes back when the
-// job goes on. Readline's own way stops the parent process too, whoever that is.
+// suspend does what Ctrl-Z does outside raw mode: it stops the whole job, and returns when the job
+// is resumed. Readline's own handler is not used, because it also stops the parent process.
 func (e *lineEditor) suspend() {
 	e.instance.Clean()
 	_ = e.exitRaw()

@@ -133,7 +133,7 @@ func appendJSON(b []byte, s string) []byte {
 	return append(b, '"')
 }
 
-// surrogates splits a character beyond the first plane as JSON wants it escaped.
+// surrogates returns the UTF-16 surrogate pair by which JSON escapes a character above U+FFFF.
 func surrogates(r rune) (high, low rune) {
 	r -= 0x10000
 	return 0xd800 + r>>10, 0xdc00 + r&0x3ff

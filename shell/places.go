@@ -94,12 +94,12 @@ func (p *places) fill(row []juno.Value, currency int) []juno.Value {
 	return p.row
 }
 
-// placesMax is the most decimal places to which amounts are padded. Nobody writes 18 zeros after
-// one ether.
+// placesMax is the most decimal places to which amounts are padded. A currency with more, such as
+// ether with 18, is not padded at all.
 const placesMax = 8
 
-// withPlaces appends zeros to an amount until it has n decimal places. A fraction such as 1%3 has
-// none.
+// withPlaces appends zeros to an amount until it has n decimal places. It leaves a fraction such as
+// 1%3 unchanged.
 func withPlaces(amount string, n int) string {
 	if n <= 0 || n > placesMax || fraction.Is(amount) {
 		return amount

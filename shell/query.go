@@ -17,7 +17,9 @@ import (
 // flushPeriod is how long printed rows may wait in a buffer while an answer goes on.
 const flushPeriod = 100 * time.Millisecond
 
-// query runs one SQL statement and prints its result.
+// query runs one SQL statement and prints its result. The shell itself handles the statements that
+// control the session, such as BEGIN and SET, COPY, and changes of temporary views. Any other goes
+// to the ledger.
 func (s *session) query(ctx context.Context, u unit) error {
 	switch c, err := readControl(u.text); {
 	case err != nil:

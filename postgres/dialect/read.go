@@ -103,7 +103,7 @@ func (p *parser) read(text string) (s *Statement, err error) {
 		return s, nil
 	}
 	p.Parser = parse.NewWith(text, start, with, p.meter)
-	// Chained allows comparisons in a row, such as a = b = c, as SQLite does.
+	// Chained allows comparisons in a row, such as a < b = c, as SQLite does.
 	p.Chained = p.asSQLite
 	s = &Statement{}
 	for p.Symbol(";") {
