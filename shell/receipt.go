@@ -14,7 +14,8 @@ import (
 	"juno/internal/sys/home"
 )
 
-// queryProver is a Ledger that makes query receipts.
+// queryProver is a Ledger that makes query receipts. A query receipt is a document in which the
+// nodes sign a query and its result, for a reader who does not have the ledger.
 type queryProver interface {
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
 }
@@ -35,7 +36,9 @@ func (p *provable) keep(rows juno.Rows, err error) {
 	}
 }
 
-// receipt is \receipt: of entry N, or of the last query.
+// receipt runs \receipt. With a number, it prints the receipt of that log entry, which proves that
+// the entry is committed. Otherwise it gets a receipt for the result of the last query, and prints
+// it or saves it in the file that the argument names.
 func (s *session) receipt(ctx context.Context, args []string) error {
 	if len(args) > 0 && args[0] != "" && '0' <= args[0][0] && args[0][0] <= '9' {
 		n, err := parseIndex(args[0])
@@ -55,6 +58,8 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 	if !ok {
 		return errors.New("this ledger proves no queries")
 	}
+	// restate.Receipt adds the query's warnings to its text as comments, so that they are signed
+	// too.
 	r, err := restate.Receipt(*s.provable.shown,
 		func(q juno.Query) (*juno.QueryReceipt, error) { return prover.QueryReceipt(ctx, q) })
 	if err != nil {

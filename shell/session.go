@@ -22,8 +22,8 @@ import (
 type session struct {
 	sql         query.Settings // the settings for the statements that the user writes
 	initialZone string         // the time zone that RESET restores
-	asOf        past
-	unexpanded  Format // the format that \x off restores
+	asOf        past           // the setting juno.as_of, which makes queries read a past state
+	unexpanded  Format         // the format that \x off restores
 
 	ledger Ledger
 	screen *screen
@@ -47,16 +47,18 @@ type session struct {
 	history    *history
 	editor     editor
 	assembler  assembler // for the prompt; each script has its own
-	unclosed   string    // see discardsRest
+	unclosed   string    // a failed statement whose string is still open; see discardsRest
 	provable   provable  // for \receipt
 	lastQuery  string    // for \g, \watch and \e
 	bindings   *bindings // from --arg and \bind
 	views      expand.Views
-	places     places
-	books      bool   // see hasBooks
+	places     places // for \places
+	books      bool   // the ledger is known to have the accounting columns; see hasBooks
 	preset     string // the initial text of the next prompt, after \e
 
-	// waiting guards the ledger while the shell waits for input: Tab and release both use it then.
+	// waiting guards the ledger while the shell waits for input. Two goroutines can use the ledger
+	// then: Tab completion, and the timer of awaitInput, which releases the ledger's directory so
+	// that other processes can write to it.
 	waiting sync.Mutex
 
 	txn               *transaction.Session
@@ -142,6 +144,7 @@ func (s *session) include(ctx context.Context, name string) error {
 // run reads lines and runs their units, until the input ends or a unit fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
 	in := newScriptLines(r)
+	// The assembler may look at the lines after the current one, so it gets access to the input.
 	a := assembler{
 		reader: s.ledger, piped: !in.source.stored, following: in.following,
 		findApostrophe: in.openApostrophe,
@@ -156,7 +159,10 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 			units, refused = a.add(line)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()
-		default: // a command that awaits clauses is not sent either
+		// The input cannot be read. A complete journal command may be held back (a.awaits) because
+		// the next line could add a clause to it. It is not sent, since that clause may have been
+		// lost.
+		default:
 			s.txn.Fail()
 			if a.awaits {
 				err = fmt.Errorf("%w; the command from line %d was not sent", err, a.begins)
@@ -174,6 +180,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 			s.problem(unit{line: a.line}, refused)
 			return errFailed
 		}
+		// The only error that gets here is io.EOF.
 		if err != nil {
 			return nil
 		}
@@ -203,6 +210,8 @@ func (s *session) do(ctx context.Context, u unit) error {
 	if err != nil && u.kind != unitBackslash && u.kind != unitDot {
 		s.txn.Fail()
 	}
+	// Return at once if there is nothing to print. If the context has ended, report its cause
+	// instead of the resulting error, but never hide that the outcome of a command is unknown.
 	switch {
 	case err == nil, errors.Is(err, errQuit), errors.Is(err, errFailed), errors.Is(err, errFault):
 		return err
@@ -210,6 +219,7 @@ func (s *session) do(ctx context.Context, u unit) error {
 		err = context.Cause(ctx)
 	}
 	s.problem(u, err)
+	// These two errors have their own exit codes, so they do not become errFailed.
 	if errors.Is(err, juno.ErrUnknown) || errors.Is(err, errInterrupted) {
 		return err
 	}
@@ -293,6 +303,7 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	if s.discardsRest(entry) {
 		return false
 	}
+	// The history gets a statement as one entry once it is complete, however many lines it took.
 	whole := strings.TrimPrefix(s.assembler.pending+"\n"+entry, "\n")
 	defer func() {
 		if !s.assembler.open() {
@@ -303,6 +314,8 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	pasted := strings.Split(entry, "\n")
 	for i, line := range pasted {
 		s.assembler.ahead = i < len(pasted)-1
+		// A word such as "quit" is an alias only where a new unit can begin. That includes the line
+		// after a complete journal command that is only waiting for further clauses.
 		idle := !s.assembler.open() || s.assembler.awaits
 		if word := strings.TrimSpace(line); idle && aliases[word] != "" {
 			line = aliases[word]
@@ -349,6 +362,8 @@ var aliases = map[string]string{
 	"quit": `\q`, "quit;": `\q`, "exit": `\q`, "exit;": `\q`,
 }
 
+// remember adds an entry to the history. The editor gets it only if the history has accepted it,
+// which it does not for a repetition, for example.
 func (s *session) remember(entry string) {
 	fresh, err := s.history.add(entry)
 	if err != nil {
@@ -376,7 +391,8 @@ func (s *session) greet() {
 }
 
 // prompt returns the prompt, which shows the ledger's latest log index and the state of the
-// transaction. An unfinished statement gets dots instead.
+// transaction: "juno@12*> " in a block, and "juno@12!> " in a failed one. An unfinished statement
+// gets dots instead.
 func (s *session) prompt() string {
 	marks := [...]string{transaction.Open: "*", transaction.Failed: "!"}
 	p := fmt.Sprintf("juno@%d", s.ledger.Head().Index)
@@ -404,7 +420,7 @@ func (s *session) note(text string) {
 // write prints a message. It ignores an error, since there is nowhere left to report it.
 func (s *session) write(w io.Writer, text string) { _, _ = io.WriteString(w, text) }
 
-// bar starts a progress bar.
+// bar starts a progress bar. It draws nothing unless standard error is a terminal that is not dumb.
 func (s *session) bar(label string) *ProgressBar {
 	if !s.screen.errTerminal || s.getenv("TERM") == "dumb" {
 		return newProgressBar(nil, s.screen.width, label)

@@ -45,6 +45,7 @@ func (s *session) setTiming(_ context.Context, args []string) error {
 	return s.toggle("timing", &s.timing, args)
 }
 
+// setPlaces runs \places, which pads amounts to the decimal places of their currency.
 func (s *session) setPlaces(_ context.Context, args []string) error {
 	on := !s.places.off
 	err := s.toggle("places", &on, args)
@@ -56,7 +57,7 @@ func (s *session) setPager(_ context.Context, args []string) error {
 	return s.toggle("pager", &s.pager, args)
 }
 
-// setQuorum runs \quorum.
+// setQuorum runs \quorum, which chooses whether several nodes must agree on the result of a query.
 func (s *session) setQuorum(_ context.Context, args []string) error {
 	cluster, ok := s.ledger.(Cluster)
 	if !ok {
@@ -195,6 +196,8 @@ func (s *session) watch(ctx context.Context, args []string) error {
 	if s.lastQuery == "" {
 		return errors.New("nothing to watch: run a SELECT first")
 	}
+	// \watch can run for a long time and writes nothing, so let other processes write to the
+	// ledger's directory meanwhile.
 	if err := s.release(); err != nil {
 		return err
 	}

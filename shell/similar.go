@@ -25,7 +25,9 @@ func (s *session) hintAtAccount(ctx context.Context, r *juno.Result, texts []str
 	}
 }
 
-// accountHint returns the hint for a refusal that is about an account, or "".
+// accountHint returns the hint for the refusal r of the commands in texts, or "". The hint can name
+// a similar account, and warn of a risk in the remedy that the refusal's message suggests. Only the
+// formats for people get hints.
 func (s *session) accountHint(ctx context.Context, r *juno.Result, texts []string) string {
 	if !s.format.forPeople() {
 		return ""
@@ -48,6 +50,7 @@ func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []st
 	}
 	for _, name := range names[:min(len(names), similarNamesMax)] {
 		known, err := s.ledger.Accounts(ctx, name, similarAccountsMax)
+		// A name that exists is not the misspelled one.
 		if err != nil || slices.Contains(known, name) {
 			continue
 		}

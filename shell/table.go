@@ -27,8 +27,8 @@ const (
 	// columnWhole is the width up to which a column is not truncated if truncating wider ones is
 	// enough. It fits a timestamp, which, unlike a hash, is of little use if it is cut.
 	columnWhole = 24
-	// columnsKeptMin is the fewest columns that are shown of a result that is too wide. Such a
-	// result is printed vertically if it has at most rowsVertical rows.
+	// columnsKeptMin is the fewest columns that are kept when a table leaves out columns. A result
+	// that is too wide and has at most rowsVertical rows is printed vertically instead.
 	columnsKeptMin = 3
 	rowsVertical   = 2
 	// columnPadMax is the greatest width to which a column is padded. A single value of a megabyte
@@ -66,7 +66,7 @@ type tablePrinter struct {
 	columns []tableColumn
 	kinds   []juno.ValueKind // the kind of each column, as far as it is known
 	sample  [][]tableCell    // the first rows, which decide the widths
-	bytes   int
+	bytes   int              // the size of the values so far
 	started time.Time
 	flowing bool // the header is printed, and the widths are fixed
 	// vertical, unless it is nil, prints the rows instead, because the columns do not fit.
@@ -150,6 +150,8 @@ func (t *tablePrinter) flow() error {
 		c.width = max(widest[i], textWidth(c.name))
 	}
 	few := len(t.sample) <= rowsVertical
+	// If truncation does not make the columns fit, print a short result vertically. For a longer
+	// one, first try to leave out columns.
 	if t.look.width > 0 && !t.fit(widest, false) && (few || !t.drop(widest)) {
 		t.vertical = &verticalPrinter{w: t.w, look: t.look}
 		t.vertical.name(t.columns)
@@ -172,18 +174,19 @@ func (t *tablePrinter) flow() error {
 }
 
 // fit narrows the columns to the width of the screen, and reports whether it succeeded. widest has
-// the width of each column's values. If readable is true, each column keeps at least
+// the width of each column's values. If readable is true, no column is narrowed below
 // columnReadable.
 func (t *tablePrinter) fit(widest []int, readable bool) bool {
 	// A line has a blank on both sides of every column, and bars between the columns.
 	excess := 3*len(t.columns) - 1 - t.look.width
-	// The columns are narrowed in two rounds: down to first, which spares short ones, and then down
-	// to least.
+	// The columns are narrowed in two passes, and first and least have each column's minimum width
+	// in them. The first pass leaves the columns of up to columnWhole characters alone.
 	least := make([]int, len(t.columns))
 	first := make([]int, len(t.columns))
 	for i, c := range t.columns {
 		excess += c.width
 		least[i] = min(c.width, columnCutMin)
+		// Of a numeric column, only the name may be truncated.
 		if c.right {
 			least[i] = min(c.width, max(widest[i], columnCutMin))
 		}

@@ -12,8 +12,9 @@ var essentialColumns = strings.Fields(`
 	name account source target amount delta debit credit currency side date committed_at
 	actor client signer command balance book_balance reference memo status log_index`)
 
-// byPriority returns the positions of the columns, the most important first. The first column of
-// the result is the most important, unless it is only a position in the log.
+// byPriority returns the positions of the columns, the most important first. The result's leftmost
+// column counts as the most important, unless it is only an identifier that the ledger has
+// assigned: log_index or transfer_id.
 func byPriority(columns []tableColumn) []int {
 	dated := slices.ContainsFunc(columns, func(c tableColumn) bool { return c.name == "date" })
 	rank := func(i int) int {

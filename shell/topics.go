@@ -11,8 +11,8 @@ import (
 	"juno"
 )
 
-// topicsText has a section for each statement and command. It begins with a line "# NAME, NAME",
-// and a test runs its example.
+// topicsText has a section for each statement and command. A section begins with a line "# NAME,
+// NAME", and a test runs its example.
 //
 //go:embed topics.txt
 var topicsText string
@@ -63,6 +63,7 @@ func (s *session) helpOn(ctx context.Context, args []string) error {
 	case name == "":
 		text = `\h NAME explains a table, a function, a command of \?, or one of these:` + "\n" +
 			completion{choices: topicNames()}.list(s.screen.width())
+	// A topic takes precedence over a table, a function or a shell command of the same name.
 	case text != "":
 	case name == bare && s.isTableOrFunction(name):
 		return s.describe(ctx, []string{name})

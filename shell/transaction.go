@@ -22,20 +22,23 @@ import (
 // signingLedger is a Ledger that can report how it will sign its next command.
 type signingLedger interface {
 	Numbered
-	// NextRequest returns the number that SetRequest has chosen for it, 0 if none.
+	// NextRequest returns the request number that SetRequest has chosen for the next command, or 0
+	// if there is none.
 	NextRequest() juno.RequestID
-	// Cosigned reports whether commands have cosigners or a gas limit, which a dry run cannot take
+	// Cosigned reports whether commands get a gas limit, or signatures of other clients
+	// (cosigners). A transaction tests each buffered write with a dry run, which can take neither
 	// into account.
 	Cosigned() bool
 }
 
-// signing is the ledger as package transaction uses it.
+// signing adapts the session's ledger to the interface transaction.Ledger.
 type signing struct{ s *session }
 
 // Client implements transaction.Ledger.
 func (l signing) Client() string { return l.s.ledger.Identity().Client }
 
-// Head implements transaction.Ledger. Ledger.Head may be as old as the last answer.
+// Head implements transaction.Ledger. It runs a trivial query to get the current head, because
+// Ledger.Head may be as old as the last result.
 func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	rows, err := l.s.ledger.Query(ctx, juno.Query{Text: "SELECT 1"})
 	if err != nil {
@@ -64,6 +67,8 @@ func (l signing) Tables(context.Context) []juno.TableInfo { return l.s.ledger.Sc
 func (l signing) Submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 ) ([]juno.Outcome, error) {
+	// The transaction may ask for another request number than the one that the ledger would use
+	// next. Use that number for this submission only.
 	if next := l.s.nextRequest(); first != 0 && first != next {
 		numbered, ok := l.s.ledger.(signingLedger)
 		if !ok {
@@ -93,12 +98,14 @@ func (s *session) cosigned() bool {
 	return ok && ledger.Cosigned()
 }
 
-// submit executes or buffers a statement that writes.
+// submit runs a statement that writes. Depending on the transaction and on the setting
+// juno.transactions (s.mode), its commands are sent now or buffered until COMMIT.
 func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
 	if err := s.checkPresent(); err != nil {
 		return nil, err
 	}
 	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
+	// Untried skips the dry run; see signingLedger.Cosigned.
 	st.Untried = s.cosigned()
 	st.Review = func(ctx context.Context, notes []query.Note) error {
 		return s.confirmRows(ctx, notes, len(w.Texts))
@@ -106,6 +113,8 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 	if s.ledger.Identity().Client == "" {
 		st.Mode = transaction.Immediate // Submit then reports that there is no key
 	}
+	// Outside a block, the statement is a transaction of its own. The argument of Start is
+	// readOnly, which is never the default in the shell.
 	if s.txn.State() == transaction.Idle {
 		s.txn.Start(false)
 	}
@@ -118,6 +127,8 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	// Timed fixes the times that functions such as now() return. Its last argument is false because
+	// the shell has no implicit transactions of several statements.
 	ctx = s.txn.Timed(ctx, q, false)
 	// With juno.as_of, a query reads the past and not the transaction's snapshot. In a failed
 	// transaction it goes on to Read, which refuses it.
@@ -126,8 +137,8 @@ func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		s.provable.started = q
 		return s.ledger.Query(ctx, q)
 	}
-	// Cosigned writes get no dry run, so it is unknown which balances a program changes. The commit
-	// must therefore check the reads.
+	// Cosigned writes get no dry run, so it is unknown which balances a program changes. Lock takes
+	// no lock, but makes COMMIT check that the rows that are read from now on are unchanged.
 	if s.cosigned() && s.txn.Isolation() == transaction.RepeatableRead {
 		s.txn.Lock()
 	}
@@ -180,7 +191,8 @@ func readControl(text string) (*dialect.Statement, error) {
 	return nil, nil
 }
 
-// control runs a statement of readControl.
+// control runs a statement that readControl has returned. In a failed transaction, only COMMIT,
+// ROLLBACK and ROLLBACK TO are allowed.
 func (s *session) control(ctx context.Context, c *dialect.Statement) (err error) {
 	switch {
 	case c.Verb == dialect.Commit || c.Verb == dialect.Rollback:
@@ -217,7 +229,8 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	return s.tag(c.Tag)
 }
 
-// begin runs BEGIN, for which c.Name is empty, and SET TRANSACTION.
+// begin runs BEGIN and SET TRANSACTION. The parser gives both the verb Begin, and leaves c.Name
+// empty only for BEGIN.
 func (s *session) begin(c *dialect.Statement) error {
 	switch idle := s.txn.State() == transaction.Idle; {
 	case idle && c.Name == "":
@@ -255,13 +268,14 @@ func (s *session) save() savedSettings { return savedSettings{s.sql.TimeZone, s.
 
 func (s *session) restore(to savedSettings) { s.sql.TimeZone, s.asOf = to.zone, to.asOf }
 
-// finish is COMMIT and ROLLBACK.
+// finish runs COMMIT and ROLLBACK. As in PostgreSQL, COMMIT of a failed transaction rolls it back.
 func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	state, ended := s.txn.State(), s.block
 	if state == transaction.Idle {
 		s.note("warning: there is no transaction in progress")
 		return s.tag(c.Tag)
 	}
+	// Whatever the outcome, reset the access mode and the clock for the next transaction.
 	defer s.txn.Start(false)
 	// Restore the settings from before the block. Its changes are applied again if it commits.
 	mode, settings := s.mode, s.save()
@@ -292,6 +306,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	return s.committed(ctx, &o, s.now().Sub(started))
 }
 
+// setMode runs SET and RESET of juno.transactions, which says when writes are sent to the ledger.
 func (s *session) setMode(c *dialect.Statement) error {
 	mode, err := s.initialMode, error(nil)
 	if c.Verb == dialect.Set && !c.Default {
@@ -330,7 +345,8 @@ func (s *session) tag(text string) error {
 	return errors.Join(out.Flush(), out.close())
 }
 
-// abandon rolls back a block that is open when the shell ends, and returns the exit code.
+// abandon rolls back a block that is open when the shell ends, and returns the exit code. If that
+// discards writes or fails, a code of success becomes ExitFailed.
 func (s *session) abandon(code int) int {
 	buffered := s.txn.Buffered()
 	err := s.txn.Rollback()
@@ -347,10 +363,12 @@ func (s *session) abandon(code int) int {
 	return code
 }
 
-// resendHint adds to the error for an unknown outcome how to find that outcome. what names the
-// thing to send again, such as "statement".
+// resendHint adds advice to an error that leaves the outcome of a write unknown, and returns any
+// other error unchanged. The usual advice is to send the write again under the same request number,
+// which executes it at most once. what names the write, such as "statement".
 func resendHint(err error, what string) error {
 	if u, unknown := errors.AsType[*transaction.UnknownError](err); unknown {
+		// A count of 0 marks an atomic batch, which cannot be sent again. The user must look it up.
 		if u.Count == 0 {
 			return fmt.Errorf("%w: the table commands has the %s from request_id %d on, once it "+
 				"is in the log", err, what, u.First)
@@ -361,8 +379,9 @@ func resendHint(err error, what string) error {
 	return err
 }
 
-// advanceDeadlines lets the next statement see the deadlines up to now, unless it is part of a
-// transaction.
+// advanceDeadlines lets the next statement see that pending entries (reservations of money) have
+// reached their deadlines, even if no log entry has recorded that yet. It does nothing inside a
+// transaction, whose queries must all see the same deadlines.
 func (s *session) advanceDeadlines() {
 	if ledger, ok := s.ledger.(optional.DeadlineReader); ok && s.txn.State() == transaction.Idle {
 		ledger.AdvanceDeadlines()

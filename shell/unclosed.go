@@ -7,7 +7,8 @@ import (
 )
 
 // A terminal that does not mark pastes delivers one line at a time. If a line fails in the middle
-// of a string, the next lines are that string's text, which a third party may have written.
+// of a string, the next lines are that string's text, which a third party may have written. They
+// must not run as commands, so the shell discards them until the string ends.
 
 // noteFailed is called with the whole text of a statement that has failed at the prompt. If the
 // text ends inside a string, the following lines are discarded.
@@ -18,7 +19,8 @@ func (s *session) noteFailed(text string) {
 	}
 }
 
-// discardsRest reports whether an entry continues the string of a failed one.
+// discardsRest reports whether input from the prompt continues the open string of a failed
+// statement, and so must be discarded. The input that closes the string is discarded too.
 func (s *session) discardsRest(entry string) bool {
 	if s.unclosed == "" {
 		return false
@@ -33,6 +35,7 @@ func (s *session) discardsRest(entry string) bool {
 // endsInString reports whether a text ends inside a string of any of the languages, since a failed
 // text is valid in none.
 func endsInString(text string) bool {
+	// The SQL scanner is needed for dollar-quoted strings, such as $$text$$.
 	var sql quoteState
 	sql.scan(text, syntaxSQL)
 	return syntax.EndsInString(text) || strings.HasPrefix(sql.closer, "$")

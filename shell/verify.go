@@ -58,6 +58,7 @@ func (s *session) printChecks(checks []juno.Finding) error {
 			ok = textValue("NO")
 		}
 		row := []juno.Value{
+			// c.To is exclusive, but people see the last entry that was checked.
 			textValue(c.Check), integerValue(c.From), integerValue(max(c.To, 1) - 1),
 			integerValue(c.Items), ok,
 		}

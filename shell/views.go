@@ -11,8 +11,9 @@ import (
 	"juno/internal/sql/expand"
 )
 
-// The ledger knows neither temporary views nor files. This file keeps the views of a session, and
-// lets package expand write both into each statement.
+// The ledger knows neither temporary views nor the files that read_csv reads. This file keeps the
+// views of a session, and lets package expand write the views and the files' contents into each
+// statement.
 
 // expanded calls run with a statement into which its temporary views and files have been expanded.
 // It makes an error of run refer to the text that the user wrote.
@@ -68,7 +69,8 @@ func (s *session) changeViews(ctx context.Context, c *expand.Change) error {
 	return s.tag(c.Tag)
 }
 
-// probe has the ledger check a new view, and notes its columns.
+// probe runs a query on a new view that returns no rows. The ledger thereby checks the view's
+// definition, and probe records the columns in v.
 func (s *session) probe(ctx context.Context, v *expand.View) error {
 	return s.expanded(ctx, v.Probe(), func(text string) error {
 		folded, err := s.withSettings(text)

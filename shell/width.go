@@ -72,7 +72,7 @@ func cut(s string, width int) string {
 // pad appends blanks to a text of w columns until it takes width columns.
 func pad(s string, w, width int) string { return s + blanks(width-w) }
 
-// manyBlanks is what blanks are cut from.
+// manyBlanks lets blanks return a substring, so that the usual widths need no allocation.
 var manyBlanks = strings.Repeat(" ", 256)
 
 // blanks returns n blanks, none if n is negative.

@@ -14,7 +14,8 @@ import (
 // refusalsShown is how many refused rows of one statement are explained.
 const refusalsShown = 10
 
-// insert runs an INSERT or a CALL: the commands that it stands for. For a CALL, w.Into is empty.
+// insert runs an INSERT or a CALL, which has been translated into the ledger commands w.Texts. An
+// INSERT has a command for each row. A CALL has one command, and its w.Into is empty.
 func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	if w.Into == "" {
 		u.text = w.Texts[0]
@@ -22,6 +23,7 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	r, err := s.submit(ctx, w)
 	e, ok := errors.AsType[*transaction.Error](err)
+	// A refusal without an index was found before the command reached the log.
 	isLoggedRefusal := ok && e.Refusal != nil && e.Refusal.Index != 0
 	if isLoggedRefusal && len(w.Returning) == 0 && !s.format.forPeople() {
 		// Programs read the outcome of a logged command from the output.
@@ -49,6 +51,7 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 	var outcomes []juno.Outcome
 	for i := range r.Rows {
 		row := &r.Rows[i]
+		// A row that is buffered until COMMIT has no outcome yet.
 		if t.Add(row.Values...); !r.Buffered {
 			outcomes = append(outcomes, row.Outcome)
 		}
@@ -66,6 +69,8 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 		if refused == 1 {
 			s.hintAtAccount(ctx, &row.Result, w.Texts)
 		}
+		// A reference is a name, such as an order number, under which a client's command is applied
+		// at most once. This code means that an earlier entry has used it.
 		if refused == 1 && row.Result.Code == juno.CodeReference {
 			s.say(s.screen.errStyle.hint("hint:"), "that entry stands, and this row paid nothing; "+
 				"ON CONFLICT DO NOTHING skips every row whose reference is used")
@@ -80,6 +85,8 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 	if err := s.printInserted(w, t, outcomes, r.Applied()); err != nil {
 		return err
 	}
+	// Rows without an outcome take precedence over refused rows, because they may be in the log. If
+	// there are neither, resendHint returns nil.
 	if err := r.Unanswered(); err != nil || refused == 0 {
 		return resendHint(err, "statement")
 	}
@@ -113,7 +120,7 @@ func (s *session) printInserted(
 // if none was logged.
 func entries(outcomes []juno.Outcome) string {
 	var first, last juno.Index
-	for i := range outcomes { // a replay names an earlier entry
+	for i := range outcomes { // a repeated command has the index of its first execution
 		if index := outcomes[i].Index; index != 0 {
 			first, last = min(cmp.Or(first, index), index), max(last, index)
 		}
@@ -127,7 +134,8 @@ func entries(outcomes []juno.Outcome) string {
 	return fmt.Sprintf("entries %d to %d", first, last)
 }
 
-// setRequest is \request: the commands that follow are numbered from there on.
+// setRequest runs \request. The commands that follow get consecutive request numbers, starting with
+// the argument. Without an argument, the ledger chooses the numbers again.
 func (s *session) setRequest(_ context.Context, args []string) error {
 	numbered, ok := s.ledger.(Numbered)
 	if !ok {

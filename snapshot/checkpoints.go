@@ -17,7 +17,8 @@ import (
 const (
 	checkpointsMagic   = 0x184d2a5a
 	checkpointsVersion = 1
-	// checkpointsBytesMax holds 25,000 certificates of four voters.
+	// checkpointsBytesMax limits the frame. It is enough for about 25,000 certificates of four
+	// voters.
 	checkpointsBytesMax = 8 << 20
 	// checkpointsOverhead is the size of the version and the checksum.
 	checkpointsOverhead = 5

@@ -57,6 +57,7 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 		return nil, err
 	}
 	part := statePath(dir, m.Pos.Index) + partSuffix
+	// Keep the caller's FileBytes and FileHash, which describe a file to reproduce if they are set.
 	given := m
 	n, err := fill(ctx, part, pageBytes, elements)
 	if err == nil {
@@ -66,6 +67,7 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 	if err == nil && given.FileBytes != 0 && given.FileHash != m.FileHash {
 		err = refill(ctx, part, &m, &given)
 	}
+	// Give the file the owner of its directory, in case this process runs as root.
 	if err == nil {
 		err = owner.Inherit(part)
 	}

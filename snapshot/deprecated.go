@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// The names in this file are kept so that programs written against the release of commit 5d3b088
+// still compile. See docs/UPGRADING.md.
 
 // Deprecated: use [juno.Record].
 type Record = juno.Record
@@ -31,6 +32,8 @@ func (m *Manifest) Certified(cfg *juno.EpochConfig, ring *juno.Keyring) (bool, e
 	if err == nil {
 		err = c.Verify(cfg, ring, nil)
 	}
+	// A certificate names the hash of its entry and of the entry before. So it can be compared with
+	// m.Pos only if it is for that entry or the next one.
 	switch at := c.Pos; {
 	case err != nil:
 	case at.Index < m.Pos.Index, at.Index == m.Pos.Index && at.Hash != m.Pos.Hash,

@@ -17,6 +17,11 @@
 // incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
 // The format's magic string calls an export file a "carrier".
 //
+// The genesis is the document with which a ledger begins, and its hash is the ledger's id, which
+// the source calls the cluster. An epoch is a range of entries with one set of voters; the proof of
+// its end introduces the next set. A record is a proof that the log stores beside its entries, such
+// as a commit certificate.
+//
 // In the source, read manifest.go and create.go first for snapshots, and export.go for export
 // files. A comment that begins with "rule:" names a check for mutation tests; see package verify.
 //
@@ -56,7 +61,7 @@
 //
 // # Export file, to the byte
 //
-// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if it is fenced, see [Cargo]),
+// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if [Cargo.Fenced] says so),
 // then one zstd stream. If there are checkpoints, it begins with a skippable frame: 0x184D2A5A and
 // the length of the rest (4 each, little-endian), version 1 (1), certificates (each uvarint length
 // and juno.AppendCheckpointCertificate), CRC-32C over all that (4).

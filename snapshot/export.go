@@ -17,8 +17,8 @@ const recordBytesMax = certificateBytesMax
 // Cargo holds the contents of an export file.
 type Cargo struct {
 	Genesis *juno.Genesis
-	// Epochs are the ends of all epochs up to the last entry, in order. They tell a reader whose
-	// signatures count, so that it need not trust the exported state for that.
+	// Epochs are the ends of all epochs up to the last entry, in order. They tell a reader which
+	// voters may sign for which entries, so that it need not trust the exported state for that.
 	Epochs []juno.EpochChange
 	// Snapshot is the state that the entries continue. It is nil if they begin with entry 1, or
 	// continue another export.
@@ -26,13 +26,15 @@ type Cargo struct {
 	// After is the last entry of the export that this one continues; 0 if it stands alone.
 	After   juno.Index
 	Entries iter.Seq2[juno.Entry, error]
-	// Records are in the order of their indexes.
+	// Records are the proofs of the entries, in the order of their indexes.
 	Records iter.Seq2[juno.Record, error]
-	// Fenced writes format 3, which programs that do not know juno.RulesJournal refuse. A genesis
-	// of these rules implies it.
+	// Fenced marks the file as format 3. That format has the layout of format 2, but releases that
+	// cannot execute the rules version juno.RulesJournal refuse it. A ledger whose genesis has that
+	// rules version or a later one gets format 3 in any case.
 	Fenced bool
-	// Checkpoints are the state hashes that voters have signed for these entries, ascending. A
-	// verifier compares them with its execution. Of more than 8 MiB, the oldest are left out.
+	// Checkpoints are the state hashes that voters have signed for these entries, in ascending
+	// order. A verifier compares them with the hashes that it gets by executing the entries. If
+	// they take more than 8 MiB, the oldest are left out.
 	Checkpoints []*juno.CheckpointCertificate
 }
 
@@ -98,7 +100,8 @@ type exporter struct {
 	entryCount   uint64
 }
 
-// flush writes the buffer as a frame of type t, if it has reached the target size or last is set.
+// flush writes the buffer as a frame of type t, if it has reached the target size. If last is true,
+// no more data of that type follows, and flush writes the buffer unless it is empty.
 func (e *exporter) flush(t frameType, last bool) error {
 	if len(e.buffer) == 0 || (!last && len(e.buffer) < frameBytesTarget) {
 		return nil

@@ -70,6 +70,8 @@ type frameWriter struct {
 	sum  hash.Hash // over all frames
 }
 
+// newFrameWriter writes magic uncompressed, and starts the compressed stream after it. magic
+// includes the frame of checkpoint certificates, if there is one.
 func newFrameWriter(w io.Writer, magic string) (*frameWriter, error) {
 	if _, err := io.WriteString(w, magic); err != nil {
 		return nil, err
@@ -134,6 +136,8 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	case err == nil && string(magic) == exportMagic1:
 		version = 1
 	default:
+		// If a later release wrote the file, say so instead of calling it no export. The slice
+		// drops the newline and the zero byte at the end of the magic string.
 		name, newest := strings.TrimRight(string(magic), "\n\x00"), exportMagic3[:len(magic)-2]
 		if err := newer.Format(name, newest); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrCorrupt, err)

@@ -101,11 +101,15 @@ type History interface {
 	HashAt(index juno.Index) (juno.Hash, bool)
 }
 
-// Prune removes all but the newest keep snapshots; keep must be at least 1. If the log begins after
-// entry 1, Prune also keeps the oldest snapshot on the log, and the oldest certified one. A
-// snapshot that is not older than the log's start, but whose entry is not in the log, is kept and
-// does not count toward keep. Damaged snapshots do not count either. A snapshot that is open stays
-// readable.
+// Prune removes all but the newest keep snapshots; keep must be at least 1. These snapshots are
+// exceptions:
+//   - If the log begins after entry 1, Prune also keeps the oldest snapshot whose entry is in the
+//     log, and the oldest such snapshot with a checkpoint certificate.
+//   - A snapshot whose entry is not in the log, although it is not older than the log's start, is
+//     kept and does not count toward keep.
+//   - A damaged snapshot does not count either. It is removed once keep newer ones count.
+//
+// A snapshot that is open stays readable.
 func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 	if keep < 1 {
 		return fmt.Errorf("prune snapshots: keep %d, at least 1: the log before the newest one "+
@@ -156,11 +160,14 @@ func Forget(dir string, ring *juno.Keyring, log History) error {
 	return nil
 }
 
-// classify compares snapshots with the log. A snapshot is abandoned if its entry is not in the log,
-// although it is not older than the log's start. A log that begins after entry 1 is useless without
-// a state to continue from, so two snapshots are then needed. The oldest one on the log lets all
-// retained history be replayed, and the oldest one that a quorum has certified proves its state to
-// others.
+// classify compares snapshots with the log, and returns two flags for each.
+//
+// A snapshot is abandoned if its entry is not in the log, although it is not older than the log's
+// start. It may belong to another history, or the log may have lost entries.
+//
+// A log that begins after entry 1 is useless without a state to continue from. Of the snapshots
+// whose entries are in such a log, up to two are needed. The oldest lets the most history be
+// replayed. The oldest with a checkpoint certificate proves its state to others.
 func classify(all []Listed, log History) (abandoned, needed []bool) {
 	abandoned, needed = make([]bool, len(all)), make([]bool, len(all))
 	start := log.Start().Index

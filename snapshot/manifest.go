@@ -28,8 +28,9 @@ type Manifest struct {
 	FileBytes uint64      // length of the state file
 	FileHash  juno.Hash   // SHA-256 of the state file
 	Node      juno.NodeID // the node that signed the manifest
-	// Certificate is a detached commit certificate of Pos or a later entry, in canonical bytes. It
-	// is empty if the node had none.
+	// Certificate is a commit certificate of Pos or a later entry, in canonical bytes. It is
+	// detached, which means that it can be verified without the log. It is empty if the node had
+	// none.
 	Certificate []byte
 	// Checkpoint is the juno.CheckpointCertificate for the state at Pos, in canonical bytes. It is
 	// empty until Certify adds it.
@@ -55,7 +56,7 @@ func (m *Manifest) Bytes() []byte {
 	return append(b, m.Signature[:]...)
 }
 
-// Envelope returns the signed body as a statement to be opened by a keyring of the epoch's nodes.
+// Envelope returns the manifest as a signed message, whose signature juno.Keyring.Open verifies.
 func (m *Manifest) Envelope() juno.Envelope {
 	return juno.Envelope{
 		Kind: juno.KindSnapshot, Key: m.Key, Body: m.Body(),

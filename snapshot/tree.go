@@ -97,6 +97,8 @@ func (t *tree) root(length uint64) (root uint64, err error) {
 		if _, err := t.file.ReadAt(b, int64(i*t.pageBytes+pageHeadBytes)); err != nil {
 			return 0, fmt.Errorf("%w: page %d: %w", ErrCorrupt, i, err)
 		}
+		// The page size is at byte 8. It must be large enough for a meta page, and the second meta
+		// page must agree with the first.
 		size := uint64(order.Uint32(b[8:]))
 		if order.Uint32(b) != treeMagic || order.Uint32(b[4:]) != treeVersion ||
 			size < t.pageBytes || size > treePageBytesMax || i > 0 && size != t.pageBytes {

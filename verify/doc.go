@@ -13,11 +13,21 @@
 // ledger is to give the verifier its cluster id from a source that you trust. Without a pin, the
 // evidence may be about any ledger, since anyone can create one, and every report says so.
 //
+// The genesis is the document with which a ledger begins, and its hash is the cluster id. Each
+// entry of the log has a chain hash, which covers that entry and all earlier ones. A position is an
+// index with its chain hash. Voters are the nodes whose votes commit entries, and administrators
+// hold the keys that approve changes of the membership. A term is a period with one leader.
+//
 // An epoch is a period with one fixed membership, and a Config entry ends it. A certificate holds
 // the votes of a quorum for a position: a commit certificate proves that the position is committed,
 // and a prepare certificate only that a quorum accepted it in one term. A detached certificate
 // carries the entry headers that are needed to check it without the log. A receipt proves one
 // entry, and perhaps its result; a query receipt proves the result of a SQL statement.
+//
+// A checkpoint certificate holds a quorum's signatures on the state hash after an entry. A
+// [Checkpoint] is something else: a statement of the log's size and Merkle root, which witnesses
+// cosign. A witness is a third party that cosigns only a history that extends the one it saw
+// before.
 //
 // Each kind of proven fact has a type of its own, with no exported field and no encoding. Only the
 // rule that proves the fact can construct it:
@@ -38,9 +48,9 @@
 // A [Recovery] ends an epoch without its quorum, and counts only as part of a genesis. It changes
 // the ledger's identity, so administrators can never use it to extend a ledger that someone has
 // pinned. It is proven by a certificate for the last entry that it inherits, and by the approvals
-// of the administrators at that entry. The ledger before a recovery is the predecessor, and the one
-// after it the successor. A sandbox is a copy of a ledger for tests, made by a recovery that needs
-// no approvals.
+// of the administrators at that entry. That entry is the recovery's head, and the recovery itself
+// is the next entry. The ledger before a recovery is the predecessor, and the one after it the
+// successor. A sandbox is a copy of a ledger for tests, made by a recovery that needs no approvals.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 // Here and below, f is the number of Byzantine voters that an epoch tolerates.

@@ -8,7 +8,8 @@ import (
 )
 
 // Known requires the receipt's chain to lead from its entry to at, a position that the caller
-// trusts. The entry is then in the caller's history, whoever has the keys of the voters.
+// trusts, such as the head of an earlier audit. The entry is then in the caller's history, whoever
+// has the keys of the voters.
 func (r *Report) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 
 // Known requires the newest entry that the statement saw to be at, a position that the caller
@@ -19,6 +20,8 @@ func (r *QueryReport) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 // position before the entry is not accepted, because anything can be invented after it.
 func (p *provenEntry) leadsTo(at juno.Pos) error {
 	last := p.index + juno.Index(len(p.chain)) - 1
+	// The chain of a receipt runs from its entry to the entry of its certificate. A query receipt
+	// has only one hash.
 	chain := known.Log(p.index, last,
 		func(index juno.Index) (juno.Hash, bool) { return p.chain[index-p.index], true })
 	// Lack supplies the explanation for an index outside the receipt's chain.
@@ -37,6 +40,7 @@ func (p *provenEntry) leadsTo(at juno.Pos) error {
 	return nil
 }
 
+// describeKnown adds the report's line about the position that Known has accepted, if there is one.
 func (p *provenEntry) describeKnown(line func(string, ...any)) {
 	if p.known != 0 {
 		line("proven: entry %d is in the history that leads to the entry %d that you know", p.index,

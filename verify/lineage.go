@@ -20,8 +20,9 @@ type Recovery struct {
 	// last epoch of the predecessor.
 	Administrators []string
 	Epoch          uint32
-	// Rewound says that a point-in-time restore chose Head. If the ledger has no administrators,
-	// its voters approved.
+	// Rewound says that the recovery is a point-in-time restore, which chose Head and left any
+	// later entries behind. If the predecessor had no administrators, its voters approved it
+	// instead.
 	Rewound bool
 	// SandboxOf, unless zero, is the ledger of which Successor is a copy for tests. Nobody has
 	// approved such a copy, and Predecessor is zero.
@@ -237,7 +238,8 @@ func (p *provenEntry) checkInherited(r *Recovery) error {
 	if p.index > head.Index || p.term > r.end.Term {
 		return lost
 	}
-	// If the receipt's chain reaches the recovery's head, comparing the hashes there may decide.
+	// reaches says that the receipt's chain includes the index of the recovery's head. If the
+	// hashes there are equal, the entry precedes the head and is inherited.
 	reaches := head.Index-p.index < juno.Index(len(p.chain))
 	switch {
 	case reaches && p.chain[head.Index-p.index] == head.Hash:
@@ -246,9 +248,11 @@ func (p *provenEntry) checkInherited(r *Recovery) error {
 		// The entry is at the head's index, and has another hash.
 		return lost
 	case p.index <= r.committed, !reaches && p.committedIn <= r.end.Term:
-		// The entry is committed, and the predecessor is known to have committed the inherited
-		// entry at that index. Or the entry was committed in the term of the head's certificate or
-		// before, and that certificate extends everything that was committed by then.
+		// The entry is inherited in two more cases:
+		//   - The predecessor is known to have committed the inherited entry at this index. It
+		//     commits only one entry at each index, so that is the receipt's entry.
+		//   - The entry was committed in the term of the head's certificate or before. That
+		//     certificate extends everything that was committed by then.
 		return nil
 	}
 	return fmt.Errorf("%w: the entries after %d were only prepared when ledger %s was recovered; "+

@@ -21,7 +21,7 @@ type ProvenMembership struct {
 	config  *juno.EpochConfig
 	ring    *juno.Keyring
 	// begin is the entry that began the epoch, which is the last entry of the previous epoch. The
-	// epoch's own entries lie after it. For epoch 0 it is {0, origin}.
+	// epoch's own entries lie after it. For epoch 0 it has index 0 and the hash Genesis.Origin.
 	begin juno.Pos
 	time  juno.Millis // the time of that entry
 	// recovery is set if that entry is a recovery.
@@ -118,6 +118,8 @@ func FromGenesis(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	if pinned != (juno.ClusterID{}) && pinned != g.ID() { // rule: pin
 		return nil, otherLedger(g, pinned)
 	}
+	// The origin is the id of the first ledger, before any recovery, and the hash that the chain
+	// begins with. Each recovery changes m.cluster.
 	origin := g.Origin()
 	first, err := newMembership(origin, &g.Config, juno.Pos{Hash: origin}, 0)
 	if err != nil {
@@ -186,6 +188,7 @@ func (m *Memberships) ExtendAll(all []juno.EpochChange) error {
 			return errors.New("the end of an epoch has no certificate")
 		}
 		epoch := e.Certificate.Term.Epoch()
+		// The end of an epoch is proven already if the next epoch is.
 		if int64(epoch)+1 < int64(len(m.all)) {
 			at := juno.Pos{Index: e.Entry.Index, Hash: e.Entry.ChainHash(e.Prev)}
 			if ended := m.all[epoch+1].begin; at != ended { // rule: epoch-twice

@@ -4,8 +4,8 @@ import (
 	"juno"
 )
 
-// Opens checks that a statement is signed by the given node of the epoch, with the node's own key.
-// batch must be empty. Reusing it is faster, because it caches keys.
+// Opens verifies the signature of a message, which the given node of the epoch must have made with
+// its own key. batch must be empty. Reusing it is faster, because it caches keys.
 func (m *ProvenMembership) Opens(
 	batch *juno.BatchVerifier, node juno.NodeID, e juno.Envelope,
 ) error {

@@ -72,7 +72,7 @@ func checkNoteName(name string) error {
 // isHidden reports whether a character of a name would not be seen, or end the name.
 func isHidden(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }
 
-// ParseNoteKey reads what NoteKey.String prints.
+// ParseNoteKey parses the text that NoteKey.String returns.
 func ParseNoteKey(text string) (*NoteKey, error) {
 	name, rest, _ := strings.Cut(text, "+")
 	hash, key, found := strings.Cut(rest, "+")
@@ -255,6 +255,7 @@ func OpenCheckpoint(signed []byte, keys ...*NoteKey) (*Checkpoint, error) {
 		return nil, err
 	}
 	n, err := note.Open(signed, note.VerifierList(verifiers...))
+	// note.Open returns this error if none of the keys has signed. The error still has the note.
 	var nobody *note.UnverifiedNoteError
 	if errors.As(err, &nobody) {
 		n, err = nobody.Note, nil

@@ -55,6 +55,7 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 				h.Short())
 		}
 	}
+	// If a recovery has ended the certificate's epoch, two more rules apply.
 	switch r := m.recoveryOf(of); {
 	case r == nil:
 	case c.Pos == r.end.Pos && sameCertificate(c, r.end):

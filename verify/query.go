@@ -99,7 +99,8 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 // checkStatement refuses statements that correct nodes would sign, but whose results are not facts
 // of the ledger, or would be reported with the wrong settings.
 func checkStatement(r *juno.QueryReceipt) error {
-	// Without an index, a node also answers from the tables that describe only itself.
+	// Without an index, a node also answers from the tables that describe only itself, and not the
+	// ledger.
 	if r.At == 0 { // rule: query-at
 		return errors.New("the statement was not asked at an entry")
 	}
@@ -107,7 +108,8 @@ func checkStatement(r *juno.QueryReceipt) error {
 	if strings.EqualFold(sql[:min(len(sql), len("set"))], "set") { // rule: query-settings
 		return errors.New("the statement has settings in its text, and not in the field settings")
 	}
-	// The uncommitted writes of a transaction are an argument with a reserved name.
+	// A session sends the uncommitted writes of its transaction as an argument with a reserved
+	// name. A result that includes them is not a fact of the ledger.
 	for i, a := range r.Args {
 		if a.Name != "" && juno.CheckArgName(a.Name) != nil { // rule: query-argument
 			return fmt.Errorf("argument %d has the name %.80q, which no parameter has", i+1, a.Name)

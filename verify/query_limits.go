@@ -125,7 +125,8 @@ func outline(words []string) (own []string, used map[string]bool) {
 	return own, used
 }
 
-// readsLedger reports whether a table of the ledger is used, and no name has two meanings.
+// readsLedger reports whether the statement uses a table of the ledger that no WITH query hides. It
+// returns false if WITH defines a name twice, because outline cannot tell the two apart.
 func readsLedger(own []string, used map[string]bool) bool {
 	return len(slices.Compact(slices.Sorted(slices.Values(own)))) == len(own) &&
 		slices.ContainsFunc(ledgerTables, func(name string) bool {

@@ -76,6 +76,8 @@ func (r *QueryReport) String() string {
 	return unmistakable(b.String())
 }
 
+// describeSettings lists the settings of the statement, including the default dialect and time
+// zone.
 func (r *QueryReport) describeSettings() string {
 	all := map[string]string{"dialect": juno.DialectJuno, "timezone": "UTC"}
 	maps.Copy(all, r.Settings)

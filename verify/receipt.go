@@ -21,8 +21,10 @@ type Report struct {
 	Time   juno.Millis
 	Type   juno.EntryType
 	// Epoch is the epoch of the commit certificate. It has Voters voters, and tolerates Faulty
-	// Byzantine ones. Certified is the certificate's position, which is the entry or a later one on
-	// the same chain. Attested lists the voters who signed the certificate.
+	// Byzantine ones.
+	//
+	// Certified is the certificate's position, which is the entry or a later one on the same chain.
+	// Attested lists the voters who signed the certificate.
 	Epoch     uint32
 	Voters    int
 	Faulty    int
@@ -51,8 +53,8 @@ type Report struct {
 	// equal answers include one from a correct voter.
 	AnswerFaulty int
 
-	// Witnesses lists the witnesses that have seen the entry in the only history that they know.
-	// The method Witness sets it, because the caller decides which witnesses count.
+	// Witnesses lists the witnesses that have cosigned a history with the entry. The method Witness
+	// sets it, because the caller decides which witnesses count.
 	Witnesses []Seen
 	witnessed *juno.WitnessProof // nil: the receipt says nothing of witnesses
 
@@ -172,7 +174,8 @@ func receiptMemberships(
 	return m, nil
 }
 
-// receiptVerifier fills in a report.
+// receiptVerifier checks the parts of a receipt, one method for each, and fills in the report. The
+// order of the methods matters, because later ones read what earlier ones have put into the report.
 type receiptVerifier struct {
 	receipt *juno.Receipt
 	report  *Report
@@ -207,6 +210,8 @@ func (v *receiptVerifier) chain() error {
 		}
 		return nil
 	}
+	// The certificate is for a later entry. The receipt must have the header of every entry between
+	// the two.
 	if c.Pos.Index < e.Index || uint64(c.Pos.Index-e.Index-1) != uint64(len(r.Headers)) {
 		return fmt.Errorf("%d links lead from entry %d to a certificate at %d", len(r.Headers),
 			e.Index, c.Pos.Index)
@@ -279,8 +284,8 @@ func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 func (v *receiptVerifier) cosigners() error {
 	keys, report := v.receipt.Cosigners, v.report
 	if c := report.Command; c != nil {
-		// The cosigners of a deal have signed the command without its request number; see package
-		// deal.
+		// A deal is a command that several clients agree on before one of them sends it. Its
+		// cosigners have signed it without its request number; see package deal.
 		c = deal.Cosigned(c)
 		for i := range c.Cosigners {
 			by := Cosigner{Key: c.Cosigners[i].Key}
@@ -303,8 +308,10 @@ func (v *receiptVerifier) cosigners() error {
 	return nil
 }
 
-// signed returns what the client signed: the entry itself, or the head of its batch; nil if
-// entries of the type are not signed by clients.
+// signed returns the message that the client signed, or nil if clients do not sign entries of this
+// type. For a command that was sent in a batch, the message is the batch's head, which has the
+// Merkle root of the batch's commands. Otherwise it is in the entry itself. signed also records the
+// command and its request number in the report.
 func (v *receiptVerifier) signed() (*juno.Envelope, error) {
 	r, report := v.receipt, v.report
 	var e juno.Envelope
@@ -374,13 +381,15 @@ func (v *receiptVerifier) result() error {
 		}
 		return nil
 	}
+	// Encoding and decoding the result checks that it is well-formed.
 	d := juno.NewDecoder(juno.AppendResult(nil, r.Result))
 	if d.Result(); d.Done() != nil { // rule: receipt-result-form
 		return fmt.Errorf("result: %w", d.Err())
 	}
 	request := report.Request
-	// An entry without a client has a result only if it has ended pending entries. Such a result
-	// has a Gas other than 0, and the entry's index serves as its request id.
+	// An entry that no client has sent has a result only if its time has ended pending entries
+	// (reservations of money with a deadline). Such a result has a Gas other than 0, and the
+	// entry's index serves as its request id.
 	step := r.Entry.Type == juno.EntryNoop || r.Entry.Type == juno.EntryTermStart
 	if step && r.Result.Gas != 0 {
 		request = juno.RequestID(r.Entry.Index)
@@ -393,8 +402,8 @@ func (v *receiptVerifier) result() error {
 		Command: juno.CommandID(r.Entry.Payload), Pos: report.Pos, Result: *r.Result,
 	}
 	for i := range r.Answers {
-		// The genesis does not list the client's key. The answers must then agree with each other
-		// on the client's name.
+		// If the genesis does not list the client's key, the client's name is unknown. The answers
+		// must then agree with each other on it.
 		if want.Client == "" {
 			want.Client = r.Answers[0].Client
 		}

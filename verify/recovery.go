@@ -28,6 +28,7 @@ func (m *Memberships) inherit(r *juno.Recovery) error {
 			return err
 		}
 	}
+	// The chain hash of the recovery's entry is the id of the successor.
 	at := r.Pos()
 	next, err := newMembership(at.Hash, &r.Change.Next, at, r.Time)
 	if err != nil {
@@ -51,8 +52,9 @@ func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
 		}
 	}
 	if c := r.Certificate; c != nil && c.Kind == juno.Prepare {
-		// The head is only prepared. Each vote states a commit index, and any f+1 voters include a
-		// correct one, so the (f+1)th highest index is committed.
+		// The head is only prepared, so find how far the log is known to be committed. Each vote
+		// states its voter's commit index. Any f+1 voters include a correct one, so the (f+1)th
+		// highest of these indexes is committed. So is the entry that began the epoch.
 		known := make([]juno.Index, len(c.Votes))
 		for i := range c.Votes {
 			known[i] = c.Votes[i].Committed.Index
@@ -83,7 +85,8 @@ func (m *Memberships) checkHead(r *juno.Recovery) error {
 	if r.Change.Head != head { // rule: recovery-head
 		return fmt.Errorf("its head is %s, the certified one is %s", r.Change.Head, head)
 	}
-	// Genesis.Check has put r.Term into the newest epoch, so the certificate is of that one too.
+	// Genesis.Check has verified that r.Term is a term of the newest epoch. Requiring the same term
+	// of the certificate therefore ties the certificate to that epoch too.
 	if r.Term != term || r.Time < time { // rule: recovery-order
 		return fmt.Errorf("it is of term %s and %s, want term %s and not before %s", r.Term, r.Time,
 			term, time)

@@ -12,8 +12,9 @@ type ProvenState struct {
 	pos  juno.Pos
 	hash juno.Hash
 	how  string
-	// unlinked is set for a predecessor's state at an entry that its recovery may have replaced.
-	// Only a chain from that entry to a proven position shows that the successor has the state too.
+	// unlinked is set for a predecessor's state at an entry that the successor may not have
+	// inherited. Only a chain from that entry to a proven position shows that the successor has the
+	// state too; Verdict.Problem requires one.
 	unlinked bool
 }
 
@@ -104,7 +105,8 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 }
 
 // bySingleVoter proves a state by the signature of the only voter. It returns a *ClaimError if the
-// epoch has several voters or is not proven, or if another node may have had reason to sign.
+// epoch has several voters or is not proven. It also does so if the signer may be another node that
+// has legitimately taken a snapshot of that state.
 func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
 	// A sandbox's own voters vouch for the states that it has copied. That proves nothing about its
@@ -130,14 +132,17 @@ func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 	}
 	opened := of.ring.OpenAll([]juno.Envelope{s.Envelope}, 0)
 	err := opened[0].By(voters[0].ID)
-	if err != nil && of.cluster != m.cluster { // nodes of a successor sign inherited states too
+	// The state is inherited from a predecessor. The successor's nodes sign such states too, but
+	// under another ledger id, so the mismatch is no sign of forgery.
+	if err != nil && of.cluster != m.cluster {
 		return nil, &ClaimError{
 			What: "the state at " + s.Pos.String(), By: s.Node,
 			Want: fmt.Sprintf("a checkpoint certificate of epoch %d, which is inherited",
 				of.config.Epoch),
 		}
 	}
-	if err != nil && m.signedByMember(s) { // a node that joins takes snapshots of earlier entries
+	// A node that joins later replays earlier entries, and signs its snapshots of them.
+	if err != nil && m.signedByMember(s) {
 		return nil, &ClaimError{
 			What: "the state at " + s.Pos.String(), By: s.Node,
 			Want: fmt.Sprintf("a checkpoint certificate of epoch %d", of.config.Epoch),

@@ -13,7 +13,8 @@ import (
 const (
 	// plainCharacters are ASCII, signs, accented Latin letters, kana, ideographs and Hangul.
 	plainCharacters = `\n -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣`
-	// twinLetters are Greek and Cyrillic. Only distinctLetters resemble no Latin one.
+	// twinLetters are the Greek and Cyrillic letters, many of which look like Latin ones.
+	// distinctLetters are those among them that do not.
 	twinLetters     = `ΆΈ-ΊΌΎ-ΡΣ-ώЀ-џҐґ`
 	distinctLetters = "ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя"
 )

@@ -91,11 +91,14 @@ func (v *Verdict) Problem() string {
 			return f.String()
 		}
 	}
+	// A base state that the successor may not have inherited counts only if a proven position lies
+	// at or after it. The check of the chain then links the two.
 	if b := v.Base; b != nil && b.unlinked &&
 		(v.Proven == nil || v.Proven.pos.Index < b.pos.Index) { // rule: recovery-state
 		return fmt.Sprintf("the state at %s is a predecessor's, and only the entries from there "+
 			"to the recovery can show that this ledger has inherited it", b.pos)
 	}
+	// The files have entries, but the proven head lies before the first of them.
 	if v.Head().Index < v.Held.Index && v.Head().Index <= v.Start.Index { // rule: nothing-proven
 		return fmt.Sprintf("%d entries are held, and no certificate proves any of them",
 			v.Unproven())

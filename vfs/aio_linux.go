@@ -9,8 +9,8 @@ import (
 	"unsafe"
 )
 
-// aioQueue is a syncQueue of the kernel's asynchronous I/O: see io_setup(2), io_submit(2) and
-// io_getevents(2).
+// aioQueue is a syncQueue that uses the kernel's asynchronous I/O: see io_setup(2), io_submit(2)
+// and io_getevents(2). It submits an fdatasync, and lets Go's poller wait for its end.
 type aioQueue struct {
 	context uintptr
 	// ended is an eventfd, which becomes readable when a sync ends. It is never read: each end

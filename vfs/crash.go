@@ -38,8 +38,8 @@ func (m *Mem) CrashClone(seed uint64) *Mem {
 	return &Mem{root: c.clone(m.root), locks: map[string]bool{}}
 }
 
-// Unsynced returns the paths whose bytes, or whose names, are not all durable, sorted; a name
-// that is not durable is listed by its directory. Tests ask it whether a writer forgot a sync.
+// Unsynced returns, sorted, the paths of the files with unsynced writes, and of the directories
+// with unsynced changes of names. Tests use it to detect a missing sync.
 func (m *Mem) Unsynced() []string {
 	m.mu.Lock()
 	defer m.mu.Unlock()

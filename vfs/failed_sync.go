@@ -43,7 +43,8 @@ func (n *memNode) dropDirtyPages() {
 	n.pending = append(lengths, memWrite{offset: int64(len(n.data)), truncate: true})
 }
 
-// dirtyAgain schedules the whole of each dropped page that a write has touched.
+// dirtyAgain handles a write to pages that a failed sync has dropped. The kernel writes whole
+// pages, so the next sync stores all of such a page, including the bytes that were dropped.
 func (n *memNode) dirtyAgain(op memWrite) {
 	for page, end := op.pages(); page < end && len(n.dropped) > 0; page++ {
 		if n.dropped[page] {

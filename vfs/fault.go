@@ -100,8 +100,9 @@ func (f *Fault) Count() int {
 	return f.count
 }
 
-// op counts an operation and decides its fate. It returns how many of its bytes may be written, and
-// the injected error, if any. grows is the disk space that the operation needs.
+// op counts an operation, and decides whether it fails. offset and length are passed to the hook of
+// Before, and grows is the disk space that the operation needs. op returns how many bytes of a
+// write may be written, and the injected error, if any.
 func (f *Fault) op(kind OpKind, name string, offset int64, length int, grows int64) (int64, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -292,6 +292,7 @@ func (n *memNode) write(op memWrite) {
 	n.dirtyAgain(op)
 }
 
+// apply returns the bytes of a file after the change. It may modify b.
 func (op memWrite) apply(b []byte) []byte {
 	end := op.offset + int64(len(op.data))
 	if op.truncate && end < int64(len(b)) {
@@ -304,6 +305,8 @@ func (op memWrite) apply(b []byte) []byte {
 	return b
 }
 
+// sync makes the pending changes durable. The bytes of dropped pages are not among them, so only
+// the lengths of data and durable must agree afterwards.
 func (n *memNode) sync() {
 	for _, op := range n.pending {
 		n.durable = op.apply(n.durable)

@@ -17,7 +17,8 @@ type memFile struct {
 
 var _ File = (*memFile)(nil)
 
-// check says why an operation cannot be done. The caller holds m.mu.
+// check returns an error if the operation named op is not allowed. write says that it changes the
+// file, and offset is its offset or new length. The caller holds m.mu.
 func (f *memFile) check(op string, write bool, offset int64) error {
 	switch {
 	case f.closed:

@@ -80,7 +80,8 @@ func (OS) Rename(oldName, newName string) error {
 // Remove removes a file or an empty directory.
 func (OS) Remove(name string) error { return os.Remove(name) }
 
-// MkdirAll makes a directory and its parents.
+// MkdirAll makes a directory and its parents. It makes them one at a time, so that each can get the
+// owner of the data directory.
 func (o OS) MkdirAll(dir string) error {
 	dir = filepath.Clean(dir)
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
@@ -166,7 +167,7 @@ func (OS) Lock(dir string) (io.Closer, error) {
 	return &osLock{directory: d, file: f}, nil
 }
 
-// lockNamed takes the lock on the file LOCK, and writes into it who has it.
+// lockNamed locks the file name, which is the file LOCK of dir, and writes the process id into it.
 func lockNamed(dir, name string) (*os.File, error) {
 	f, err := openFile(name, os.O_RDWR|os.O_CREATE)
 	if err != nil {
@@ -227,7 +228,7 @@ func openOS(name string, flag int) (File, error) {
 	return osFile{f}, nil
 }
 
-// openWithRetry opens a file, and waits where the process has no descriptor left.
+// openWithRetry opens a file, and retries while the process is out of file descriptors.
 func openWithRetry(name string, flag int) (f *os.File, err error) {
 	err = Patiently(func() error {
 		f, err = os.OpenFile(name, flag, 0o600)

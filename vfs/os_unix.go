@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// noFollow refuses to open what is a symbolic link.
+	// noFollow is the flag that makes opening a symbolic link fail.
 	noFollow = syscall.O_NOFOLLOW
 	// syncsDirs says that names are durable after fsync on their directory.
 	syncsDirs = true

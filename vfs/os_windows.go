@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	noFollow  = 0     // links need a privilege here
-	syncsDirs = false // NTFS has a journal of names
+	noFollow  = 0     // there is no such flag, and creating a link needs a privilege
+	syncsDirs = false // a directory is not synced; NTFS journals the changes of names
 )
 
 var (

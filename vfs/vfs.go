@@ -156,7 +156,9 @@ func MkdirAllSync(fsys FS, dir string) error {
 		err := fsys.SyncDir(parent)
 		if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) ||
 			errors.Is(err, syscall.EINVAL) {
-			return nil // this process cannot have created it in such a parent
+			// The parent is unreadable or read-only, or its file system cannot sync a directory.
+			// The directory exists already, so accept it as it is.
+			return nil
 		}
 		return err
 	case !errors.Is(err, fs.ErrNotExist):

@@ -29,7 +29,8 @@ type Answer struct {
 	Size juno.Index
 	Err  error
 	// Forgot is not 0 if the witness has forgotten an earlier cosignature, and is then the number
-	// of entries that it had cosigned. Its disk was rolled back, which its operator must be told.
+	// of entries that it had cosigned. That means that its disk was rolled back, and its operator
+	// should be informed.
 	Forgot juno.Index
 }
 
@@ -112,6 +113,7 @@ func (l *Ledger) Ask(
 	}
 	group.Wait()
 	next := kept{signed: q.signed, size: size, by: make(map[string]bool)}
+	// Collect the cosignatures under one checkpoint, and store it if there are any.
 	for i, line := range lines {
 		if line == "" {
 			continue
@@ -144,7 +146,7 @@ func cosignedBy(all []kept, name string) (size juno.Index) {
 type question struct {
 	ledger *Ledger
 	head   verify.TreeHead
-	signed string
+	signed string // the text of head, with the node's signature
 }
 
 // triesMax bounds the requests to one witness. A request is repeated when the witness reports
@@ -223,7 +225,8 @@ func (q *question) post(ctx context.Context, p Place, old juno.Index) (line stri
 	return q.read(p.Key, answer.StatusCode, string(body))
 }
 
-// read reads the answer of a witness.
+// read interprets the HTTP response of a witness. It returns the witness's verified signature line,
+// or the error that the status stands for.
 func (q *question) read(key *verify.NoteKey, status int, body string) (string, error) {
 	switch status {
 	case http.StatusOK:

@@ -6,15 +6,17 @@
 //
 // # Concepts
 //
-// A witness is a process that somebody else runs. It cosigns the head of a ledger if that head
-// continues the one that it cosigned before, and stores the new head durably before it answers. So
-// a reader who requires the cosignatures of enough witnesses sees the same history as everybody
-// else, even if all keys of the ledger's nodes were stolen. Package verify says what cosignatures
-// prove.
+// A witness is a process that somebody else runs. A node of the ledger signs the ledger's head,
+// which is the end of its log, and sends it to the witness. The witness cosigns it, which means
+// that it adds its own signature, if that head continues the one that it cosigned before. It stores
+// the new head durably before it answers. So a reader who requires the cosignatures of enough
+// witnesses sees the same history as everybody else, even if all keys of the ledger's nodes were
+// stolen. Package verify says what cosignatures prove.
 //
-// A witness cosigns a checkpoint: the number of entries, and the root of the Merkle tree over their
-// chain hashes ([Tree]). Leaf i, counted from 0, is the chain hash of entry i+1. A witness sees no
-// entry, and needs only a few hashes to verify that a tree continues an older one.
+// The head is sent as a checkpoint: the number of entries, and the root of the Merkle tree over
+// their chain hashes ([Tree]). The chain hash of an entry covers that entry and all earlier ones.
+// Leaf i, counted from 0, is the chain hash of entry i+1. A witness sees no entry, and needs only a
+// few hashes, the consistency proof, to verify that a tree continues an older one.
 //
 // [Ledger] is the ledger's side: it makes checkpoints, asks witnesses, and keeps what they answer.
 // [Witness] is the other side. A monitor is anyone who fetches a witness's newest cosigned

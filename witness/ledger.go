@@ -33,7 +33,7 @@ type Ledger struct {
 	mu     sync.Mutex // guards the fields below
 	tree   *Tree
 	loaded bool  // the tree's file has been read
-	saved  int64 // the number of blocks in that file
+	saved  int64 // the number of Tree's blocks that the file covers
 }
 
 // NewLedger returns a ledger that keeps what is cosigned in a directory, which need not exist.
@@ -99,8 +99,8 @@ func (l *Ledger) read() ([]kept, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A checkpoint has an empty line between its text and its signatures too, so every two blocks
-	// are one checkpoint.
+	// A checkpoint has an empty line between its text and its signatures too, so every two parts of
+	// the split are one checkpoint.
 	blocks := strings.Split(string(b), "\n\n")
 	var all []kept
 	for i := 0; i+1 < len(blocks); i += 2 {
@@ -112,6 +112,7 @@ func (l *Ledger) read() ([]kept, error) {
 		}
 		k := kept{signed: signed, size: juno.Index(c.Size), by: make(map[string]bool)}
 		for line := range strings.Lines(blocks[i+1]) {
+			// The node's own signature has the origin as its name, and is no cosignature.
 			if name := nameIn(line); name != c.Origin {
 				k.by[name] = true
 			}
@@ -127,7 +128,8 @@ func nameIn(line string) string {
 	return name
 }
 
-// keep adds a checkpoint, and drops those that it makes needless.
+// keep stores a new checkpoint. It drops each older one whose witnesses have all cosigned the new
+// one.
 func (l *Ledger) keep(next kept) error {
 	all, err := l.read()
 	if err != nil {

@@ -32,8 +32,8 @@ const (
 	logsLockName = "logs.lock"
 	headsName    = "heads"
 	keyPrefix    = "PRIVATE+KEY+"
-	fileMax      = 1 << 20
-	originsMax   = 10_000 // logs that one witness knows
+	fileMax      = 1 << 20 // the most bytes that are read of a key, list or checkpoint file
+	originsMax   = 10_000  // logs that one witness knows
 )
 
 // Witness cosigns the heads of logs. Its methods may be called from many goroutines at once.
@@ -146,7 +146,7 @@ func (w *Witness) Close() error {
 	return w.lock.Close()
 }
 
-// Key returns the key that it cosigns with.
+// Key returns the public key of the witness.
 func (w *Witness) Key() *verify.NoteKey { return w.name }
 
 // ReadLogs returns the keys of the logs that the witness in a directory knows.
@@ -232,7 +232,8 @@ func lockLogs(fsys vfs.FS, dir string) (io.Closer, error) {
 	}
 }
 
-// keysOf returns the keys that may sign for a log.
+// keysOf returns the keys that may sign for a log. The text of a key begins with its name and a
+// plus sign, and the name of a log's key is the log's origin.
 func (w *Witness) keysOf(origin string) ([]*verify.NoteKey, error) {
 	return readLogs(w.fsys, w.dir, origin+"+")
 }

@@ -19,9 +19,10 @@ type History interface {
 	Hashes(lo, hi juno.Index) iter.Seq2[juno.Hash, error]
 }
 
-// Tree is the Merkle tree over the chain hashes of a ledger's entries (RFC 6962). It keeps the
-// roots of whole blocks of entries and what is above them, a quarter of a byte for each entry, and
-// computes the rest from the history when it is asked. It is not safe for concurrent use.
+// Tree is the Merkle tree over the chain hashes of a ledger's entries (RFC 6962). To save memory,
+// it divides the entries into blocks of 256, and keeps only the roots of the complete blocks and
+// the nodes above them. That takes a quarter of a byte for each entry. It computes the lower nodes
+// from the history when they are needed. It is not safe for concurrent use.
 type Tree struct {
 	history History
 	blocks  int64 // the number of complete blocks that have been hashed
@@ -77,6 +78,7 @@ func (t *Tree) grow(size int64) error {
 // indexOf returns the log index of the entry with the given leaf number.
 func indexOf(leaf int64) juno.Index { return juno.Index(leaf) + 1 }
 
+// readAbove is the tlog.HashReader for the tree whose leaves are the roots of the blocks.
 func (t *Tree) readAbove(indexes []int64) ([]tlog.Hash, error) {
 	out := make([]tlog.Hash, len(indexes))
 	for i, at := range indexes {
@@ -120,6 +122,8 @@ func (t *Tree) below(level int, n, size int64) (tlog.Hash, error) {
 	lo, hi := n<<level, (n+1)<<level
 	block := lo >> blockLevels
 	first := block << blockLevels
+	// Read the block unless it is cached. A cached block may have been incomplete, and lack the
+	// leaves of this node.
 	if t.leaves == nil || t.block != block || hi > first+int64(len(t.leaves)) {
 		t.leaves, t.block = t.leaves[:0], block
 		end := min(first+blockEntries, size)
@@ -175,7 +179,8 @@ func (t *Tree) Growth(old, new juno.Index) ([]juno.Hash, error) {
 	return hashes(p), err
 }
 
-// CheckGrowth checks what Tree.Growth returns.
+// CheckGrowth verifies a consistency proof, as Tree.Growth returns it: that the tree of new entries
+// with the root newRoot continues the tree of old entries with the root oldRoot.
 func CheckGrowth(proof []juno.Hash, old uint64, oldRoot juno.Hash, new uint64,
 	newRoot juno.Hash,
 ) error {

@@ -52,7 +52,7 @@ type request struct {
 	signed string // checkpoint
 }
 
-// proofMax bounds the hashes of a proof.
+// proofMax is the most hashes in the consistency proof of a request, as tlog-witness specifies.
 const proofMax = 63
 
 // String returns the body of an add-checkpoint request.
@@ -161,6 +161,7 @@ func (w *Witness) Failed() error {
 
 // open parses a checkpoint, and verifies that a log that the witness knows has signed it.
 func (w *Witness) open(signed string) (*verify.Checkpoint, error) {
+	// Parse the checkpoint without keys first, because its origin decides which keys may sign it.
 	c, err := verify.OpenCheckpoint([]byte(signed))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrRequest, err)

@@ -26,7 +26,8 @@ func (o *Options) cacheBytes() int {
 // cacheBytesMax holds some 25 million balances, and fits an int on every platform.
 const cacheBytesMax = 1 << 30
 
-// startState is the state that an audit begins with.
+// startState is the state that an audit begins with. An audit is one pass of package db/audit over
+// the log.
 type startState struct {
 	// memory holds the elements that decide whether a command is admitted, such as the clients'
 	// keys. If the temporary ledger cannot be opened, it holds all other elements too.
@@ -42,7 +43,8 @@ func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*star
 	s := &startState{memory: audit.NewMemory(o.memoryLeft(nil))}
 	elements := genesisElements(g)
 	options := db.Options{Genesis: g, CacheBytes: o.cacheBytes()}
-	// read says that the temporary ledger has asked for the elements.
+	// read says that the temporary ledger has asked for the elements. As it reads them, s.read
+	// copies the ones that admit commands into memory.
 	read := false
 	var failed error
 	if base != nil {
@@ -59,7 +61,8 @@ func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*star
 		s.ledger, errOpen = db.OpenTemporary(options)
 	}
 	// The elements of an export can be read only once. If the ledger has begun to read them, there
-	// is no falling back to memory.
+	// is no falling back to memory. Otherwise read them now, and keep all of them if the ledger
+	// could not be opened.
 	if read {
 		failed = cmp.Or(failed, errOpen)
 	} else {
@@ -123,7 +126,8 @@ func badState(at juno.Index, err error) juno.Finding {
 	return bad(checkSnapshot, at, "elements of a state", "other bytes", err)
 }
 
-// addCheckpoints adds the comparison with the signed checkpoints, if entries were executed.
+// addCheckpoints adds the finding that compares the replay's state hashes with the checkpoint
+// certificates. It adds nothing unless entries were executed.
 func addCheckpoints(v *verify.Verdict, m *verify.Memberships, c *executor.Checkpoints) {
 	executed := func(f juno.Finding) bool { return f.Check == audit.CheckState }
 	if i := slices.IndexFunc(v.Findings, executed); i >= 0 {

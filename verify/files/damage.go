@@ -16,8 +16,9 @@ import (
 // finding.
 const intactBytes = "bytes that their checksums confirm"
 
-// listDamage adds a finding for each damaged range that a tolerant open of the log finds. The
-// verification itself stops at the first damage, and these findings follow the one for that.
+// listDamage adds a finding for each damaged range of the log, if the verification has found
+// damage. The verification itself stops at the first damage. listDamage opens the log in the
+// tolerant mode, which reads past damage, and inserts its findings after that first one.
 func listDamage(path string, v *verify.Verdict) {
 	damaged := func(f juno.Finding) bool { return f.Expected == intactBytes }
 	n := slices.IndexFunc(v.Findings, damaged)
@@ -40,6 +41,7 @@ func listDamage(path string, v *verify.Verdict) {
 			Detail: fmt.Sprintf("%s at byte %d: no entry is lost; juno scrub repairs it",
 				d.File, d.Offset),
 		}
+		// First is 0 if the damage affects no entry.
 		if d.First != 0 {
 			f.From, f.To = d.First, d.Last+1
 			f.Detail = fmt.Sprintf("%s at byte %d: entries %d to %d cannot be read; juno scrub "+

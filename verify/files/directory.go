@@ -27,6 +27,7 @@ func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, er
 	for n := 1; ; n++ {
 		before := filesOf(path)
 		v, err := verifyOnce(ctx, path, o)
+		// missing says that the attempt has failed in a way that a removed file could explain.
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
 		// A running node may have dropped old segments or snapshots meanwhile. That is no fault, so
@@ -109,6 +110,8 @@ func verifyOnce(ctx context.Context, path string, o Options) (_ *verify.Verdict,
 	if err != nil {
 		return nil, err
 	}
+	// Run the checks that follow the pass over the log. The witnesses come late, because their
+	// check can move the head of the verdict back.
 	checkTail(r.verdict)
 	r.known.check(r.verdict)
 	if err := r.tables(); err != nil {
@@ -154,7 +157,8 @@ type directory struct {
 }
 
 // begin opens the log, looks up the known positions, and proves the memberships from the log's
-// epoch records.
+// epoch records. It also reads the entries that witnesses have cosigned. With HashOnly it then
+// proves the head, and otherwise it reads the checkpoint certificates.
 func (d *directory) begin() (err error) {
 	r, err := wal.OpenReader(vfs.OS{}, d.dir.LogPath(), d.members.Cluster())
 	if err != nil {
@@ -285,7 +289,8 @@ func (d *directory) checkBase() error {
 	return nil
 }
 
-// checkEnds requires every Config entry up to the proven head to be the proven end of its epoch.
+// checkEnds requires every Config entry up to the proven head to be the proven end of its epoch. A
+// Config entry changes the membership, and ends has all such entries of the log.
 func (d *directory) checkEnds(ends []juno.Chained) {
 	v := d.verdict
 	for i := range ends {

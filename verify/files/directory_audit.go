@@ -89,6 +89,8 @@ func (d *directory) audit(
 	})
 	var corrupt *wal.CorruptError
 	if errors.As(err, &corrupt) {
+		// Damage is a finding, not an error. It lies after the last entry that the auditor has
+		// read.
 		a.Damage(max(corrupt.Index, a.Head().Index+1), err)
 		err = nil
 	}
@@ -102,6 +104,7 @@ func (d *directory) audit(
 			damage(f, corrupt)
 		}
 	}
+	// A running node has removed the beginning of the log since begin read it.
 	if r.Start.Index > d.verdict.Start.Index {
 		return nil, nil, errMoved
 	}

@@ -14,6 +14,17 @@
 // entry 1, and otherwise the oldest snapshot whose state is proven. The entries before that
 // snapshot are checked only against the chain and the certificates.
 //
+// A snapshot stores a state as elements, each a key with a value. Its manifest is signed by one
+// node, and names the position and the state hash. That state is only a claim until it is proven,
+// usually by a checkpoint certificate, in which a quorum has signed the state hash. Beside its
+// entries, a log stores records: commit certificates (proof records), checkpoint certificates, and
+// the proofs that end an epoch, which is a period with one membership.
+//
+// The head of a verdict is the newest entry that is proven to be committed. Verdict.Held is the
+// last entry in the files, proven or not. A known position is one that the caller trusts, and the
+// history must pass through it. A witness is a third party that cosigns the Merkle root of the log,
+// if it extends the log that the witness saw before.
+//
 // Package verify defines what is proven and what is only claimed. It also explains the comments
 // that begin with "rule:", which name checks for mutation tests.
 //

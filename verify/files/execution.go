@@ -10,10 +10,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// execution derives the finding audit.CheckState from the replay that state/ is compared with, so
-// that the log is executed only once. It observes that replay (see directory.compare) as an
-// optional.WatchedLog, and records the state hashes at the snapshots, at the checkpoint
-// certificates and at the last entry.
+// execution avoids executing the log twice. The audit would execute it to check the state hashes,
+// and Options.CompareState executes it to compare the result with state/. So the audit skips its
+// replay, and an execution observes the other one (see directory.compare) as an
+// optional.WatchedLog.
+//
+// It records the state hashes at the snapshots, at the checkpoint certificates and at the last
+// entry. concludeExecution then makes the finding audit.CheckState from them.
 type execution struct {
 	directory *directory
 	options   audit.Options // the options of an audit that would execute the log itself
@@ -31,6 +34,8 @@ type reachedState struct {
 
 var _ optional.WatchedLog = (*execution)(nil)
 
+// newExecution takes the options of the audit. It keeps them for the second audit that
+// concludeExecution may need, which repeats neither the signatures nor the proofs.
 func newExecution(d *directory, o audit.Options) *execution {
 	o.Signatures, o.Proofs = false, false
 	return &execution{directory: d, options: o, reached: make(map[juno.Index]reachedState)}
@@ -45,7 +50,8 @@ func (x *execution) read(done, total int64) {
 	}
 }
 
-// Executed implements optional.WatchedLog.
+// Executed implements optional.WatchedLog. It reports the replay's progress as the second half of
+// the total.
 func (x *execution) Executed(index juno.Index) {
 	v := x.directory.verdict
 	share := float64(index-v.Start.Index) / float64(max(v.Held.Index-v.Start.Index, 1))
@@ -64,7 +70,8 @@ func (x *execution) covers(index juno.Index) bool {
 	return x.options.StateAt.Index <= index && index <= x.directory.verdict.Held.Index
 }
 
-// Stops implements optional.WatchedLog.
+// Stops implements optional.WatchedLog. It returns the indexes at which the replay must call
+// Reached, in ascending order.
 func (x *execution) Stops() []juno.Index {
 	d := x.directory
 	stops := slices.AppendSeq([]juno.Index{d.verdict.Held.Index}, maps.Keys(d.states.checkpoints))
@@ -81,8 +88,8 @@ func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
 	x.directory.checkpoints.Reached(pos, state)
 }
 
-// confirmed returns a successful finding, and whether it holds: whether the replay has reproduced
-// every recorded state hash, and has ended at the last entry.
+// confirmed reports whether the replay has reproduced every recorded state hash, and has ended at
+// the last entry. The finding that it returns is valid only in that case.
 func (x *execution) confirmed() (juno.Finding, bool) {
 	base, held := x.options.StateAt.Index, x.directory.verdict.Held
 	differs := func(r audit.RecordedState) bool {

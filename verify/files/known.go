@@ -43,6 +43,7 @@ func (all knownEntries) observe(at juno.Pos) {
 func (all knownEntries) check(v *verify.Verdict) {
 	v.Known = len(all) > 0
 	for _, k := range all {
+		// log.Check asks only for the hash at k.want.Index, which has been looked up already.
 		log := known.Log(v.Start.Index, v.Held.Index,
 			func(juno.Index) (juno.Hash, bool) { return k.found, k.held })
 		f := known.Finding(k.want, "", nil)
@@ -59,7 +60,8 @@ func (all knownEntries) check(v *verify.Verdict) {
 var errSandbox = errors.New("this is a sandbox, and does not continue the ledger of that entry")
 
 // isOfOriginal reports whether at is an entry that an unpinned sandbox has copied from its
-// original. Such an entry would make the sandbox look like the original.
+// original. A sandbox is a copy for tests, which anybody can make. Accepting such an entry would
+// make the sandbox look like the original.
 func isOfOriginal(v *verify.Verdict, at juno.Pos) bool {
 	return !v.Pinned && slices.ContainsFunc(v.Recoveries, func(r verify.Recovery) bool {
 		return r.SandboxOf != juno.ClusterID{} && at.Index <= r.Head.Index

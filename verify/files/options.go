@@ -25,8 +25,9 @@ type Options struct {
 	// verdict then ends at the newest entry that they have seen, and does not depend on the keys of
 	// the ledger's nodes.
 	Witnesses *verify.Witnesses
-	// Checkpoints are the signed notes that may carry their cosignatures. They can come from the
-	// ledger (witness.Checkpoints), or better from the witnesses themselves.
+	// Checkpoints are signed statements of the log's size and Merkle root (see verify.Checkpoint),
+	// which may carry the cosignatures of those witnesses. They can come from the ledger
+	// (witness.Checkpoints), or better from the witnesses themselves.
 	Checkpoints []string
 	// SkipSignatures leaves out the client signatures. SkipReplay leaves out the execution of the
 	// log, and the state hashes. The chain, the certificates and every membership change are always
@@ -62,8 +63,8 @@ const StateBytesDefault = 4 << 30
 // clients' keys were valid at each entry.
 func (o *Options) executes() bool { return !o.HashOnly && !(o.SkipSignatures && o.SkipReplay) }
 
-// memoryLeft returns the bytes of memory that remain when beside, which may be nil, is subtracted
-// from the limit.
+// memoryLeft returns the memory limit in bytes, less the size of beside, which may be nil. It
+// returns at least 1.
 func (o *Options) memoryLeft(beside *audit.Memory) int64 {
 	left := o.StateBytesMax
 	if left <= 0 {
@@ -122,9 +123,9 @@ const (
 	checkRecords  = "records"
 )
 
-// unprovenMax is the most entries without a certificate that a crash can leave at the end of a log:
-// the entries in flight, an atomic batch, and the entries whose certificates a node holds back
-// meanwhile.
+// unprovenMax is the most entries without a certificate that a crash can leave at the end of a log.
+// It is the sum of the entries in flight (65,536), an atomic batch with its head, and the entries
+// whose certificates a node holds back meanwhile (64).
 const unprovenMax = 65_536 + 1 + juno.AtomicCommandsMax + 64
 
 // damage reports whether err is a wal.CorruptError, and if so records it in f.

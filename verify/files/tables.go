@@ -24,7 +24,8 @@ const skippedTables = "state/, the tables computed from the log"
 // ErrNotCompared is wrapped by Verdict.Missing if Options.CompareState could not be carried out.
 var ErrNotCompared = errors.New("state/ could not be compared with the replay")
 
-// hasTables reports whether there is a state/ that is not known to be empty.
+// hasTables reports whether there is a state/ that is not known to be empty. verifyOnce has put
+// skippedTables into the verdict if the folder exists.
 func (d *directory) hasTables() bool {
 	names, err := os.ReadDir(d.dir.StatePath())
 	return slices.Contains(d.verdict.Skipped, skippedTables) && (err != nil || len(names) > 0)
@@ -74,7 +75,7 @@ func (d *directory) tables() error {
 }
 
 // onAnotherEngine reports whether the directory's settings name another consensus engine than
-// Juno's own.
+// Juno's own, such as CometBFT.
 func (d *directory) onAnotherEngine() bool {
 	settings, err := d.dir.Settings(os.LookupEnv)
 	return err == nil && settings.Engine != datadir.OwnEngine
@@ -95,6 +96,8 @@ func (d *directory) compare() (_ juno.Finding, err error) {
 		err = errors.Join(err, scratch.Remove())
 	}()
 	head := d.verdict.Head()
+	// open gives CompareWithReplay the log and the base. With Held, opening the log fails unless it
+	// still has the proven head.
 	open := func() (db.Options, error) {
 		log, err := wal.OpenReadOnly(wal.Options{
 			FS: vfs.OS{}, Dir: d.dir.LogPath(), Cluster: d.members.Cluster(), Held: head,
@@ -144,7 +147,7 @@ func (d *directory) replayBase() *db.Base {
 // certificates or the ends of epochs.
 type entryLog struct{ *wal.Log }
 
-// watchedLog is an optional.WatchedLog.
+// watchedLog is a log whose replay reports to an execution. It is an optional.WatchedLog.
 type watchedLog struct {
 	entryLog
 	*execution
