@@ -157,7 +157,7 @@ func MkdirAllSync(fsys FS, dir string) error {
 		if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) ||
 			errors.Is(err, syscall.EINVAL) {
 			// The parent is unreadable or read-only, or its file system cannot sync a directory.
-			// The directory exists already, so accept it as it is.
+			// Somebody else is then assumed to have created dir, so there is nothing to finish.
 			return nil
 		}
 		return err

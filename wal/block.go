@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// blockWalk reads entries from a checkpoint on. It needs none of the segment's earlier bytes.
+// blockWalk reads the entries of a block, which begins at a checkpoint. It needs none of the
+// segment's earlier bytes.
 type blockWalk struct {
 	seed       seed
 	checkpoint checkpoint

@@ -28,6 +28,8 @@ func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno
 	return start, tip, err
 }
 
+// copyOnce makes one attempt. It copies DURABLE and the segments, and no other files, and then
+// opens the copy to check it.
 func copyOnce(
 	fsys vfs.FS, from, to string, cluster juno.ClusterID,
 ) (start, tip juno.Pos, err error) {

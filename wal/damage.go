@@ -19,8 +19,9 @@ type Damage struct {
 	// entry is affected: the damage is in framing, in an index, in records, or in truncated
 	// entries. The range shrinks as Offer proves entries, and as the log is truncated.
 	First, Last juno.Index
-	// Proof is the nearest position at or after Last whose chain hash the log knows. The entries
-	// after Last can be read, but Pos and Chain may fail for the indexes in [First, Proof.Index).
+	// Proof is the nearest position at or after Last whose chain hash the log knows. Offered
+	// entries are accepted if they lead to it. The entries after Last can be read, but Pos and
+	// Chain may fail for the indexes in [First, Proof.Index).
 	Proof juno.Pos
 	// History says which history records may have been lost.
 	History []HistoryGap
@@ -87,6 +88,8 @@ func (l *Log) Offer(p Patch) (wrong []string, err error) {
 	return slices.Compact(wrong), err
 }
 
+// offer gives a patch to every region, and proves what it can. It returns the sources that turned
+// out to be wrong.
 func (l *Log) offer(v *view, p Patch) (wrong []string, _ error) {
 	// Go backward, because what is proven of a region gives the hash at the end of the one before.
 	for _, r := range slices.Backward(v.regions()) {
@@ -111,6 +114,8 @@ func (l *Log) repair(f func(*view) error) error {
 	if !l.options.Tolerant {
 		return errNotTolerant
 	}
+	// A log that holds the directory's lock must have been recovered by Mend. A log from
+	// OpenReadOnly has no lock, and takes offers in memory.
 	if l.lock != nil && !l.recovered.Load() {
 		return ErrReadOnly
 	}
@@ -136,6 +141,8 @@ func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 	if l.lock == nil {
 		return nil, ErrReadOnly
 	}
+	// Each pass repairs the side files, or else one group of segments, until nothing more can be
+	// repaired.
 	for more := true; more && err == nil; {
 		err = l.repair(func(v *view) error {
 			found, err := l.repairSideFiles()

@@ -5,7 +5,8 @@ import (
 	"juno/vfs"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// The names in this file are kept so that programs written against the release of commit 5d3b088
+// still compile. See docs/UPGRADING.md.
 
 // Deprecated: use [juno.RecordKind].
 type Kind = juno.RecordKind

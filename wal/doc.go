@@ -1,5 +1,5 @@
-// Package wal implements the write-ahead log, the only durable copy of a ledger. Everything else on
-// the disk can be computed from it.
+// Package wal implements the write-ahead log, which is the authoritative copy of a ledger. The
+// ledger's state can be rebuilt by executing the log's entries.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -20,17 +20,25 @@
 // the older ones. Records of the other kinds are history records: all are kept, and can be found by
 // their index. A proof record is the history record that holds a commit certificate.
 //
-// The tip is the position (index and chain hash) of the newest entry. The start is the position
-// before the first entry: {0, cluster id} for a ledger from its beginning, and the position of a
-// snapshot for an imported ledger.
+// The chain hash at an entry covers that entry, its index and all earlier entries. The tip is the
+// position (index and chain hash) of the newest entry. The start is the position before the first
+// entry. For a log that begins with entry 1, it has index 0 and the hash [Options.Origin], which is
+// usually the cluster id. It is later for an imported ledger, and after [Log.Drop].
 //
 // A truncate, also called a cut, discards the uncommitted entries after some index. It is written
 // as a record and erases nothing, so a segment may contain dead entries, which a later truncate has
 // discarded. The other entries are live.
 //
 // The base of a segment is the position that was the tip when the segment was begun. The footer of
-// a sealed segment is its index and its summary (see "Files"). DURABLE, which the source calls the
-// marker, and TIP are the side files.
+// a sealed segment is its index, which locates its entries and records, and its summary, which is
+// all that Open needs to know of it (see "Files"). DURABLE, which the source calls the marker, and
+// TIP are the side files. Both record how far the log was synced.
+//
+// An entry is stored in a long form, with its term and time, or in a short form, which takes them
+// from the entry before. A checkpoint is a long-form entry that the segment's index lists with its
+// offset and the chain hash before it, so that reading can begin there. The bytes from one
+// checkpoint to the next are a block. A checkpoint record is unrelated: it is a history record with
+// the voters' signatures on a state hash.
 //
 // # Writing
 //
@@ -232,14 +240,23 @@
 //
 // # Reading the source
 //
-// Read log.go first: a view is the immutable state that readers see. Then follow one of these
-// paths:
+// The source uses these further terms:
+//   - A view is the immutable state of the log that readers see.
+//   - A span is the live part of a run. The spans of a view map each index to its segment.
+//   - A region stands in for one or more damaged segments, with one slot for each entry. To isolate
+//     damage is to make a region for its segment.
+//   - A survey reads what is left of damaged files, and builds their region. It works on items: the
+//     intact batch headers, records and trailers of a file, and the holes between them. To place
+//     the items after a hole is to find the indexes of their entries.
+//   - An offer holds the entries that one source has sent for a region, and that are not proven
+//     yet. Their bytes are in the region's spill file.
+//   - An edition is a counter by which a reader notices that segments were isolated or replaced.
+//
+// Read log.go first. Then follow one of these paths:
 //   - Writing: append.go, encode.go, and roll.go, which seals a segment and begins the next.
-//   - Reading: read.go and index.go. A span says which entries of a run are live.
+//   - Reading: read.go and index.go.
 //   - Opening: load.go reads the directory, torn.go tells a torn tail from damage, and recover.go
 //     prepares the log for writing.
-//   - Damage: region.go. A region stands in for damaged segments, with one slot for each entry.
-//     survey.go builds it from what is left of the files, offer.go and prove.go fill it, and
-//     rewrite.go turns it into segments again. The survey works on items, which scan.go defines:
-//     the intact batch headers, records and trailers of a file, and the holes between them.
+//   - Damage: region.go. scan.go and survey.go build a region, offer.go and prove.go fill it, and
+//     rewrite.go turns it into segments again.
 package wal

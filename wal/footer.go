@@ -26,6 +26,8 @@ func appendSummary(b []byte, s seed, base int64, sum *summary) []byte {
 	return append(s.appendSum(b, from, base), markSummaryEnd)
 }
 
+// appendIndexBody appends the checkpoints of each run, and then the locations of the history
+// records. Indexes and offsets are stored as differences from the previous ones.
 func appendIndexBody(b []byte, x *segmentIndex) []byte {
 	for _, r := range x.runs() {
 		b = juno.AppendUvarint(b, uint64(len(r.checkpoints)))
@@ -146,6 +148,8 @@ func parseSummaryBody(d *juno.Decoder, offset int64) *summary {
 	if sum.indexOffset > offset {
 		d.Fail("index at %d, after the summary at %d", sum.indexOffset, offset)
 	}
+	// Runs must lie between the segment's header and its index, in order and without overlap. at is
+	// where the previous run ends.
 	at := int64(segmentHeaderBytes)
 	for range d.Count(d.Rest()) {
 		r := run{first: juno.Index(d.Uvarint()), last: juno.Index(d.Uvarint())}
@@ -165,6 +169,7 @@ func parseSummaryBody(d *juno.Decoder, offset int64) *summary {
 	return sum
 }
 
+// parseStates reads the offsets of the state records in a summary. Their kinds must ascend.
 func parseStates(d *juno.Decoder, sum *summary) {
 	before := juno.RecordKindMin - 1
 	for range d.Count(stateKinds) {
@@ -180,6 +185,8 @@ func parseStates(d *juno.Decoder, sum *summary) {
 	}
 }
 
+// parseHistoryRanges reads, for each kind of history record in a summary, its first and last index.
+// The kinds must ascend.
 func parseHistoryRanges(d *juno.Decoder, sum *summary) {
 	before := juno.RecordHistoryMin - 1
 	for range d.Count(historyKinds) {
@@ -210,6 +217,7 @@ func parseIndex(b []byte, s seed, sum *summary) (*segmentIndex, error) {
 	x := &segmentIndex{states: sum.states}
 	for _, r := range sum.runs {
 		r.checkpoints = parseCheckpoints(d, &r)
+		// Close the previous run, so that the last one ends up as the open run.
 		x.truncate()
 		x.open = r
 	}
@@ -230,6 +238,7 @@ func parseIndex(b []byte, s seed, sum *summary) (*segmentIndex, error) {
 // checkpointBytesMin is the smallest size of a checkpoint in an index.
 const checkpointBytesMin = 2 + juno.HashBytes
 
+// parseCheckpoints reads the checkpoints of the run r from an index.
 func parseCheckpoints(d *juno.Decoder, r *run) []checkpoint {
 	count := d.Count(d.Rest() / checkpointBytesMin)
 	list := make([]checkpoint, 0, count)
@@ -257,6 +266,8 @@ func parseCheckpoints(d *juno.Decoder, r *run) []checkpoint {
 	return list
 }
 
+// parseMarks reads the locations of the history records of one kind from an index. Their offsets
+// must ascend, and lie before end. Each takes at least two bytes.
 func parseMarks(d *juno.Decoder, end int64) []mark {
 	count := d.Count(d.Rest() / 2)
 	list := make([]mark, 0, count)

@@ -25,7 +25,7 @@ const (
 )
 
 // Marks are the first or last byte of a batch, a trailer or a footer. They differ from each other
-// in several bits, so that one flipped bit cannot turn one into another.
+// in at least two bits, so that one flipped bit cannot turn one into another.
 const (
 	markBatch      = 0xB5
 	markIndex      = 0xEA
@@ -55,7 +55,8 @@ const truncateBodyBytes = 8 + juno.HashBytes
 // bodyBytesMax bounds the body of any record in a batch.
 const bodyBytesMax = RecordBytesMax + binary.MaxVarintLen64
 
-// This fails to compile unless the largest entry fits within the limit of a record.
+// This fails to compile unless the largest entry, with 16 bytes for its term and time, fits within
+// the limit of a record.
 const _ = uint(RecordBytesMax - juno.EntryPayloadBytesMax - 16)
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)

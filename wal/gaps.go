@@ -44,13 +44,19 @@ func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex
 	s.holes = append(s.holes, hole)
 }
 
-// findGaps works out which history records each hole may hide. For each kind, those are the indexes
-// between the nearest readable records on both sides. after holds the segments that follow the
-// region.
+// findGaps works out which history records each hole may hide, and adds them to s.gaps. after holds
+// the segments that follow the region.
+//
+// For each kind, the gap lies between the nearest readable records on both sides of the hole. For
+// example, if the proof records of entries 40 and 90 surround a hole, the gap is 41 to 89. The
+// segment's summary can narrow that range, and its index gives it exactly.
 func (s *survey) findGaps(after []*segment) {
 	for _, h := range s.holes {
 		for k, notes := range s.history {
 			g := HistoryGap{Kind: juno.RecordHistoryMin + juno.RecordKind(k), Last: s.hi}
+			// previous is the index of the nearest record before the hole, if seen is set. It is in
+			// the region, or else in an earlier segment. next and more are the same for the record
+			// after the hole.
 			previous, seen := newestHistory(s.before, g.Kind)
 			if n := h.next[k]; n > 0 {
 				previous, seen = notes[n-1].index, true

@@ -30,6 +30,8 @@ type mark struct {
 	offset int64
 }
 
+// stateKinds and historyKinds are the numbers of possible kinds of state and history records.
+// Arrays by kind are indexed by the distance from juno.RecordKindMin or juno.RecordHistoryMin.
 const (
 	stateKinds   = int(juno.RecordHistoryMin - juno.RecordKindMin)
 	historyKinds = int(juno.RecordKindMax-juno.RecordHistoryMin) + 1

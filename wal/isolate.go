@@ -7,9 +7,10 @@ import (
 	"syscall"
 )
 
-// isolate surveys the damaged segment segments[n], and returns a copy of segments in which it
-// belongs to a region. The region also takes in the neighbours that cannot be understood without
-// it. cause is the damage that the caller met. It is recorded only if the survey finds none.
+// isolate surveys the damaged segment segments[n], which means that it reads what is left of it. It
+// returns a copy of segments in which that segment belongs to a region. The region also takes in
+// the neighbours that cannot be understood without it. cause is the damage that the caller met. It
+// is recorded only if the survey finds none.
 func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, *survey, error) {
 	// joined reports whether segment n must share a region with its predecessor: its base is
 	// unknown, or they share one already.
@@ -30,12 +31,12 @@ func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, 
 			return nil, nil, err
 		}
 		if s.slots[0].hash == noHash {
-			// A truncate is lost, and only the entries before the region can give the hash at its
-			// target.
+			// The survey does not know the chain hash at the region's start. A truncate to that
+			// entry is lost, and only the entries before the region can give the hash.
 			s.certainUpTo = min(s.certainUpTo, s.lo)
 		}
-		// The uncertainty reaches into earlier segments. Extend the region over them, and survey
-		// again.
+		// A lost truncate may have discarded entries of earlier segments. Extend the region over
+		// those segments, and survey again.
 		if from > 0 && s.certainUpTo < segments[from].header.base.Index {
 			for from--; from > 0 && s.certainUpTo < segments[from].header.base.Index; {
 				from--
@@ -61,6 +62,7 @@ func damageIn(err error) (Damage, bool) {
 	var corrupt *CorruptError
 	var path *fs.PathError
 	switch {
+	// The damage is known already.
 	case errors.As(err, new(knownError)):
 	case errors.As(err, &corrupt):
 		return Damage{File: corrupt.File, Offset: corrupt.Offset, Reason: corrupt.Reason}, true
@@ -86,6 +88,7 @@ func (l *Log) tolerate(v *view, read func(*view) error) error {
 			return errors.Join(err, failed)
 		}
 		next := l.view.Load()
+		// Nothing was isolated or replaced, so another read would fail in the same way.
 		if next.edition == v.edition {
 			break
 		}
@@ -124,6 +127,7 @@ func (l *Log) notify(news []Damage) {
 // returns the damage that was not listed before. The caller holds writing.
 func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	v := l.view.Load()
+	// The damage may also be in a region's spill file. A new survey then replaces that region.
 	n := slices.IndexFunc(v.segments, func(s *segment) bool {
 		return s.path == cause.File || s.region != nil && spillPath(s) == cause.File
 	})

@@ -40,7 +40,8 @@ func (o *Options) load() (*contents, error) {
 	return load(o.FS, o.Dir, o.Cluster)
 }
 
-// durableEnd returns the offset up to which the last segment is known to be durable.
+// durableEnd returns the offset up to which the last segment is known to be durable. That covers at
+// least its first batch, which was synced before the file got its name.
 func (c *contents) durableEnd() int64 {
 	end := c.parser.firstBatchEnd
 	if c.marker.segment == c.last().number() {
@@ -81,6 +82,7 @@ func load(fsys vfs.FS, dir string, cluster juno.ClusterID) (*contents, error) {
 	c := &contents{temporary: temporary}
 	path := filepath.Join(dir, markerName)
 	c.marker, err = readMarker(fsys, path)
+	// Without any segment, DURABLE tells a log whose files are lost from no log at all.
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && len(numbers) > 0:
 		return nil, corruptAt(path, 0, errMarkerMissing)

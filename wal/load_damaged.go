@@ -112,6 +112,8 @@ func (s *segment) hasBase() bool { return s.header.base.Hash != noHash }
 // readHeaders works out which segments the log has, and lists them in d.segments. A segment whose
 // header is damaged or whose file is missing gets a made-up header, and is marked headerLost.
 func (d *damagedLoad) readHeaders(numbers []uint64) error {
+	// last becomes the highest segment number that DURABLE, a file name or TIP mentions. newest is
+	// the newest intact header, and headers has all the intact ones.
 	o, last := d.options, d.marker.segment
 	headers := map[uint64]segmentHeader{}
 	var newest segmentHeader
@@ -132,11 +134,15 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	} else if t != nil && t.header.number >= last {
 		last, newest, headers[t.header.number] = t.header.number, t.header, t.header
 	}
+	// The newest header says which segment is the oldest. If the last header is lost, a Drop may
+	// have raised that number since, so do not count earlier files as missing.
 	oldest := newest.oldest
 	if newest.number != last && len(numbers) > 0 {
-		oldest = max(oldest, numbers[0]) // the last segment may be the one that dropped the others
+		oldest = max(oldest, numbers[0])
 	}
-	// Give up if nothing shows that these files are the caller's log, or which segments it has.
+	// Give up if no header is intact, unless the caller has named the cluster and the ordinary load
+	// has reported damage. Nothing else would show that these files are the caller's log. Also give
+	// up if it is unknown which segments the log has.
 	unidentified := newest.number == 0 && (o.Cluster == noHash || !errors.Is(d.refusal, ErrCorrupt))
 	tooManyMissing := last-oldest > uint64(len(numbers))+segmentsMissingMax
 	if unidentified || oldest == 0 || tooManyMissing {
@@ -179,10 +185,12 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 	if !errors.Is(err, ErrVersion) {
 		return h, err == nil && h.number == number, nil
 	}
-	// The version byte names a newer format, but the byte may itself be damaged. It is, if a known
-	// version in its place makes the checksum right. Otherwise the format is newer if the checksum
-	// is right as it is. A newer format may also keep its checksum elsewhere, so the last file
-	// counts as newer too, unless TIP knows that segment or a later one.
+	// The version byte names a newer format, but the byte may itself be damaged. Decide in this
+	// order:
+	//   - If a known version in its place makes the checksum right, the byte is damaged.
+	//   - If the checksum is right as it is, the format is newer.
+	//   - A newer format may keep its checksum elsewhere. So the last file counts as newer too,
+	//     unless TIP knows that segment or a later one.
 	sumAt := segmentHeaderBytes - checksumBytes
 	newer := crc32.Checksum(b[:sumAt], castagnoli) == binary.BigEndian.Uint32(b[sumAt:])
 	for b[7] = formatVersion; b[7] <= fencedVersion; b[7]++ {
@@ -215,6 +223,7 @@ func (d *damagedLoad) readSummaries([]uint64) error {
 	}
 	for n := 1; n < len(d.segments); n++ {
 		before, s := d.segments[n-1], d.segments[n]
+		// The last segment has no summary here, so segment n+1 exists whenever it is looked at.
 		bothEndsKnown := before.summary != nil && s.summary != nil && !s.headerLost &&
 			d.segments[n+1].hasBase()
 		if bothEndsKnown &&
@@ -263,6 +272,7 @@ func (d *damagedLoad) findSeed(s *segment) error {
 	from := func(offset, end int) seed {
 		return seedFrom(b[offset:end], int64(offset), binary.BigEndian.Uint32(b[end:]))
 	}
+	// The salt is the eight bytes before the header's checksum.
 	seeds := []seed{
 		seedOf(binary.BigEndian.Uint64(b[first-checksumBytes-8:])),
 		from(first, first+batchHeaderBytes-checksumBytes),
@@ -312,10 +322,13 @@ func (d *damagedLoad) findStart([]uint64) error {
 	if !s.headerLost {
 		return nil
 	}
+	// TIP has the start of the log, which is the base of the segment that it names as the oldest.
 	if d.tip != nil && d.tip.header.oldest == s.number() {
 		s.header.base = d.tip.start
 		return nil
 	}
+	// Otherwise the summary gives the index of the first entry, and the first checkpoint in the
+	// segment's index gives the chain hash before it.
 	if s.summary != nil && len(s.summary.runs) > 0 {
 		b, err := readRemains(o.FS, s.path)
 		if err != nil {

@@ -24,7 +24,7 @@ func (d *damagedLoad) readEnd() error {
 	}
 	d.bytes = int64(len(b))
 	// If both TIP and DURABLE are lost, nothing would reveal that the end of this file, or a later
-	// file, is missing.
+	// file, is missing. At this point, sideDamage can only be damage to DURABLE.
 	d.tailLost = d.tip == nil && len(d.sideDamage) > 0
 	// The damage may be confined to earlier segments. If the last one is intact, load it as usual.
 	if p, err := newParser(b, visitor{}); err == nil && !s.headerLost && p.header == s.header {
@@ -34,6 +34,8 @@ func (d *damagedLoad) readEnd() error {
 			return nil
 		}
 	}
+	// The last segment is damaged. Find where its batches end, and survey it. The summary in TIP
+	// stands in for the footer that it does not have.
 	sure := d.measure(s, b)
 	if d.tip != nil {
 		s.summary = d.tip.summary
@@ -106,10 +108,12 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 	return fresh || len(items) > 0 && !hides(items[len(items)-1])
 }
 
-// passUnproven advances s.dataEnd over the batches that nothing proves to be synced, and stops at a
-// torn tail. It returns false if it meets a damaged batch header that does not look torn, because
-// the length of that batch is then unknown. fresh says that TIP is current, so nothing after
-// s.dataEnd was synced.
+// passUnproven advances s.dataEnd over the batches that are not known to be synced, and stops at a
+// torn tail. b holds the file's bytes, and items is their scan. fresh says that TIP is current, so
+// nothing after s.dataEnd was synced.
+//
+// It returns false if it meets a damaged batch header that may have been synced. The length of that
+// batch is then unknown, and so is the end of the segment.
 func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 	for s.dataEnd < int64(len(b)) && b[s.dataEnd] != markIndex {
 		// The first batch cannot be torn: it was synced before the file got its name.
@@ -138,8 +142,9 @@ func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 	return true
 }
 
-// endAtKnown ends the last region of a log whose tail is lost at the newest position whose hash is
-// known. That may be Options.Held.
+// endAtKnown shortens the last region of a log whose tail is lost, so that it ends at the newest
+// entry whose chain hash is known. If Options.Held is later, the region is extended to that
+// position instead, with lost entries.
 func (s *survey) endAtKnown() {
 	for s.hi > s.lo && s.slot(s.hi).hash == noHash {
 		s.slots, s.hi = s.slots[:len(s.slots)-1], s.hi-1
@@ -151,8 +156,8 @@ func (s *survey) endAtKnown() {
 }
 
 // newestStates collects the state records that are left, oldest source first, so that later records
-// replace earlier ones. With TIP, the sources are TIP and the part of the last segment after it.
-// Without TIP, they are the previous segment and the damaged region.
+// replace earlier ones. With TIP, the sources are TIP and the part of the last segment that was
+// written after it. Without TIP, they are the previous segment and the damaged region.
 func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 	copied := int64(0)
 	if n := len(d.segments) - 2; d.tip != nil {
@@ -170,6 +175,8 @@ func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 		}
 	}
 	for _, r := range found.states {
+		// found.states has the newest record of each kind in the region. With TIP, take only those
+		// that are newer than TIP.
 		if d.tip == nil || int(r.file) == len(found.segments)-1 && r.offset >= copied {
 			states = append(states, r.Record)
 		}
@@ -208,7 +215,8 @@ func (l *Log) recoverDamaged(c *contents) error {
 	}
 	// TIP will no longer describe the damaged segment, so save its summary in the file, as a footer
 	// without an index, and restore the header. This must wait until the next segment exists: Open
-	// would take such a footer for garbage in the last segment.
+	// would take such a footer for garbage in the last segment. It is skipped if the summary does
+	// not describe the whole segment.
 	if s.summary == nil || s.summary.tip != v.tip || s.dataEnd > s.summary.indexOffset {
 		return nil
 	}

@@ -29,7 +29,8 @@ type candidate struct {
 	extent
 }
 
-// spill is the temporary file that holds what was offered for a region, as records.
+// spill is the temporary file that holds the entries and records that were offered for a region.
+// They are encoded like the records of a segment.
 type spill struct {
 	fsys  vfs.FS
 	file  vfs.File
@@ -88,6 +89,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 		base = r.spill.end
 	}
 	var b []byte
+	// add encodes a record into b, and returns where it will be in the spill file.
 	add := func(kind byte, head, tail []byte) extent {
 		at := len(b)
 		b = appendRecord(b, spillSeed, base, kind, head, tail)
@@ -98,6 +100,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	entries := map[juno.Index]candidate{}
 	for i := range p.Entries {
 		e := &p.Entries[i]
+		// Ignore an entry that is outside the region's live entries, is not needed, or is invalid.
 		if e.Index <= r.lo || e.Index > live || r.slot(e.Index).state == slotReadable ||
 			checkEntry(e, e.Index) != nil {
 			continue
@@ -108,6 +111,8 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 			entries[e.Index] = candidate{header, add(typeLong|byte(e.Type), head, e.Payload)}
 		}
 	}
+	// notes is a copy of the region's lists of history records. Readers may hold the old lists, so
+	// an insertion must make a new array, which Clip ensures.
 	notes := r.history
 	for _, record := range p.Records {
 		if n, file, ok := r.lacks(&notes, record); ok {
@@ -125,6 +130,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	for i, c := range entries {
 		from.entries[i], from.reported = c, false
 	}
+	// Keep the source's claim of the hash before its first entry; see Patch.Before.
 	if len(p.Entries) > 0 && p.Before != noHash {
 		if i := p.Entries[0].Index - 1; r.lo <= i && i < live {
 			from.before[i] = p.Before

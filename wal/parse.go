@@ -112,6 +112,8 @@ func (p *parser) batch(rest []byte) error {
 	if err != nil {
 		return p.fail(start, "%w", err)
 	}
+	// The first batch is empty if the log has no state records. The writer writes no other empty
+	// batch.
 	if h.bodyBytes == 0 && p.batches > 0 {
 		return p.fail(start, "empty batch after the first of its segment")
 	}
@@ -120,6 +122,7 @@ func (p *parser) batch(rest []byte) error {
 	if bodyEnd+trailerBytes > int64(len(p.b)) {
 		return p.fail(start, "batch of %d bytes, %d are left", h.bodyBytes, len(rest))
 	}
+	// The first entry of a batch has no previous entry, and must be in the long form.
 	p.any = false
 	phase := phaseTruncate
 	for at < bodyEnd {

@@ -23,6 +23,8 @@ func (l *Log) CheckPath() error {
 	return err
 }
 
+// checkPath returns an error unless the name of the open file f still leads to it. If f has no
+// method CheckName, it can only check that some file has that name.
 func checkPath(fsys vfs.FS, f vfs.File) (err error) {
 	if named, ok := f.(interface{ CheckName() error }); ok {
 		err = named.CheckName()

@@ -2,10 +2,16 @@ package wal
 
 import "juno"
 
-// place works out the position just before items: intact batch headers, records and trailers (see
-// scan) that follow a hole, and include no truncate. The position's hash may be unknown. It tries
-// four methods in order: it tests whether the hole holds no entry, looks for offsets that an index
-// or summary records, searches by chain hash, and counts the entries in the hole.
+// place works out the position just before items. These are intact batch headers, records and
+// trailers (see scan) that follow a hole, and include no truncate. Entries do not store their
+// index, and the hole may have destroyed any number of them, so their indexes must be found in
+// another way. The position's hash may be unknown.
+//
+// It tries four methods, in this order:
+//   - It tests whether the items continue the chain from before the hole.
+//   - It looks for an item whose offset the segment's index or summary records.
+//   - It searches for the index at which a batch gives the chain hash in its trailer.
+//   - It counts the entries in the hole.
 //
 // Throughout this file, s.hi is the last entry before the hole whose index the survey knows.
 func (s *survey) place(items []item) (at juno.Pos, ok bool) {
@@ -67,6 +73,7 @@ type batchItems struct {
 	after   juno.Hash  // the chain hash in the trailer
 }
 
+// batchesOf divides items at their trailers. It leaves out the items after the last trailer.
 func (s *survey) batchesOf(items []item) (all []batchItems) {
 	from, entries := 0, juno.Index(0)
 	for n, it := range items {
@@ -141,9 +148,10 @@ func (s *survey) placeByHash(batches []batchItems) (juno.Index, bool) {
 		from := juno.Pos{Index: base + before, Hash: batches[best-1].after}
 		return chainHash(from, headers) == batches[best].after
 	}
-	// Search outward from s.hi in both directions, because a lost truncate makes the index lower.
-	// Upward, the bytes passed limit the number of lost entries, unless a file is lost; then the
-	// end of the region does.
+	// Search outward from s.hi in both directions: lost entries make the index higher, and a lost
+	// truncate makes it lower. up is the greatest distance upward that needs trying. It is the
+	// number of the smallest entries that fit in the bytes since s.hi. A lost file has no bytes, so
+	// the distance to the end of the region counts too.
 	up := juno.Index(s.passed / entryRecordBytesMin)
 	if s.end.Index > s.hi {
 		up = max(up, s.end.Index-s.hi)

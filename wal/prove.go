@@ -8,8 +8,8 @@ import (
 )
 
 // proveRegion makes readable all entries of a region that can be proven from its intact entries and
-// the offers. An entry is proven if it is on a chain that leads to a known hash. It returns the
-// sources that turned out to be wrong.
+// the offers. An entry is proven if it is on a chain that leads to a known hash, since that hash
+// covers all entries before it. proveRegion returns the sources that turned out to be wrong.
 func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 	live := v.live(r)
 	// Later truncates have discarded all entries of the region, or it has none.
@@ -47,8 +47,8 @@ func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 }
 
 // hashBefore returns the chain hash before entry i, as the segment or region of entry i states it.
-// i must be the first entry of a span, or follow the tip. It returns zero if that place is damaged
-// too.
+// i must be the first entry of a span, or follow the tip. It returns noHash if damage hides that
+// hash too.
 func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
 	if i > v.tip.Index {
 		return v.tip.Hash

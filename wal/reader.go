@@ -42,9 +42,10 @@ func (l *Log) reload() error {
 	return l.publishLoaded(c)
 }
 
-// Refresh makes a log from OpenReadOnly show what was written since, and reports whether there was
-// anything. held is a position that the caller holds, and that the log must still pass through. No
-// read may run concurrently. It reads DURABLE, and loads the log again only if that has changed.
+// Refresh makes a log from OpenReadOnly show what was written since it was last loaded, and reports
+// whether there may be anything new. held replaces Options.Held, so the log must still pass through
+// that position. No read may run concurrently. Refresh reads DURABLE, and loads the log again only
+// if that has changed or cannot be read.
 func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 	// A log that holds the lock is not from OpenReadOnly.
 	if l.closed || l.lock != nil {

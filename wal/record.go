@@ -16,7 +16,8 @@ type Batch struct {
 	// If Truncate is set, the batch first discards all entries after TruncateTo.
 	Truncate   bool
 	TruncateTo juno.Index
-	// Entries follow the tip, or TruncateTo, without a gap. The log does not keep the payloads.
+	// Entries follow the tip, or TruncateTo, without a gap. The log keeps no reference to the
+	// payloads, so the caller may reuse their memory.
 	Entries []juno.Entry
 	Records []juno.Record
 	// Tip, unless zero, is the position that the caller expects after the batch. The batch is

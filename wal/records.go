@@ -41,8 +41,9 @@ func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Recor
 			yield(juno.Record{}, fmt.Errorf("%w: %v is no kind of history", ErrNoRecord, k))
 			return
 		}
-		// If it meets new damage, tolerate repeats the read. The repeat resumes at from, the index
-		// of the last record yielded, and skips the seen records with that index.
+		// If it meets new damage, tolerate repeats the read, which must yield no record twice. from
+		// is the index of the last record yielded, and seen counts the records yielded with that
+		// index. The repeat resumes at from, and skips that many.
 		from, seen := lo, 0
 		err := l.tolerate(v, func(v *view) error {
 			skip := seen

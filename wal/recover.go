@@ -75,6 +75,7 @@ func (l *Log) verifyHeld(c *contents, v *view, verified *sync.Map) error {
 		if _, done := verified.Load(s.number()); done || s.region != nil {
 			continue
 		}
+		// Without Held, verify every segment. Otherwise trust those that end at or before it.
 		if held.Index == 0 || s.summary.tip.Index > held.Index {
 			jobs = append(jobs, s)
 		}
@@ -83,6 +84,8 @@ func (l *Log) verifyHeld(c *contents, v *view, verified *sync.Map) error {
 	if err := w.run(jobs); err != nil {
 		return err
 	}
+	// Loading could not check the last segment's truncates into earlier segments. If that segment
+	// is in a region, its faults are known already.
 	if err := w.checkCuts(v.last(), c.parser); err != nil && v.last().region == nil {
 		return located(c.last().path, err)
 	}
@@ -127,6 +130,7 @@ func (l *Log) Mend() error {
 	return nil
 }
 
+// recoverFiles does the work of Mend.
 func (l *Log) recoverFiles(c *contents) error {
 	o := &l.options
 	if err := removeAll(o, c.temporary); err != nil {

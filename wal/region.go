@@ -10,7 +10,8 @@ import (
 	"juno"
 )
 
-// region describes a damaged segment, and what can still be read of it. It covers several
+// region describes a damaged segment, and what can still be read of it. It has a slot for each
+// entry, which says whether the entry is readable and where its bytes are. It covers several
 // consecutive segments if the positions at their borders are lost or uncertain. Reads use the
 // region instead of the segments' indexes until Repair has rewritten them.
 type region struct {
@@ -98,6 +99,8 @@ func (r *region) first() uint64 { return r.segments[0].number() }
 
 func (r *region) slot(i juno.Index) *slot { return &r.slots[i-r.lo] }
 
+// corrupt returns the error for reading entry i, which r.causes[cause] has made unreadable. i is 0
+// for a history record.
 func (r *region) corrupt(cause int32, i juno.Index) error {
 	d := &r.causes[cause]
 	return knownError{&CorruptError{File: d.File, Offset: d.Offset, Index: i, Reason: d.Reason}}
@@ -212,6 +215,7 @@ func (r *region) records(
 		if n.index < lo {
 			continue
 		}
+		// Report the gaps that begin before this record first, to keep the order of indexes.
 		for ; len(gaps) > 0 && max(gaps[0].First, lo) < n.index; gaps = gaps[1:] {
 			if !visit(juno.Record{}, r.corrupt(gaps[0].cause, 0)) {
 				return true, nil
@@ -249,6 +253,7 @@ func (r *region) damage(live juno.Index) []Damage {
 		if s.state == slotReadable {
 			continue
 		}
+		// Extend the cause's latest range if this entry is next to it. Otherwise begin a new range.
 		if list := ranges[s.cause]; len(list) > 0 && list[len(list)-1].First == i+1 {
 			list[len(list)-1].First = i
 			continue
@@ -367,6 +372,8 @@ func newestHistory(segments []*segment, k juno.RecordKind) (juno.Index, bool) {
 	return 0, false
 }
 
+// errTooLong is the error for a position that would make a region hold an impossible number of
+// entries.
 func errTooLong(path string, entries juno.Index) error {
 	return corruptAt(path, 0, fmt.Errorf("%d entries are missing, more than it can hold", entries))
 }

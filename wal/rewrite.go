@@ -14,7 +14,7 @@ import (
 // chain hash, so short batches limit the reach of later damage.
 const rewriteBatchBytes = 32 << 10
 
-// share is the content of one rewritten segment.
+// share is the content of one rewritten segment: its part of the live entries and history records.
 type share struct {
 	old     *segment    // the segment that it replaces
 	last    juno.Index  // its last entry; it begins after the previous share's
@@ -22,14 +22,16 @@ type share struct {
 }
 
 // repairable finds the first region that can be rewritten, and returns a share for each segment to
-// rewrite, or nil. A rewritten segment leaves out dead entries. If a region ends with dead entries,
-// the following segments, up to the one with the truncate, begin at positions that will be gone, so
-// they are rewritten too.
+// rewrite, or nil.
+//
+// A rewritten segment leaves out dead entries. If a region ends with dead entries, the next segment
+// has a base that will no longer exist. So that segment is rewritten too, and so are the following
+// ones, up to the one with the truncate.
 func (v *view) repairable(segmentBytes int64) []share {
 	for _, r := range v.regions() {
 		var shares []share
-		// whole says that every region so far is complete. live says that segment n begins at a
-		// live entry, so the rewrite can stop before it.
+		// whole says that no entry or hash is missing in the regions so far. live says that the
+		// base of segment n is a live entry, so the rewrite can stop before that segment.
 		whole, live := true, true
 		for n := r.first(); whole && (n == r.first() || !live) && n <= v.last().number(); {
 			s := v.segment(n)
@@ -57,8 +59,9 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
 	live, total := v.live(r), int64(0)
+	// An entry that is intact in a file stays in that file, and the entries must stay in order. So
 	// limit[i-r.lo] is the last segment that entry i may go to: the segment of the first entry from
-	// i on that is intact in a file.
+	// i on that is intact in a file. An offered entry (s.spilled) is in no segment yet.
 	limit := make([]int32, live-r.lo+2)
 	limit[live-r.lo+1] = int32(len(r.segments) - 1)
 	for i := live; i > r.lo; i-- {
@@ -102,6 +105,9 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 // An intact record stays in its segment. An offered record goes to the segment that has its entry,
 // as far as the neighbouring records allow.
 func shareHistory(shares []share, notes []recordRef) {
+	// The first pass goes backward, and chooses a segment for each record. limit is the last
+	// segment that the record may go to. The second pass goes forward, and moves a record to a
+	// later segment where the order requires it.
 	files, limit := make([]int32, len(notes)), int32(len(shares)-1)
 	for n, at := range slices.Backward(notes) {
 		if !at.spilled {
@@ -304,6 +310,8 @@ func (w *segmentWriter) write(b []byte) {
 	w.buf = b[:0]
 }
 
+// add collects an entry for the next batch, and writes that batch once it is long enough. It
+// reports whether writing can go on.
 func (w *segmentWriter) add(c juno.Chained) bool {
 	w.entries = append(w.entries, c.Entry)
 	w.bytes += recordBytesAtMost(len(c.Payload))
@@ -329,6 +337,7 @@ func (w *segmentWriter) flush(upTo juno.Index) {
 	}
 }
 
+// seal writes the remaining entries and records and the footer, and syncs the file.
 func (w *segmentWriter) seal() error {
 	w.flush(^juno.Index(0))
 	e := &w.encoder

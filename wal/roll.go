@@ -148,6 +148,7 @@ func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	segments := make([]*segment, 0, len(v.segments)+1)
 	segments = append(segments, v.segments[:len(v.segments)-1]...)
 	v.segments = append(segments, sealed, g.segment)
+	// The run that was being appended to has ended with its segment.
 	if v.growing.first != 0 {
 		v.spans = appendSpan(v.spans, v.growing)
 	}
@@ -256,6 +257,7 @@ func (l *Log) Close() error {
 	if err == nil && l.unrecovered == nil {
 		err = l.closeClean()
 		if err == nil {
+			// Mark TIP as closed, which tells the next Open that it is current.
 			err = l.storeTip(true)
 		}
 	}

@@ -69,6 +69,7 @@ func salvageSegment(o VerifyOptions, path string) (*parser, []juno.Chained, erro
 		return nil, nil, fmt.Errorf("%w: %s", ErrCluster, path)
 	}
 	damage := located(path, p.segment())
+	// The parser may also have reported entries of a faulty batch. Drop those after its tip.
 	return p, upTo(entries, p.tip.Index), damage
 }
 

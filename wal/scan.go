@@ -10,7 +10,8 @@ import (
 	"juno/vfs"
 )
 
-// item is a batch header, a record or a trailer whose checksum is right, or a hole between them.
+// item is a batch header, a record or a trailer whose checksum is right, or a hole between them. A
+// damaged segment is read as a sequence of items, because its batches may not parse as a whole.
 type item struct {
 	offset, end int64
 	mark        byte // its first byte; 0 for a hole
@@ -141,6 +142,8 @@ func isOneEntry(b []byte, s seed, hole item) bool {
 // seedFrom returns the seed under which b, at an offset of its segment, has the checksum sum. It
 // runs the CRC backward.
 func seedFrom(b []byte, offset int64, sum uint32) seed {
+	// Each entry of a CRC table has another top byte. So the top byte of the register tells which
+	// entry the last step used, and that step can be undone.
 	var byTop [256]byte
 	for i, v := range castagnoli {
 		byTop[v>>24] = byte(i)

@@ -14,7 +14,8 @@ import (
 // scrubPieceBytes is how much Scrub reads at a time.
 const scrubPieceBytes = 1 << 20
 
-// scrub verifies a segment of a view that is in no region.
+// scrub rereads and verifies a segment that is not known to be damaged. Only a sealed segment must
+// have exactly the expected size: the last one has preallocated space, and may have grown.
 func (l *Log) scrub(v *view, s *segment, pace func(int64) error) error {
 	w := verifier{files: l.files, view: v}
 	size := w.bytesOf(s)
@@ -78,7 +79,8 @@ func (l *Log) syncedView() (*view, error) {
 	return l.view.Load(), err
 }
 
-// scrubSideFiles compares DURABLE and TIP with what was written there.
+// scrubSideFiles compares DURABLE and TIP with the bytes that were last written to them. It adds
+// any new damage to the view, and returns it. It checks nothing in a log that cannot be written.
 func (l *Log) scrubSideFiles() (news []Damage, err error) {
 	l.writing.Lock()
 	defer l.writing.Unlock()

@@ -13,14 +13,14 @@ type storedReader interface {
 	ReadStoredAt(p []byte, offset int64) (int, error)
 }
 
-// storedEnd syncs the file at path, which is c's last segment or the original of it. It returns the
-// offset up to which the device holds that segment's bytes.
+// storedEnd syncs the file at path, and returns the offset up to which the device holds the bytes
+// of c's last segment. The file is that segment, or the file that it was copied from.
 //
-// A successful sync does not prove that it holds them all. If the writer's sync has failed, the
-// batches after the offset in DURABLE are readable and their pages clean, and only Mend writes them
-// again. Nor can those batches simply be left out: after a power failure, DURABLE lags behind what
-// was acknowledged. So they are compared with the device. If the device cannot be read directly,
-// the sync has to suffice.
+// A successful sync does not prove that the device holds them all. If the writer's sync has failed,
+// the kernel has marked the pages clean without writing them. The batches after the offset in
+// DURABLE are then readable, but only Mend writes them again. Nor can those batches simply be left
+// out: after a power failure, DURABLE lags behind what was acknowledged. So they are compared with
+// the device. If the device cannot be read directly, the sync has to suffice.
 func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 	f, err := fsys.Open(path)
 	if err != nil {

@@ -29,8 +29,8 @@ type survey struct {
 
 	placed bool // whether the next entry's index is known to be hi+1
 	timed  bool // whether the term and time of entry hi are known
-	// truncateLost says that a hole since the last placed item may hide a truncate. Such a truncate
-	// cannot have gone below the entry committed.
+	// truncateLost says that a hole since the last placed item may hide a truncate. The field
+	// committed is then the lowest index to which that truncate can have gone.
 	truncateLost bool
 	committed    juno.Index
 	passed       int64      // the bytes since the last placed item
@@ -115,6 +115,7 @@ func (s *survey) segment(member *segment) (err error) {
 	if s.summary == nil && member.dataEnd == 0 && !endsWithHole {
 		items = append(items, item{offset: end, end: end})
 	}
+	// Process each hole, and each section of intact items between holes.
 	for len(items) > 0 {
 		n := 1
 		if items[0].mark == 0 {
@@ -139,6 +140,8 @@ func (s *survey) readFooter(member *segment) *segmentIndex {
 		return nil // it was never sealed
 	}
 	size := int64(len(s.b))
+	// If the file ends before the footer, the hole at its end is the cause, and the footer gets
+	// none of its own.
 	if _, err := parseSummary(s.b[min(to, size):], s.seed, to); err != nil && size > from {
 		s.cause(min(to, size), "the summary is damaged")
 	}
@@ -180,7 +183,8 @@ func (s *survey) lastCause() int32 {
 func (s *survey) hole(h item, index *segmentIndex) {
 	s.follow(h.offset)
 	size := int64(len(s.b))
-	// A hole from an index mark after a batch to the end of the file is only a damaged footer.
+	// footer says that the hole is only a damaged footer: it begins with an index mark right after
+	// a batch, and reaches to the end of the file.
 	footer := s.summary == nil && h.offset < size && s.b[h.offset] == markIndex && h.end == size &&
 		s.b[h.offset-1] == markBatchEnd
 	offset, reason := h.offset, fmt.Sprintf("%d bytes fail their checksums", h.end-h.offset)
@@ -197,6 +201,8 @@ func (s *survey) hole(h item, index *segmentIndex) {
 		reason = "the rest of the file is damaged or missing"
 	}
 	cause := s.cause(offset, reason)
+	// The index of the next entry is unknown from here on. Count what lies between the last placed
+	// item and the next one, for the method place.
 	if s.placed {
 		s.passed, s.counted, s.entries = 0, true, 0
 	}
@@ -221,7 +227,8 @@ func (s *survey) hole(h item, index *segmentIndex) {
 }
 
 // assumeTruncateLost records that a hole may hide a truncate, and works out how far back that could
-// go. No truncate goes below a proof record, or below Options.Held.
+// go. Committed entries are never truncated, so no truncate goes below the entry of a proof record,
+// or below Options.Held.
 func (s *survey) assumeTruncateLost() {
 	s.placed = false
 	if s.truncateLost {
@@ -242,8 +249,9 @@ func (s *survey) holds(p juno.Pos) bool {
 	return p.Hash != noHash && s.lo <= p.Index && p.Index <= s.hi && s.slot(p.Index).hash == p.Hash
 }
 
-// follow applies what the summary says about the bytes up to offset. It resumes before each run
-// that begins at or before offset, and at the segment's tip once offset reaches the index.
+// follow uses the positions that the summary states for the bytes up to offset. The summary has the
+// offset and the first index of each run, and the tip at the end of the batches. follow calls
+// resume for each of those positions that the survey has now reached.
 //
 // If offset is after a hole, such a position places the next entry only if it lies exactly at
 // offset. Otherwise more entries may be lost between the position and offset.
@@ -371,6 +379,7 @@ func (s *survey) body(it item) []byte {
 	return s.b[it.offset+1+int64(head) : it.end-checksumBytes]
 }
 
+// takeRecord adds an intact state or history record to the survey.
 func (s *survey) takeRecord(it item, at extent) error {
 	r, err := parseRecordBody(juno.RecordKind(it.mark), s.body(it))
 	if err != nil {
@@ -390,10 +399,15 @@ func (s *survey) takeRecord(it item, at extent) error {
 	return nil
 }
 
+// takeEntry adds a slot for an intact entry whose index is known to be s.hi+1.
 func (s *survey) takeEntry(it item, at extent) error {
+	// If the entry is a checkpoint, the segment's index has the hash before it. Otherwise the
+	// lookup gives zero, which anchor ignores.
 	s.anchor(s.checkpoints[it.offset].before)
 	before := s.slot(s.hi)
 	e := juno.Entry{Index: s.hi + 1}
+	// Without a known term and time before it, a short-form entry is parsed against zero. Its time
+	// is then the distance from the previous entry, as slotRelative requires.
 	if s.timed {
 		e.Term, e.Time = before.term, before.time
 	}

@@ -35,6 +35,7 @@ type tipCopy struct {
 }
 
 func appendTipCopy(b []byte, t *tipCopy) []byte {
+	// Leave four bytes for the offset of the checksum, and one for the flag closed.
 	b = append(append(b, tipMagic...), 0, 0, 0, 0, 0)
 	if t.closed {
 		b[tipFrameBytes] = 1
@@ -113,7 +114,8 @@ func bootID(fsys vfs.FS) string {
 }
 
 // writeTip copies the tip and the state records into TIP, without syncing it. Everything that was
-// appended must be synced already.
+// appended must be synced already. closed says that the log is being closed, so that nothing
+// follows this copy.
 func (l *Log) writeTip(closed bool) error {
 	if l.tipFile == nil {
 		return nil

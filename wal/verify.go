@@ -180,6 +180,7 @@ func (v *segmentVerifier) verify() error {
 	return v.verifyBytes(b)
 }
 
+// verifyBytes parses and verifies b, the bytes of the segment, and calls the callbacks.
 func (v *segmentVerifier) verifyBytes(b []byte) (err error) {
 	for _, s := range append(v.view.spans[:len(v.view.spans):len(v.view.spans)], v.view.growing) {
 		if s.first != 0 && s.segment == v.segment.number() {
@@ -214,6 +215,7 @@ func (v *segmentVerifier) read() ([]byte, error) {
 
 // isLive reports whether the entry that was just parsed is live, and counts it if it is dead.
 func (v *segmentVerifier) isLive(index juno.Index) bool {
+	// The number of runs that have ended is the number of the present run.
 	run := len(v.parser.index.closed)
 	for len(v.live) > 0 && v.live[0].run < run {
 		v.live = v.live[1:]
@@ -303,6 +305,7 @@ func (w *verifier) checkCuts(s *segment, p *parser) error {
 	l := Log{files: w.files}
 	for _, cut := range p.cuts {
 		got, err := l.posIn(&at, cut.to.Index)
+		// Known damage hides the hash, so it cannot be compared.
 		if errors.As(err, new(knownError)) {
 			continue
 		}
