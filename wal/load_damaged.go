@@ -185,8 +185,8 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 	if !errors.Is(err, ErrVersion) {
 		return h, err == nil && h.number == number, nil
 	}
-	// The version byte names a newer format, but the byte may itself be damaged. Decide in this
-	// order:
+	// The version byte names a newer format, but the byte may itself be damaged. The first of
+	// these cases that applies decides:
 	//   - If a known version in its place makes the checksum right, the byte is damaged.
 	//   - If the checksum is right as it is, the format is newer.
 	//   - A newer format may keep its checksum elsewhere. So the last file counts as newer too,
