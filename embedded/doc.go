@@ -63,8 +63,8 @@
 //
 // # The source
 //
-// Read ledger.go first, for the order in which a ledger is opened and closed, and then client.go.
-// The other files are grouped by name:
+// Read ledger.go first, for the parts of a ledger. Then read open.go, for the order in which they
+// are opened, and client.go. The other files are grouped by name:
 //
 //   - log*.go adapt the log to the node, and drop, repair and replace it.
 //   - store.go and states.go adapt the state to the node, and state_*.go repair it and compare it
