@@ -143,8 +143,8 @@ type Arg struct {
 	// Name is without the sign: one to ArgNameBytesMax letters, digits and underscores, and no
 	// digit first. It is empty for an argument by position.
 	Name string
-	// Value is of any kind. It is bound as it is: a Text is never read as a number by itself, and
-	// only a Float is a floating-point number.
+	// Value is of any kind. A Text may be read as an amount, a number or a time where the statement
+	// compares it with one. Only a Float is a floating-point number.
 	Value Value
 }
 

@@ -3,8 +3,8 @@ package hopper
 import "strings"
 
 // Layout formats a text in the canonical way, without changing its meaning. It indents by two
-// columns for each level, breaks forms that exceed 100 columns, and keeps comments and single empty
-// lines. source names the text in errors.
+// columns for each level, or by one in a list that begins with a list. It breaks forms that exceed
+// 100 columns, and keeps comments and single empty lines. source names the text in errors.
 func Layout(source, text string) (string, error) {
 	if _, err := ReadScript(source, text); err != nil {
 		return "", err

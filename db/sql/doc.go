@@ -87,12 +87,14 @@
 // argument a parameter; the error names the one that is missing or left over. A value never becomes
 // a part of the text or of a plan, but an error or a warning may quote it.
 //
-// An argument has a kind and keeps it. A plan is made, and cached, for a text and the kinds of its
-// arguments; values are bound per execution. Like a literal, a text or an integer that meets an
-// amount is read as an amount, and one that meets a time as a time. Otherwise a text stays a text:
-// AS OF and LIMIT take an integer, and no text that looks like one. After AS OF, an argument of the
-// kind time needs no TIMESTAMP. An amount or a time is bound as its canonical text, which is how
-// the engine represents both. Only a Float is floating point.
+// An argument has a kind. A plan is made, and cached, for a text and the shape of its arguments:
+// their kinds, and whether a text looks like a number, a date or a time. Values are bound per
+// execution. Like a literal, a text or an integer that meets an amount is read as an amount, and
+// one that meets a time as a time. A text that looks like a date or a time is read as one after AS
+// OF and, in the default dialect, in + and -. In that dialect, a log index and a LIMIT must be
+// integers, and not texts that look like one. After AS OF, an argument of the kind time needs no
+// TIMESTAMP. An amount or a time is bound as its canonical text, which is how the engine represents
+// both. Only a Float is floating point.
 //
 // # Kinds
 //
@@ -119,7 +121,8 @@
 // # Meaningless results
 //
 // SQLite shows a column beside an aggregate although it differs within the group, and adds up
-// amounts in different currencies. The resolver refuses the first. It passes the currency of the
+// amounts in different currencies. The resolver refuses the first, except that the default dialect
+// allows it with *, min or max, and in HAVING and ORDER BY. The resolver passes the currency of the
 // amounts to sums and additions, so that they refuse the second. An account statement whose
 // movements do not lead from its opening to its closing balance is an error, too
 // (tables_reports.go).

@@ -140,7 +140,7 @@ func AppendParamKey(b []byte, name string) []byte {
 	return append(append(b, byte(KindParam)), name...)
 }
 
-// These are the keys of the elements that exist only once.
+// These are the keys of the kinds that have only one element.
 var (
 	keyConfig   = []byte{byte(KindConfig)}
 	keyLedger   = []byte{byte(KindLedger)}

@@ -240,8 +240,8 @@ type run struct {
 	dated journal.Date
 	// heldAt is Mode.HeldAt. It is 0 under rules before juno.RulesParties.
 	heldAt juno.Millis
-	// restated is set if the command wanted to create or configure an account that already is as
-	// the command wants it (see restate).
+	// restated is set if the command wanted to create an account that already exists with the owner
+	// that it would get, or to give an account the settings that it already has (see restate).
 	restated *Account
 
 	// client is the name of the sender, whose request window changes from windowBefore to
