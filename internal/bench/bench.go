@@ -90,14 +90,29 @@ func Verb(version string) cli.Verb {
   juno bench cluster --nodes 4 --kills 5   clusters of juno server processes
   juno bench many --with ./juno-before     alternate with another build, and print the ratios
 
-Measures: many, batch, query, verify, restart, size, memory, crypto, all (of these); programs, which
-compares contracts with built-in commands; journal, which compares Post with transfer; gateway, on
-the large ledger; writes, which compares gateway --connect with the Go client; overload, which
-offers a cluster's gateway ten times the batches that it can serve; cluster; alone, which is one
-command at a time in a cluster of 4; and rest, an idle cluster of 20. Clusters also report resource
-usage per command or per second. System calls are counted on Linux, when run as root. Ledgers are
-created in TMPDIR, with real disk syncs, and removed afterwards. If JUNO_CPUPROFILE is set, any
-subcommand writes its CPU profile to that file.
+MEASURE is one of these. The measure "all" runs the first eight. Some measures share one large
+ledger, which has as many entries as --entries says.
+
+  memory     resident memory while a ledger with many accounts is written and read
+  many       commands that each have their own signature
+  batch      commands that share a signature
+  size       bytes on disk
+  restart    the time from opening the large ledger to its first result
+  query      queries on the large ledger
+  verify     offline verification of the large ledger
+  crypto     signing and verifying, without a ledger
+  programs   contracts, compared with built-in commands
+  journal    the command Post, compared with the command transfer
+  gateway    a gateway that serves the large ledger
+  writes     writes through juno gateway --connect, compared with the Go client
+  overload   a cluster's gateway that is offered ten times the batches that it can serve
+  cluster    clusters of juno server processes under load
+  alone      one command at a time, in a cluster of 4 nodes
+  rest       an idle cluster of 20 nodes
+
+Clusters also report resource usage per command or per second. System calls are counted on Linux,
+when run as root. Ledgers are created in TMPDIR, with real disk syncs, and removed afterwards. If
+JUNO_CPUPROFILE is set, any subcommand writes its CPU profile to that file.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, version) },
 	}

@@ -52,8 +52,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.DurationVar(&f.LogSlow, "log-slow", 5*time.Second,
 		"log statements and lock waits that last longer than this `duration`; 0 logs none")
 	set.DurationVar(&f.WriteTimeout, "write-timeout", 0,
-		"end a write after this `duration`, and send none without a quorum; 0 is no limit, or "+
-			"30s with --connect")
+		"stop waiting for a write after this `duration`; a write that found no quorum in that "+
+			"time is not sent (default: no limit, or 30s with --connect)")
 }
 
 // AddToNode defines the flags of a node, which serves HTTP only where --gateway says.
