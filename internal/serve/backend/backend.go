@@ -14,13 +14,16 @@ import (
 type Backend interface {
 	// Genesis returns the genesis, which identifies the ledger. It never changes.
 	Genesis() *juno.Genesis
-	// Head returns the newest entry that is known here, at or after every acknowledged write.
-	// Right after a write to a cluster, that takes one round of requests.
+	// Head returns the newest entry that is known here. It normally includes every write that
+	// this backend has acknowledged. Right after a write to a cluster, that takes one round of
+	// requests; see [Remote.Head] for the exceptions.
 	Head() juno.Head
 	// AwaitExecuted waits until queries see an entry.
 	AwaitExecuted(ctx context.Context, index juno.Index) error
 
-	// Query starts one SQL statement. It sees every write that a Signer has acknowledged.
+	// Query starts one SQL statement. It sees every write that a Signer of this backend has
+	// acknowledged. The exception is a Remote with the consistency local and no tracker, which
+	// returns the rows of one node however stale they are.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Schema returns the tables and functions, including the tables of contracts.
 	Schema(ctx context.Context) (juno.Schema, error)
@@ -32,8 +35,8 @@ type Backend interface {
 
 	// Signer returns a signer for the named client, whose key must be available here.
 	Signer(name string) (Signer, error)
-	// Carry submits a command or an atomic batch that its client has signed elsewhere, and waits
-	// for the outcome of the first command.
+	// Carry submits a command or a batch that its client has signed elsewhere, and waits for
+	// the outcome of the first command.
 	Carry(ctx context.Context, payload []byte) (juno.Outcome, error)
 	// ClientOf returns the client that has a key; "" for an unknown key.
 	ClientOf(ctx context.Context, key juno.KeyID) (string, error)
@@ -46,11 +49,12 @@ type Backend interface {
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 	// QueryReceipt runs a statement and returns the proof of its result.
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
-	// Epochs returns the changes that have ended the epochs, beginning with the epoch from.
+	// Epochs returns the changes that have ended the epochs, beginning with the epoch from. An
+	// epoch is a period with one fixed membership.
 	Epochs(from uint32) ([]juno.EpochChange, error)
 	// Verify checks the entries [from, to). With 0, 0 it checks all that are retained.
 	Verify(ctx context.Context, from, to juno.Index, progress juno.Progress) ([]juno.Finding, error)
-	// Snapshot writes a snapshot of the current state.
+	// Snapshot writes a snapshot of the current state. A Remote returns an error instead.
 	Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error)
 
 	// Report returns the state of the node, or of the cluster as a whole.
@@ -59,7 +63,7 @@ type Backend interface {
 	Verdict() health.Verdict
 	// Status returns the lines of the shell's \status.
 	Status(ctx context.Context) ([]juno.Fact, error)
-	// Failed is closed when the ledger has stopped by itself.
+	// Failed returns a channel that is closed when the ledger has stopped by itself.
 	Failed() <-chan struct{}
 	// Err returns why the ledger has stopped, or nil.
 	Err() error

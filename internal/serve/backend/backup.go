@@ -31,7 +31,8 @@ func onlyObserves(texts ...string) bool {
 	})
 }
 
-// observe answers an observation by a dry run. The outcome has the entry that it was read at.
+// observe executes an observation as a trial, with client as its signer. Nothing is logged, so
+// the index in the outcome is the head at which the trial ran.
 func observe(ctx context.Context, b Backend, client, text string) (juno.Outcome, error) {
 	rows, at, err := typed.Query(b.Query).All(ctx, 0,
 		"SELECT what, item FROM trial WHERE command = ? AND signers = ?",
@@ -39,6 +40,7 @@ func observe(ctx context.Context, b Backend, client, text string) (juno.Outcome,
 	return juno.Outcome{Index: at, Time: b.Head().Time, Result: query.TrialResult(rows)}, err
 }
 
+// observeAll calls observe for each text, and stops at the first error.
 func observeAll(
 	ctx context.Context, b Backend, client string, texts []string,
 ) (_ []juno.Outcome, err error) {
@@ -62,8 +64,8 @@ func staysStopped(path string) bool {
 	return IsBackup(path) || err == nil && settings.Engine != datadir.OwnEngine
 }
 
-// Snapshot writes a snapshot of a directory. Where it can start the node, that first records the
-// deadlines that have passed.
+// Snapshot writes a snapshot of a directory. Unless staysStopped applies, it starts the node,
+// which first records the deadlines that have passed.
 func Snapshot(
 	ctx context.Context, o Options, path string, progress juno.Progress,
 ) (info juno.SnapshotInfo, err error) {
@@ -80,7 +82,8 @@ func Snapshot(
 	return info, errors.Join(err, ledger.Close())
 }
 
-// copyFacts returns the line of the status that says what kind of copy a directory is, if any.
+// copyFacts returns the status line of a passive backup, which says whether and how the backup
+// can take over. It returns nil for any other directory.
 func (l *Local) copyFacts() []juno.Fact {
 	dir := l.Directory()
 	if !IsBackup(dir.Path) {

@@ -17,36 +17,41 @@ const (
 	// flightsMax is how many submissions may be in flight before further writes wait to be batched.
 	// The value 1 gives the largest batches, and the fewest syncs.
 	flightsMax = 1
-	// coalesceWait bounds that wait, which matters where a commit takes long.
+	// coalesceWait limits how long a write waits to be batched. After that time its batch is
+	// sent even if flightsMax submissions are in flight, which matters where a commit takes
+	// long.
 	coalesceWait = 2 * time.Millisecond
-	// coalesceCostMax bounds the worst-case cost of a batch, well below what the ledger refuses.
-	// With the allowance of each command's guards, that is at most 240 commands.
+	// coalesceCostMax limits the estimated cost of a batch, in the units of package cost, to
+	// half of the cost at which the ledger refuses further commands. Each command counts at
+	// least cost.GuardsFirst and a small fixed cost, so a batch has at most 240 commands.
 	coalesceCostMax = cost.Budget / 2
 )
 
-// Coalesce returns a signer that signs concurrent single commands with automatic numbers as one
-// batch: a signature costs a node more than a transfer does. A lone command is sent at once. Each
-// caller keeps its own outcome and context. Commands of variable cost, such as programs, are always
-// signed alone, so that they cannot use up the budget of others.
+// Coalesce returns a signer that combines concurrent calls of Submit, each with one command,
+// into one batch, because a signature costs a node more than a transfer does. If nothing is in
+// flight, a command is sent at once. Each caller keeps its own outcome and context. Commands of
+// variable cost, such as programs, are always signed alone, so that they cannot use up the
+// budget of others.
 func Coalesce(s Signer) Signer { return &coalescer{Signer: s, wait: coalesceWait} }
 
+// coalescer is the signer that Coalesce returns.
 type coalescer struct {
 	Signer
-	wait time.Duration
+	wait time.Duration // the longest time for which a batch collects writes
 
 	mu      sync.Mutex
-	flights int         // lone commands and batches under way
+	flights int         // lone commands and batches in flight
 	next    *batch      // collects writes; nil if none waits
-	timer   *time.Timer // sends next
-	sent    []*batch    // under way
+	timer   *time.Timer // sends the batch next when wait has passed
+	sent    []*batch    // batches in flight
 }
 
 // batch holds writes that share one signature. The coalescer's mu guards its fields, and the fields
 // of its writes.
 type batch struct {
 	writes []*write
-	cost   int
-	// waiting counts the callers that still wait for it.
+	cost   int // the sum of the writes' estimates from coalescible
+	// waiting counts the callers that have not left the batch.
 	waiting int
 	cancel  context.CancelFunc // nil until it is sent
 	done    chan struct{}      // closed when the writes have their outcomes
@@ -59,11 +64,11 @@ type write struct {
 	request juno.RequestID // 0 until it is numbered; from then on it may reach the log
 	left    bool           // the caller has stopped waiting
 	outcome juno.Outcome
-	err     error
+	err     error // the error of the whole batch's Submit
 }
 
-// errCallerLeft stops a batch before it is sent, because it holds a command that was reported as
-// not sent.
+// errCallerLeft stops a batch before it is sent, because it has a command whose caller has
+// already got the error "not sent".
 var errCallerLeft = errors.New("a caller has left the batch")
 
 // Submit implements Signer.
@@ -88,8 +93,9 @@ func (c *coalescer) Submit(
 	if w.err != nil {
 		return nil, w.err
 	}
-	// In these cases the command was not executed, and never will be, for a reason that lies in the
-	// batch. So it is submitted again alone.
+	// The batch has used up its budget, another caller has left it, or its numbers were
+	// unusable. In these cases the command was not executed and never will be, so it is safe to
+	// submit it again alone.
 	if o := &w.outcome; o.Result.Code == juno.CodeBatch || errors.Is(o.Err, errCallerLeft) ||
 		submit.NumberUnusable(o.Err) {
 		return c.Signer.Submit(ctx, texts, mode, nil)
@@ -97,7 +103,8 @@ func (c *coalescer) Submit(
 	return []juno.Outcome{w.outcome}, nil
 }
 
-// coalescible reports whether a call can share a batch, and the most that it is likely to cost.
+// coalescible reports whether a call can share a batch. worst is the likely cost of the
+// command, plus all the gas that its authorization checks (guards) may use.
 func coalescible(texts []string, mode juno.Mode) (worst int, ok bool) {
 	if len(texts) != 1 || mode != juno.Single {
 		return 0, false
@@ -154,6 +161,8 @@ func (c *coalescer) leave(b *batch, w *write) juno.Outcome {
 	return unknown(w.request, w.ctx.Err())
 }
 
+// unknown returns the outcome of a command that may or may not reach the log. It has the
+// request number, with which the caller can retry.
 func unknown(request juno.RequestID, why error) juno.Outcome {
 	return juno.Outcome{
 		Request: request, Err: fmt.Errorf("request %d: %w (%w)", request, juno.ErrUnknown, why),
@@ -205,6 +214,8 @@ func (c *coalescer) send(ctx context.Context, b *batch) {
 	if len(texts) == 1 {
 		mode = juno.Single
 	}
+	// The signer reports the request numbers before it sends the commands. A write whose caller
+	// has left without a number was reported as not sent, so it must not be sent now.
 	ctx = submit.WithNumbered(ctx, func(at int, first juno.RequestID, n int) error {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -228,7 +239,8 @@ func (c *coalescer) send(ctx context.Context, b *batch) {
 	close(b.done)
 }
 
-// landed ends the flight of a batch, or of a lone command if b is nil, and starts the next.
+// landed ends the flight of a batch, or of a lone command if b is nil. It sends the waiting
+// batch if fewer than flightsMax flights remain.
 func (c *coalescer) landed(b *batch) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -238,8 +250,9 @@ func (c *coalescer) landed(b *batch) {
 	}
 }
 
-// SubmitAt implements Signer. A retry waits for the batch that holds its number: if it reached the
-// log first, the batch never could, and the other callers' outcomes would stay unknown.
+// SubmitAt implements Signer. The retry of a single command first waits for the batch that has
+// its number. If the retry reached the log first, that batch never could, and the outcomes of
+// its other callers would stay unknown.
 func (c *coalescer) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,

@@ -21,9 +21,10 @@ type directory struct {
 	ledger  *embedded.Ledger // nil until it is needed
 	// started says that this session runs the node, and so has the lock.
 	started bool
-	// node and writer are connections to the node that runs in the directory, or nil. node asks how
-	// far the ledger has got, for reads, and writer submits commands. If the process that holds the
-	// lock ends and no other replaces it, writer takes the lock itself (holder.reconnect).
+	// node and writer are connections to the node that another process runs in the directory,
+	// or nil. Reads use node to ask for that node's head, and writer submits commands. If the
+	// process that holds the lock ends and no other replaces it, writer takes the lock itself
+	// (holder.reconnect).
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
@@ -34,12 +35,14 @@ type directory struct {
 	// directory was then a copy (IsCopy), which is read as it was. See overdue.go.
 	overdueAt juno.Index
 	copied    bool
-	// began is when the current transaction began. Its queries show the deadlines up to then.
+	// began is the time of the last AdvanceDeadlines, which is called between transactions.
+	// Queries show the effect of the deadlines up to that time.
 	began juno.Millis
 }
 
-// OpenSession returns a session on a directory, which is opened when it is first used. An empty
-// name stands for the only client whose key is there, and may be nobody: reading needs no key.
+// OpenSession returns a session on a directory, which is opened when it is first used. name is
+// the client that signs. An empty name stands for the only client whose key is in the
+// directory. If there is no such key, or more than one, the session can only read.
 func OpenSession(o Options, path, name string) (*Session, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -79,7 +82,9 @@ func (s *Session) Open() error {
 	return err
 }
 
-// reading returns the backend, opened or refreshed so that it has everything written up to now.
+// reading returns the backend for a read. It opens or refreshes the session's directory, if it
+// has one, so that the backend has the session's own writes and the entries that the log proves
+// to be committed. It also warns of passed deadlines.
 func (s *Session) reading() (Backend, error) {
 	d := s.dir
 	if d == nil {
@@ -107,7 +112,9 @@ func (s *Session) reading() (Backend, error) {
 // passive reports whether the directory is a backup that has not taken over.
 func (d *directory) passive() bool { return d != nil && !d.started && IsBackup(d.path) }
 
-// writing returns the backend with its node running.
+// writing returns the backend for a write. If the session has a directory, writing takes its
+// lock and starts its node, unless that was done before. The error wraps datadir.ErrLocked if
+// another process has the lock.
 func (s *Session) writing() (Backend, error) {
 	d := s.dir
 	if d == nil || d.started {

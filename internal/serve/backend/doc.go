@@ -3,26 +3,42 @@
 // process), [Remote] (a cluster) or [Standby] (a backup that is served). The rules that they share
 // are written here once. Read backend.go first, and then session.go.
 //
-// The released interfaces of the front ends differ in their signatures, so each has a view:
-// [Gateway], [Postgres] and [Session.Shell]. A view only forwards. It returns rows as they are, so
-// that their optional methods, Lacks and Vouchers, reach the front end. The views of the ports
-// forward through [Guard], which decides what a token with a scope may call.
+// The released interfaces of the front ends differ in their signatures, so each has an adapter,
+// called a view: [Gateway], [Postgres] and [Session.Shell]. A view does not wrap the rows of a
+// query, so that their optional methods (see query.Rows) reach the front end. The views of the
+// ports forward through [Guard], which decides what a token with a scope may call.
 //
 // # Terms
 //
+//   - A port is the HTTP or the PostgreSQL interface of a server. A service is a long-running
+//     server, such as juno gateway.
+//   - A client is a named identity whose key signs commands. A token is the password with which a
+//     caller authenticates to a port.
 //   - A scope limits a token or a client to some accounts. Such a caller is called limited.
 //   - A reader is a ledger that is opened read-only, without a running node.
 //   - The holder is the process that has a directory's lock and runs its node. Other processes
 //     submit their commands to it through the directory's socket.
+//   - A copy is a directory that a backup, a restore or an import has made; see [IsCopy].
 //   - A backup is passive until it takes over, which means that it starts its node and continues
 //     the ledger.
-//   - The head is the newest log entry that queries see.
+//   - The archive is a copy of the log in a folder or a bucket. It may have entries that a backup
+//     lacks, which the backup then appends when it takes over.
+//   - The head is the newest log entry that queries see. Its chain hash covers all entries up to
+//     it, and is hidden from limited callers.
+//   - A voter is a node whose votes commit entries. A certificate is the signed votes of a quorum,
+//     which prove that an entry is committed. A cluster tolerates f faulty voters, so a result
+//     that f+1 voters have signed can be trusted.
+//   - A receipt is a document that proves an entry or a query result to a third party.
 //   - A request number identifies a command of a client, which is executed at most once under it.
 //     The outcome of a command that was executed before is called replayed.
+//   - A batch is several commands under one signature.
 //   - A proposal is a signed command or batch on its way into the log. A flight is a proposal or a
 //     batch that has been sent and has no outcome yet.
 //   - An observation is a command that only reads balances, such as ObserveAccount.
 //   - A trial executes a command without committing it.
+//   - A query decides a write if its result determines what is signed or refused, as in
+//     INSERT … SELECT. The context of such a query is marked by nearby.Deciding.
+//   - A pending entry reserves money. At its deadline it expires, or is captured, which pays it.
 //   - A client directory has the genesis and the clients' keys of a cluster, but no log.
 //   - The tracker of a Remote follows the head of the cluster's log in the background.
 //   - A node is stale if it may lack acknowledged writes. For a quorum read it first asks the other

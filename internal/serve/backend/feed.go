@@ -12,17 +12,19 @@ import (
 	"juno/gateway"
 )
 
-// Feed returns the view for package feed. For a Remote, Track must have been called. The released
-// type feed.Source takes an HTTP client, so this one calls the gateway's handler as a function:
-// there is no server and no connection.
+// Feed returns the view for package feed. For a Remote, Track must have been called. The
+// released type feed.Source takes an HTTP client, so Feed supplies a client that calls the
+// gateway's handler as a function: there is no server and no connection.
 func Feed(b Backend) feed.Source {
 	transport := handlerTransport{gateway.New(Gateway(b), gateway.Options{})}
 	return feed.Source{URL: "http://localhost", Client: &http.Client{Transport: transport}}
 }
 
+// handlerTransport serves HTTP requests by calling a handler in this process.
 type handlerTransport struct{ handler http.Handler }
 
-// RoundTrip implements http.RoundTripper.
+// RoundTrip implements http.RoundTripper. It returns once the handler has set the status. The
+// handler then keeps running, and writes the body through a pipe.
 func (t handlerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	body, pipe := io.Pipe()
 	w := &streamedResponse{pipe: pipe, header: http.Header{}, begun: make(chan struct{})}
@@ -46,7 +48,7 @@ type streamedResponse struct {
 	pipe     *io.PipeWriter
 	header   http.Header
 	response http.Response
-	begun    chan struct{} // closed when response is complete, but for its body
+	begun    chan struct{} // closed when response has its status and header
 	once     sync.Once
 }
 
@@ -71,7 +73,8 @@ func (w *streamedResponse) Write(b []byte) (int, error) {
 // Flush implements http.Flusher.
 func (w *streamedResponse) Flush() { w.WriteHeader(http.StatusOK) }
 
-// SetWriteDeadline is for http.ResponseController. The reader is in this process, and may be slow.
+// SetWriteDeadline lets http.ResponseController succeed, and ignores the deadline. The code
+// that reads the response is in this process, and may be slow.
 func (*streamedResponse) SetWriteDeadline(time.Time) error { return nil }
 
 // end closes the response. It must be deferred, because a handler that fails after it has begun to

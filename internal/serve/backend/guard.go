@@ -12,12 +12,16 @@ import (
 	"juno/internal/query/reading"
 )
 
-// guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It does
-// not embed the backend, so a new method does not compile without a decision here.
+// guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It
+// does not embed the backend, so a new method of Backend does not compile until it is decided
+// here what a limited caller may do with it.
 //
-// The ledger filters reads by the scope of the context. It executes a command in the scope of the
-// client that signs, so a limited caller acts only as the client that its token names, and only
-// while the ledger limits that client to accounts of the token.
+// The ledger filters reads by the scope of the context. It executes a command in the scope of
+// the client that signs, so a limited caller acts only as the client that its token names, and
+// only while the ledger limits that client to accounts of the token.
+//
+// A method removes the scope with scope.Lift where the result is not private, or where the
+// method checks the caller itself.
 type guard struct{ backend Backend }
 
 var (
@@ -31,10 +35,12 @@ func Guard(b Backend) Backend { return guard{b} }
 // Guards implements caller.Guarded.
 func (guard) Guards(scope.Scope) {}
 
-// Genesis implements Backend. Every caller needs it to verify anything.
+// Genesis implements Backend. Limited callers get it too, since no proof can be verified
+// without it.
 func (g guard) Genesis() *juno.Genesis { return g.backend.Genesis() }
 
-// Epochs implements Backend. Every caller needs them to verify anything.
+// Epochs implements Backend. Limited callers get them too, since they need the memberships to
+// verify proofs.
 func (g guard) Epochs(from uint32) ([]juno.EpochChange, error) { return g.backend.Epochs(from) }
 
 // Head implements Backend. The ports hide its hash from limited callers.
@@ -128,7 +134,9 @@ func (g guard) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
 	return name, nil
 }
 
-// NextRequest implements Backend. The numbers are cached for all callers.
+// NextRequest implements Backend. A limited caller may ask only about the keys of its own
+// client. The backend is called without the scope, because a Remote caches the numbers for all
+// callers.
 func (g guard) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error) {
 	if scope.From(ctx).Limited() {
 		if _, err := g.ClientOf(ctx, key); err != nil {
@@ -156,8 +164,8 @@ func (g guard) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) 
 	return g.backend.Carry(scope.Lift(ctx), payload)
 }
 
-// Signer implements Backend. Its callers share it, so their commands are coalesced, after each has
-// been checked.
+// Signer implements Backend. All callers of a port share the signer, so their commands are
+// coalesced into batches. Each caller is checked before its command joins a batch.
 func (g guard) Signer(name string) (Signer, error) {
 	s, err := g.backend.Signer(name)
 	if err != nil {
@@ -184,7 +192,8 @@ func (g guard) Snapshot(ctx context.Context, progress juno.Progress) (juno.Snaps
 	return g.backend.Snapshot(ctx, progress)
 }
 
-// Report implements Backend. It has state hashes, sizes and alarms.
+// Report implements Backend. Limited callers are refused, because a report has state hashes,
+// sizes and alarms.
 func (g guard) Report(ctx context.Context) (*juno.NodeReport, error) {
 	if err := scope.Refuse(ctx, "the status of a node"); err != nil {
 		return nil, err
@@ -200,9 +209,10 @@ func (g guard) Status(ctx context.Context) ([]juno.Fact, error) {
 	return g.backend.Status(ctx)
 }
 
-// reader returns the context of a read. It removes the client from the token's scope unless the
-// ledger confines that client to the token's accounts, because the client's commands could
-// otherwise be about any account.
+// reader returns the context of a read. A scope that names a client also shows everything that
+// this client has signed. So reader removes the client from the token's scope unless the ledger
+// confines that client to the token's accounts. The client's commands could otherwise be about
+// any account.
 func (g guard) reader(ctx context.Context) (context.Context, error) {
 	s := scope.From(ctx)
 	if s.Client() == "" {

@@ -19,11 +19,12 @@ func (g guard) promisesAll(ctx context.Context) bool {
 	return remote && caller.From(ctx).Token != "" && !scope.From(ctx).Limited()
 }
 
-// checkKey refuses an unlimited token while the key is limited.
+// checkKey refuses an unlimited token while the gateway's key is limited.
 func (g guard) checkKey(ctx context.Context) error {
 	if !g.promisesAll(ctx) {
 		return nil
 	}
+	// The check is the gateway's own query, so it is not logged as an ordered read.
 	return unordered(g.backend).(*Remote).CheckUnlimited(ctx)
 }
 

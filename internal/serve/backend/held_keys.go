@@ -21,10 +21,11 @@ func (k *HeldKeys) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, 
 	return k.Send(ctx, op)
 }
 
-// WithHeldKeys calls change with keys that are changed through the holder of a directory. The
-// argument locked is the error of the attempt to lock the directory, and is returned if the holder
-// takes no commands. Unlike a command, a change of keys is never sent again to the next holder,
-// whose start deletes a new key that the log lacks.
+// WithHeldKeys calls change with a HeldKeys that submits through the holder of a directory, and
+// signs as the named client. The argument locked is the error of the attempt to lock the
+// directory, and is returned if the holder's socket cannot be reached. Unlike a command, a
+// change of keys is never sent again to the next holder, whose start deletes a new key that the
+// log lacks.
 func WithHeldKeys(
 	ctx context.Context, o Options, path, name string, locked error, change func(*HeldKeys) error,
 ) (err error) {
@@ -49,7 +50,8 @@ func WithHeldKeys(
 	if err != nil {
 		return err
 	}
-	// The first number of a client creates a file, which needs the lock that is taken next.
+	// Reserving a client's first request number creates a file, which needs the lock on the
+	// folder of the keys. So a number is reserved before this function takes that lock.
 	if _, err := signer.Reserve(ctx, 1); err != nil {
 		return err
 	}
@@ -65,7 +67,7 @@ func WithHeldKeys(
 	return change(k)
 }
 
-// heldLedger is the holder as package submit sees it.
+// heldLedger implements submit.Ledger with a session that writes through the holder.
 type heldLedger struct{ session *Session }
 
 // Record implements submit.Records.
@@ -77,7 +79,8 @@ func (l heldLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord,
 // change from a caller that has died.
 func (heldLedger) Complete() bool { return false }
 
-// Adopted implements submit.Ledger. The holder finds the file by itself.
+// Adopted implements submit.Ledger. It does nothing, because the holder finds the new key file
+// by itself.
 func (heldLedger) Adopted(string, juno.PrivateKey) {}
 
 // Submit implements submit.Ledger.

@@ -13,16 +13,19 @@ import (
 )
 
 const (
-	// holderPause is the interval at which the connection, the lock or the log is polled.
+	// holderPause is the pause between two polls, for example of the holder's socket, the lock
+	// or the log.
 	holderPause = 20 * time.Millisecond
-	// restartWithin is how long a holder that has gone may take to come back, before the program
-	// that waits for it opens the directory itself.
+	// restartWithin is how long a holder that has gone may take to come back, before the
+	// program that waits for it opens the directory itself. It is also how long a request for
+	// the lock stays valid; see wantedName.
 	restartWithin = 2 * time.Second
 )
 
-// heldSigner returns a signer that submits to the holder of the directory. The argument locked is
-// the error of the attempt to lock it. With starting, it waits for a holder that has no socket yet.
-// Queries do not go to the holder: a reader of the directory answers them.
+// heldSigner returns a signer that submits to the holder of the directory. The argument locked
+// is the error of the attempt to lock it. If starting is true, it waits for a holder that has
+// no socket yet, and may take the lock itself; see holder.reconnect. Queries do not go to the
+// holder: a reader of the directory answers them.
 func (s *Session) heldSigner(locked error, starting bool) (Signer, error) {
 	dir, err := datadir.Open(s.dir.path)
 	if err != nil {
@@ -52,17 +55,21 @@ func (s *Session) heldSigner(locked error, starting bool) (Signer, error) {
 	return signer, err
 }
 
-// holder finds the next process that holds the directory of a ledger's only voter.
+// holder finds the next process that holds the directory of a ledger's only voter, after the
+// previous one has ended.
 type holder struct {
 	options Options
 	path    string
-	key     juno.PublicKey
-	closed  atomic.Bool
-	release atomic.Pointer[func() error] // nil unless this process has become the holder
+	key     juno.PublicKey // of the client that connects
+	closed  atomic.Bool    // set when the writer is closed; it ends reconnect
+	// release closes the socket and the ledger if this process has become the holder. It is nil
+	// otherwise.
+	release atomic.Pointer[func() error]
 }
 
-// reconnect waits for a new holder. If none comes, this process takes its place, so that the
-// commands in flight get their outcomes.
+// reconnect waits for a new holder, and connects to it. If none comes within restartWithin,
+// this process takes its place, so that the commands in flight get their outcomes. It gives up
+// after a further ConnectWithin.
 func (h *holder) reconnect() (*nodeConn, error) {
 	for began := time.Now(); !h.closed.Load(); <-time.After(holderPause) {
 		conn, err := dialNode(h.path, h.key)
@@ -82,6 +89,7 @@ func (h *holder) reconnect() (*nodeConn, error) {
 		if err != nil {
 			return nil, errors.Join(err, ledger.Close())
 		}
+		// This process is now the holder. The next iteration connects to its own socket.
 		h.release.Store(new(func() error {
 			stop()
 			return ledger.Close()
@@ -90,7 +98,7 @@ func (h *holder) reconnect() (*nodeConn, error) {
 	return nil, errNodeGone
 }
 
-// heldError says what holds a directory, and what to do instead of writing through it.
+// heldError says which process holds a directory, and what to do instead of writing through it.
 type heldError struct {
 	locked error
 	advice string

@@ -16,7 +16,8 @@ type KeyCheck func() (juno.PrivateKey, error)
 
 var _ optional.KeyChecker = KeyCheck(nil)
 
-// NewKeyCheck returns the check of the key with which b signs as a client, or nil if b has none.
+// NewKeyCheck returns the check of the key with which b signs as a client. It returns nil if b
+// is not a Local, a Standby or a Remote.
 func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	switch b := b.(type) {
 	case *Local:
@@ -32,8 +33,9 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	return nil, nil
 }
 
-// clientKey is the KeyCheck of a standby. While the standby is passive it returns first, the key
-// that was read at the start. After a takeover the node's ledger supplies the key.
+// clientKey is the KeyCheck of a standby. While the standby is passive it returns first, the
+// key that was read at the start, with an error if the log has ended the key that is now in the
+// directory. After a takeover the node's ledger supplies the key.
 func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateKey, error) {
 	o := s.current.Load()
 	if o.prefix == nil {
@@ -46,7 +48,8 @@ func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateK
 	return first, err
 }
 
-// CheckKey implements optional.KeyChecker. It also asks the SSH agent that holds the key.
+// CheckKey implements optional.KeyChecker. If an SSH agent holds the key, it also asks that
+// agent. A nil KeyCheck always passes.
 func (c KeyCheck) CheckKey(context.Context) error {
 	if c == nil {
 		return nil

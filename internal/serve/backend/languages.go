@@ -15,10 +15,11 @@ import (
 )
 
 // Languages implements shell.Text with the ledger's own parsers. Besides SQL, a text may be a
-// journal command, an administrative command such as CreateAccount, a Hopper program, which is
-// written in brackets, or a command in Hoplite, the prototype's language. In this file a mark is
-// juno.CodeMark, which separates a memo from the command that follows it. A memo is free text, and
-// so may begin like SQL.
+// journal command such as Post, an administrative command such as CreateAccount, a Hopper
+// program, which is written in brackets, or a command in Hoplite, the prototype's language.
+//
+// In this file a mark is juno.CodeMark, which separates a memo from the command that follows
+// it, as in "rent##CODEtransfer(a->b, 1 USD)". A memo is free text, and so may begin like SQL.
 type Languages struct{}
 
 // Detect implements shell.Text. The zero Detection means SQL, and Open means that the command
@@ -36,6 +37,8 @@ func (Languages) Detect(text string) shell.Detection {
 	if isOpenProgram(text) {
 		return shell.Detection{Command: true, Language: juno.LanguageHopper, Open: true}
 	}
+	// If the mark is inside a string, the text after it is data, which the ledger would run as
+	// a command. Such a text is reported as SQL, like any text that begins no command.
 	if quoted && hasMemo(language, text) || !beginsCommand(language, text) {
 		return shell.Detection{}
 	}
@@ -57,8 +60,8 @@ func beginsCommand(language juno.Language, text string) bool {
 		strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
 }
 
-// isMemo reports whether a text that begins as SQL does is a command with a memo: its mark is part
-// of the first statement, and in no string or comment of it.
+// isMemo reports whether a text that begins like SQL is a command with a memo. That is so if
+// its mark is in the first statement, outside of strings and comments.
 func isMemo(text string) bool {
 	memo, _, marked := strings.Cut(text, juno.CodeMark)
 	if !marked || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") {
@@ -84,8 +87,8 @@ func statementsEnded(text string) int {
 	return 0
 }
 
-// beginsJournal reports whether what precedes a mark in a comment, or in the next statement, is a
-// journal command or the beginning of one, and so no memo.
+// beginsJournal reports whether c is a journal command or the beginning of one. If so, a mark
+// in one of its comments or in the next statement does not make it a memo.
 func beginsJournal(c syntax.Command) bool {
 	_, err := journal.Parse(c.Text)
 	// Either the text parses, or it has an open string or bracket, and the parser has stopped only
@@ -94,8 +97,8 @@ func beginsJournal(c syntax.Command) bool {
 		(err.Offset == len(c.Text) || c.Text[err.Offset] == '(')
 }
 
-// isOpenProgram reports whether a text is the beginning of a program with a mark in a comment or a
-// closed string. Sent as it is, it would be a memo and a command.
+// isOpenProgram reports whether a text is an unfinished program with a mark in a comment or a
+// closed string. If it were sent as it is, the ledger would read it as a memo and a command.
 func isOpenProgram(text string) bool {
 	before, _, marked := strings.Cut(text, juno.CodeMark)
 	return marked && strings.HasPrefix(text, "(") && hopper.Unclosed(text) > 0 &&
@@ -137,7 +140,7 @@ func misread(c command.Parsed) *juno.Result {
 	_, program, _ := strings.Cut(c.Text, juno.CodeMark)
 	if c.Journal != nil || strings.HasPrefix(syntax.SkipBlanks(program), "(") &&
 		juno.CommandLanguage(program) == juno.LanguageHopper {
-		return nil // the interpreter reads a program
+		return nil // command.Read has parsed a journal command; the interpreter parses a program
 	}
 	_, refusal := state.Parse(c.Language, c.Text)
 	if refusal == nil || refusal.Code != juno.CodeSyntax {
@@ -162,7 +165,7 @@ func (Languages) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 func (Languages) Parameters(text string) (names []string, positions int) {
 	names, positions, err := sql.Parameters(text)
 	if err != nil {
-		return nil, 0 // the engine says what is wrong
+		return nil, 0 // the SQL engine reports the error when the statement runs
 	}
 	return names, positions
 }

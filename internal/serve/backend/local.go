@@ -21,10 +21,13 @@ type Local struct {
 	// QuorumWithin limits how long a query that decides a write waits for a quorum; 0: no limit.
 	QuorumWithin time.Duration
 
-	report  func(context.Context) (*juno.NodeReport, error)
-	peers   *peers // nil: receipts are made without other nodes
+	// report supplies the result of Report.
+	report func(context.Context) (*juno.NodeReport, error)
+	// peers reaches the other nodes, for receipts and quorum reads. Only NewNode sets it.
+	peers   *peers
 	schemas schemas
-	// writers lists the directory's takeovers, which do not change while the ledger is open.
+	// writers lists the directory's takeovers, in the format of package lineage. They do not
+	// change while the ledger is open.
 	writers string
 }
 
@@ -36,8 +39,9 @@ func NewLocal(ledger *embedded.Ledger) *Local {
 	return &Local{Ledger: ledger, report: ledger.Report, writers: writers.String()}
 }
 
-// NewNode returns the backend of a running node, which describes itself with report and asks the
-// other nodes to sign the results in its receipts. The caller calls Disconnect when it is done.
+// NewNode returns the backend of a running node. Its Report calls report. Unlike the result of
+// NewLocal, it asks the other nodes to sign the results in its receipts, and to confirm its
+// quorum reads. The caller calls Disconnect when it is done.
 func NewNode(
 	o Options, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
 ) *Local {
@@ -132,13 +136,15 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.Stalled != "" {
 		facts = append(facts, text("stalled", takeover.Briefly(r.Stalled)))
 	}
-	halted, _, _ := l.Ledger.Halted(ctx) // the report knows it only in the node's own process
+	halted, _, _ := l.Ledger.Halted(ctx) // only a running node's report shows a halt
 	if r.Halted || halted {
 		facts = append(facts, text("halted", "yes"))
 	}
 	if r.DeadlinesHeld {
 		facts = append(facts, text("deadlines", "held, until juno resume"))
 	}
+	// If another directory has replaced this one, Storage.Damage has the reason for the fence
+	// that keeps this directory from writing.
 	if r.Stalled == takeover.Replaced {
 		facts = append(facts, text("fence", r.Storage.Damage))
 	} else if r.Storage.Damage != "" {

@@ -13,8 +13,8 @@ import (
 	"juno/verify/files"
 )
 
-// Verify implements Backend. If the range is the whole history, it also compares the stored state
-// with a replay of the log.
+// Verify implements Backend. If the range begins at or before the first retained entry and to
+// is 0, it also compares the stored state with a replay of the log.
 func (l *Local) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {
@@ -32,6 +32,7 @@ func (l *Local) Verify(
 		return all, err
 	}
 	if progress != nil {
+		// The verification counts bytes, which are reported in KiB.
 		o.Progress = func(done, total int64) { progress(int(done>>10), int(total>>10)) }
 	}
 	v, err := files.Directory(ctx, l.Ledger.Directory().Path, o)
@@ -55,8 +56,9 @@ func (l *Local) Verify(
 
 func isFailed(f juno.Finding) bool { return !f.OK }
 
-// findDamage verifies the files of a directory that could not be opened. If it finds no fault, it
-// returns the error of that attempt.
+// findDamage verifies the files of a directory that could not be opened. If it finds no fault,
+// or cannot verify the files, it returns unopened, the error of the attempt to open the
+// directory.
 func findDamage(ctx context.Context, path string, unopened error) ([]juno.Finding, error) {
 	v, err := files.Directory(ctx, path, files.Options{})
 	if err != nil || !slices.ContainsFunc(v.Findings, isFailed) {

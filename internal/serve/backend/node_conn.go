@@ -23,21 +23,23 @@ var (
 // the socket. It is safe for concurrent use.
 type nodeConn struct {
 	conn    *socket.Conn
-	session uint64
+	session uint64 // the id of the RPC session, which every request carries
 
 	mu     sync.Mutex
-	number uint64
-	calls  map[uint64]*nodeCall
+	number uint64               // the number in the newest RPC header
+	calls  map[uint64]*nodeCall // by the number in their header
 }
 
 // nodeCall is a request that waits for its responses.
 type nodeCall struct {
 	header rpc.Header
-	// take is called with each response, until it reports the last one or an error.
+	// take is called with each response, until it reports the last one or an error. It runs
+	// with the connection's mu held.
 	take func(rpc.Response) (last bool, err error)
-	done chan error // capacity 1
+	done chan error // receives the error or nil when the call ends; capacity 1
 }
 
+// dialNode connects to the socket of a directory, and names key as the caller's key.
 func dialNode(path string, key juno.PublicKey) (_ *nodeConn, err error) {
 	// The session id is random, and the lowest bit keeps it from being 0.
 	c := &nodeConn{session: rand.Uint64() | 1, calls: make(map[uint64]*nodeCall)}
@@ -56,7 +58,8 @@ func (c *nodeConn) close() {
 	}
 }
 
-// keepAlive renews the session, without which the node would cancel what takes long.
+// keepAlive renews the RPC session until the connection ends. Otherwise the session would
+// expire during a long request, and the node would cancel that request.
 func (c *nodeConn) keepAlive() {
 	for {
 		select {
@@ -68,6 +71,7 @@ func (c *nodeConn) keepAlive() {
 	}
 }
 
+// header returns the header for a new request.
 func (c *nodeConn) header() rpc.Header {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -75,6 +79,8 @@ func (c *nodeConn) header() rpc.Header {
 	return rpc.Header{Session: c.session, Number: c.number}
 }
 
+// receive passes a response to the call that waits for it. It ignores a frame that does not
+// parse or that no call waits for, such as the response to keepAlive.
 func (c *nodeConn) receive(frame []byte) {
 	h, r, err := rpc.ParseResponse(frame)
 	c.mu.Lock()
@@ -110,6 +116,7 @@ func (c *nodeConn) begin(
 	k := &nodeCall{header: h, take: take, done: make(chan error, 1)}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	// mu is held, so receive cannot handle the response before the call is registered.
 	if !c.conn.Send(frame) {
 		return nil, errNodeGone
 	}
@@ -139,11 +146,14 @@ func (c *nodeConn) sendFirstParts(request []byte) ([]byte, error) {
 	}
 }
 
+// await waits for the end of a call, and returns its error. It returns errNodeGone if the
+// connection ends first, and errNodeSilent if the time within passes first.
 func (c *nodeConn) await(ctx context.Context, k *nodeCall, within time.Duration) error {
 	select {
 	case err := <-k.done:
 		return err
 	case <-c.conn.Ended:
+		// The last response may have arrived just before the connection ended.
 		if len(k.done) > 0 {
 			return <-k.done
 		}
@@ -155,13 +165,15 @@ func (c *nodeConn) await(ctx context.Context, k *nodeCall, within time.Duration)
 	}
 }
 
+// end forgets a call, so that later responses to it are ignored.
 func (c *nodeConn) end(k *nodeCall) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.calls, k.header.Number)
 }
 
-// askNode returns the one response to a request.
+// askNode sends a request that has a single response, and waits for that response for at most
+// the time within.
 func askNode[R rpc.Response](
 	ctx context.Context, c *nodeConn, r rpc.Request, within time.Duration,
 ) (response R, err error) {

@@ -18,13 +18,14 @@ import (
 // flight is a proposal that has no outcome yet.
 type flight struct {
 	item   rpc.Submission
-	before juno.Index // see answers
+	before juno.Index // see answers.before
 	// copies counts how often the proposal was sent, which is once to each holder. newest collects
 	// the outcomes of the last copy.
 	copies atomic.Int32
 	newest atomic.Pointer[answers]
 }
 
+// send sends a copy of the proposal on conn. The caller holds the writer's lock sending.
 func (f *flight) send(conn *nodeConn) (err error) {
 	a := &answers{conn: conn, want: max(1, len(f.item.Commands)), before: f.before}
 	a.call, err = conn.begin(conn.header(), &rpc.Submit{Items: []rpc.Submission{f.item}}, a.take)
@@ -35,7 +36,7 @@ func (f *flight) send(conn *nodeConn) (err error) {
 	return err
 }
 
-// launch sends a new proposal.
+// launch sends a new proposal. If the holder has gone, it sends the proposal to the next one.
 func (w *nodeWriter) launch(f *flight) error {
 	w.sending.Lock()
 	conn := w.conn
@@ -50,7 +51,9 @@ func (w *nodeWriter) launch(f *flight) error {
 	return err
 }
 
-// await waits for the outcomes of a proposal for as long as other outcomes keep coming.
+// await waits for the outcomes of a proposal. If the connection ends, it continues with the
+// next holder. It reports an unknown outcome if the time within passes without an outcome for a
+// newer entry, from any proposal of this writer.
 func (w *nodeWriter) await(f *flight, within time.Duration) ([]juno.Outcome, error) {
 	defer func() {
 		w.sending.Lock()
@@ -82,14 +85,16 @@ func (w *nodeWriter) await(f *flight, within time.Duration) ([]juno.Outcome, err
 	}
 }
 
+// current returns the connection. It waits while replace is looking for the next holder.
 func (w *nodeWriter) current() *nodeConn {
 	w.sending.Lock()
 	defer w.sending.Unlock()
 	return w.conn
 }
 
-// replace connects to the next holder, unless that was done since a connection broke. It sends the
-// same signed bytes again, in their order, so each command is executed once.
+// replace connects to the next holder, unless another call has already replaced the connection
+// broken, or has failed to. It sends the proposals in flight again, in their original order.
+// They are the same signed bytes, so no command is executed twice.
 func (w *nodeWriter) replace(broken *nodeConn) error {
 	w.sending.Lock()
 	defer w.sending.Unlock()
@@ -137,12 +142,15 @@ func (w *nodeWriter) close() error {
 type answers struct {
 	conn *nodeConn
 	call *nodeCall
-	want int
-	// before is the head when the proposal was first sent. An outcome up to there is a replay.
+	want int // the number of outcomes, one for each command
+	// before is the node's head just before the proposal was first sent. An outcome with an
+	// index up to before comes from an earlier submission, and is marked as replayed.
 	before   juno.Index
 	outcomes []juno.Outcome
 }
 
+// take implements nodeCall.take. A verdict is the node's error for the proposal, and ends the
+// call.
 func (a *answers) take(r rpc.Response) (last bool, err error) {
 	switch r := r.(type) {
 	case *rpc.Verdicts:

@@ -9,8 +9,8 @@ import (
 	"juno/datadir"
 )
 
-// Resign makes the node that runs in a directory hand over, if it leads, and returns its report
-// once another node does.
+// Resign makes the node that runs in a directory give up the leadership, if it leads. It
+// returns the node's report once another node leads.
 func Resign(ctx context.Context, path string) (*juno.NodeReport, error) {
 	if err := WantEntries(path); err != nil {
 		return nil, err
@@ -25,6 +25,7 @@ func Resign(ctx context.Context, path string) (*juno.NodeReport, error) {
 	}
 	defer conn.close()
 	const within = 2 * client.DefaultTimeout // the node gives up sooner, and says why
+	// This request without a payload asks the node to resign; see sharedPort.Admin.
 	_, err = askNode[*rpc.Done](ctx, conn, &rpc.Admin{Kind: juno.KindRevolution}, within)
 	if err != nil {
 		return nil, err

@@ -18,7 +18,8 @@ import (
 // Deadlines pass while no process has a ledger open, and a read never appends the entries that
 // record them. This file decides what a reader of the directory shows instead.
 
-// overdueQuery lists the pending entries that a note is about.
+// overdueQuery is the query that WarnOverdue suggests for listing the pending entries whose
+// deadlines have passed. Its argument is the index of the head.
 const overdueQuery = "SELECT * FROM pending_entries AS OF %d " +
 	"WHERE state = 'pending' AND expires_at <= now()"
 
@@ -46,7 +47,8 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 	return true, nil
 }
 
-// noteOverdue looks for passed deadlines, and warns once for each state of the directory.
+// noteOverdue looks for passed deadlines. If it finds any, it warns and sets overdueAt, so that
+// it warns only once for each head.
 func (d *directory) noteOverdue() error {
 	head := d.ledger.Head().Index
 	if d.overdueAt == head {
@@ -68,9 +70,10 @@ func (s *Session) AdvanceDeadlines() {
 	}
 }
 
-// withDeadlines returns the context in which a query shows the effect of passed deadlines. A
-// transaction gets the same rows when COMMIT repeats its queries at their snapshot, although the
-// node has started by then.
+// withDeadlines returns the context in which a query shows the effect of passed deadlines. It
+// changes ctx only for a query at the entry overdueAt, and never for a copy. COMMIT repeats the
+// queries of a transaction at their snapshot. They then get the same rows, although the node
+// has started and the head has moved on.
 func (d *directory) withDeadlines(ctx context.Context, q *juno.Query) context.Context {
 	if d == nil || d.overdueAt == 0 || d.copied ||
 		cmp.Or(q.At, d.ledger.Head().Index) != d.overdueAt {

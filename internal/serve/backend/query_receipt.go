@@ -10,7 +10,8 @@ import (
 	"juno/internal/query/reading"
 )
 
-// QueryReceipt implements Backend. A node whose own signature is not enough asks the cluster.
+// QueryReceipt implements Backend. A node asks the cluster if its own signature is not enough,
+// or if it has no key to sign with.
 func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	r, err := l.Ledger.QueryReceipt(ctx, q)
 	if l.peers == nil || !errors.Is(err, reading.ErrOneNode) && !errors.Is(err, reading.ErrNoKey) {
@@ -37,7 +38,8 @@ func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 	return peers.QueryReceipt(ctx, q)
 }
 
-// QueryReceipt implements Backend. Nodes would wait for an entry that does not exist.
+// QueryReceipt implements Backend. It refuses a query at an entry that does not exist yet,
+// because the nodes would wait for that entry.
 func (k *Remote) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	if q.At > k.Client.Head().Index {
 		head, err := k.Newest(ctx)
@@ -51,6 +53,7 @@ func (k *Remote) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 	return k.Client.QueryReceipt(ctx, q)
 }
 
+// notThereYet returns the error for a query at an entry after the newest one.
 func notThereYet(at, newest juno.Index) error {
 	return &juno.QueryError{
 		Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", at, newest), Offset: -1,

@@ -41,17 +41,19 @@ func LacksResult(r *juno.Receipt) bool {
 // peerReceiptWithin is how long the gateway of a node waits for the other nodes' signatures.
 const peerReceiptWithin = 5 * time.Second
 
-// peers is a node's connection to the other nodes. Nodes answer only clients, so it needs a
-// client's key in the directory; no command is signed with it.
+// peers is a node's connection to the other nodes as a client of the cluster, for receipts and
+// as a fallback for quorum reads (see Local.readIndex). It needs a client's key in the
+// directory.
 type peers struct {
-	path, software string
+	path, software string // the node's directory, and this program's name and version
 
 	mu     sync.Mutex
 	client *client.Client // nil until it is needed
 	closed bool
 }
 
-// Receipt implements Backend.
+// Receipt implements Backend. If the node cannot prove a command's result alone, it asks the
+// other nodes. If that fails, it returns the receipt without the result.
 func (l *Local) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	text, partial, err := localReceipt(ctx, l.Ledger, index)
 	if err != nil || !partial || l.peers == nil || len(l.Membership().Voters) == 1 {
@@ -67,7 +69,9 @@ func (l *Local) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	return text, nil // the entry is proven all the same
 }
 
-// connect returns the client of the cluster; nil if there is no key for one.
+// connect returns the client of the cluster, which it creates on the first use. It returns nil
+// if that fails, typically because the directory has no client key, or if Disconnect came
+// first.
 func (p *peers) connect(ctx context.Context) *client.Client {
 	p.mu.Lock()
 	defer p.mu.Unlock()

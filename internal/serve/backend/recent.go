@@ -8,10 +8,11 @@ import (
 	"juno/internal/query"
 )
 
-// queryRecent runs a query on the session's backend. A query AS OF a time that can still get
-// entries fails with juno.ErrMissing, and only the writer of a directory knows that a recent time
-// gets no more. A shell releases the lock while its input pauses, which must not change its
-// results. So a session that has released the lock takes it again for such a query.
+// queryRecent runs a query on the session's backend. A query AS OF a time fails with
+// juno.ErrMissing if an entry with that time could still be appended. For a recent time, only
+// the process that runs the node can rule that out. A shell releases the lock while its input
+// pauses, which must not change its results. So a session that has released the lock takes it
+// again for such a query, unless a service has asked for it.
 func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	rows, err := s.backend.Query(ctx, q)
 	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {
@@ -33,11 +34,11 @@ func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, err
 	return nil, err
 }
 
-// peekedRows is a result whose first row has been taken.
+// peekedRows is a result whose first row has been read ahead.
 type peekedRows struct {
 	query.Rows
 	first  []juno.Value
-	unread bool
+	unread bool // there is a first row, and Next has not returned it yet
 }
 
 // Next implements juno.Rows.

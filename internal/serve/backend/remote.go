@@ -16,7 +16,7 @@ import (
 
 const (
 	// ConnectWithin is how long a subcommand waits for a quorum. It allows for a few handshakes
-	// with busy nodes.
+	// with busy nodes. It also limits most requests on a directory's socket.
 	ConnectWithin = 20 * time.Second
 	// StatusWithin is how long nodes have to report their status.
 	StatusWithin = 3 * time.Second
@@ -26,14 +26,14 @@ const (
 type Remote struct {
 	*client.Client
 	Path string // of the client directory
-	As   string // the client whose key is used
+	As   string // the client whose key is used; empty for an administrator
 
-	version string
+	version string // of this program
 	genesis *juno.Genesis
-	how     client.Consistency
-	tracker *tracker // nil unless Track was called
+	how     client.Consistency // of queries; see Reading
+	tracker *tracker           // nil unless Track was called
 	schemas *schemas
-	owners  *sync.Map // juno.KeyID to client name: a key never changes hands
+	owners  *sync.Map // caches client names by juno.KeyID; a key's client never changes
 	numbers *usedNumbers
 }
 
@@ -64,6 +64,7 @@ func ConnectAdmin(
 	return dial(ctx, o, path, admin)
 }
 
+// dial implements Connect and ConnectAdmin.
 func dial(ctx context.Context, o Options, path string, as client.Options) (*Remote, error) {
 	dir, err := datadir.Open(path)
 	if err == nil && as.Name == "" && as.Key == nil {
@@ -88,7 +89,8 @@ func dial(ctx context.Context, o Options, path string, as client.Options) (*Remo
 	}, nil
 }
 
-// Close disconnects, also the copies that Reading has returned.
+// Close stops the tracker and disconnects. The Remotes that Reading has returned share the
+// connection, and so are closed too.
 func (k *Remote) Close() {
 	if k.tracker != nil {
 		k.tracker.stop()
@@ -105,18 +107,20 @@ func (k *Remote) Epochs(from uint32) ([]juno.EpochChange, error) {
 	return k.Client.Epochs(from), nil
 }
 
-// Failed implements Backend: a connection does not fail for good.
+// Failed implements Backend. The channel is nil, because a connection does not fail
+// permanently.
 func (*Remote) Failed() <-chan struct{} { return nil }
 
 // Err implements Backend.
 func (*Remote) Err() error { return nil }
 
-// AwaitQuorum waits until a quorum answers; the error says what is wrong with each of the others.
+// AwaitQuorum waits until a quorum answers, for at most ConnectWithin. The error says what is
+// wrong with each node that does not answer.
 func (k *Remote) AwaitQuorum(ctx context.Context) error {
 	return k.AwaitWithin(ctx, ConnectWithin)
 }
 
-// AwaitAny waits until one node answers.
+// AwaitAny waits until one node answers, for at most ConnectWithin.
 func (k *Remote) AwaitAny(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, ConnectWithin)
 	defer cancel()
@@ -149,7 +153,9 @@ func ExplainReach(err error, path, name string) error {
 	return fmt.Errorf("%s: %w", path, err)
 }
 
-// lostInRecovery says what to do about a client's key that a recovered ledger refuses.
+// lostInRecovery returns advice about a client's key that a recovered ledger refuses. Such a
+// ledger was continued by juno recover, which may have lost its newest entries. The result is
+// "" for any other ledger, and if the client is not known.
 func lostInRecovery(dir *datadir.Directory, name string) string {
 	if name == "" {
 		name, _ = dir.DefaultClient()

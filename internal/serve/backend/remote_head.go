@@ -14,8 +14,10 @@ import (
 )
 
 const (
-	// lookPause is the least time between two looks, which are requests for the end of a cluster's
-	// log. It is also about how late a follower learns of an entry.
+	// lookPause is the time from the start of one look to the start of the next while the log
+	// grows, unless a caller waits for a write (see hurry). A look is a request for the end of
+	// the cluster's log. lookPause is thus also about how late a waiting caller learns of a new
+	// entry.
 	lookPause = 10 * time.Millisecond
 	// lookPauseUnwatched replaces lookPause when nobody has asked for the head for watchedFor: a
 	// look costs the nodes more than a write does.
@@ -30,7 +32,7 @@ const (
 	seenWithin = 5 * time.Second
 )
 
-// tracked is what a tracker needs of a client.Client.
+// tracked has the methods of a client.Client that a tracker uses.
 type tracked interface {
 	Newest(ctx context.Context) (juno.Head, error)
 	AwaitExecuted(ctx context.Context, index juno.Index) error
@@ -42,20 +44,23 @@ type tracked interface {
 // index here. A later call that needs the head waits until the head includes that write.
 type tracker struct {
 	client tracked
-	wait   sync.WaitGroup
+	wait   sync.WaitGroup // for the goroutines follow and ask
 	stop   context.CancelFunc
-	wanted chan struct{} // a reader waits for a look; capacity 1
+	wanted chan struct{} // signals that a caller waits for a look; capacity 1
 	outage health.Outage // how long the nodes may have been committing without this gateway
 
 	mu      sync.Mutex
-	head    juno.Head     // newest entry that f+1 voters have executed
-	changed chan struct{} // closed, and made anew, after each look
-	nodes   []client.NodeStatus
-	watched time.Time  // when the head was last asked for
-	written juno.Index // the newest entry that a write was acknowledged with
-	wroteAt time.Time
-	// A repeated reference has an entry of its own, which its outcome does not name. replays counts
-	// such outcomes, and covered is its value when the last successful look began.
+	head    juno.Head           // newest entry that f+1 voters have executed
+	changed chan struct{}       // closed and replaced after a successful look, or a newer head
+	nodes   []client.NodeStatus // the latest reports; see ask
+	watched time.Time           // when the head was last asked for
+	written juno.Index          // the newest entry that a write was acknowledged with
+	wroteAt time.Time           // when a write was last acknowledged
+	// A reference is a name that a sender gives to a command, so that it is applied only once.
+	// A command that repeats a reference gets an entry of its own, but its outcome names the
+	// entry of the first command. So only a look that begins after a replayed outcome is sure
+	// to include that write. replays counts the replayed outcomes. covered is the highest value
+	// that replays had at the start of a successful look.
 	replays, covered uint64
 }
 
@@ -76,7 +81,9 @@ func (k *Remote) Track() {
 	k.InternalFollowKey(inside.Key{})
 }
 
-// Head implements Backend. Without Track it is the head of the last answer.
+// Head implements Backend. With Track it waits until the head includes the acknowledged writes,
+// but returns an older head if the voters confirm none within seenWithin of the last write.
+// Without Track it is the newest head in the responses so far, and no node is asked.
 func (k *Remote) Head() juno.Head {
 	if k.tracker == nil {
 		return k.Client.Head()
@@ -126,15 +133,16 @@ func (k *Remote) Meet(ctx context.Context) error {
 	return err
 }
 
-// Transient reports whether an error of Meet may end by itself, so that a server can start all the
-// same. A key that is refused stays refused.
+// Transient reports whether an error of Meet may end by itself, so that a server can start
+// despite it. A refused key and a changed membership are not transient.
 func Transient(err error) bool {
 	var reach *client.ReachError
 	return errors.Is(err, errNoHead) ||
 		errors.As(err, &reach) && !reach.KeyRefused && !reach.MembersChanged
 }
 
-// follow looks at the end of the log whenever it has moved.
+// follow looks at the end of the log until ctx ends. It looks again when a node announces a
+// newer entry, when a caller asks for it (see hurry), and otherwise after lookEvery.
 func (t *tracker) follow(ctx context.Context) {
 	for ctx.Err() == nil {
 		began := time.Now()
@@ -144,6 +152,8 @@ func (t *tracker) follow(ctx context.Context) {
 		go func() {
 			defer close(moved)
 			head, _ := t.known()
+			// After an error, wait for the rest of the interval instead of looking again at
+			// once.
 			if t.client.AwaitExecuted(within, head.Index+1) != nil {
 				<-within.Done()
 			}
@@ -162,6 +172,7 @@ func (t *tracker) follow(ctx context.Context) {
 	}
 }
 
+// pause returns lookPause, or lookPauseUnwatched if nobody has asked for the head lately.
 func (t *tracker) pause() time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -203,7 +214,8 @@ func (t *tracker) confirmed(head juno.Head) {
 	}
 }
 
-// ask keeps the reports of the nodes, so that a probe need not wait for one that is down.
+// ask fetches the reports of the nodes every askEvery, so that a health check need not wait for
+// a node that is down.
 func (t *tracker) ask(ctx context.Context) {
 	tick := time.NewTicker(askEvery)
 	defer tick.Stop()
@@ -215,7 +227,8 @@ func (t *tracker) ask(ctx context.Context) {
 		t.nodes = nodes
 		t.mu.Unlock()
 		cluster := diagnosis.Health(t.client.Members(), nodes)
-		// The check fails while the cluster is stalled for this gateway, unless it is down for all.
+		// A stall counts as an outage of this gateway, unless the voters themselves report that
+		// they have no quorum. In that case no other gateway can do better.
 		t.outage.Observe(cluster.Stalled == "" || cluster.Down)
 		select {
 		case <-tick.C:
@@ -232,7 +245,8 @@ func (t *tracker) known() (juno.Head, juno.Index) {
 	return t.head, max(t.head.Index, t.written)
 }
 
-// acknowledged notes outcomes before their caller gets them.
+// acknowledged records the outcomes of writes. It must be called before they are returned to
+// the caller that has written, so that this caller's next read includes them.
 func (t *tracker) acknowledged(outcomes ...juno.Outcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -283,7 +297,7 @@ func (t *tracker) await(ctx context.Context, index juno.Index) error {
 	return t.awaitLooks(ctx, func() bool { return t.head.Index >= index })
 }
 
-// awaitLooks waits until ready is true, which is called with mu held.
+// awaitLooks waits until ready returns true, or ctx ends. It calls ready with mu held.
 func (t *tracker) awaitLooks(ctx context.Context, ready func() bool) error {
 	for {
 		t.mu.Lock()

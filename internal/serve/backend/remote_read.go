@@ -34,20 +34,23 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		if _, exists := t.known(); q.At > exists {
 			return nil, notThereYet(q.At, exists)
 		}
-	case pinned: // one node supplies the rows, but it does not choose the index
+	case pinned: // read at the newest entry that the tracker knows to exist
 		_, exists := t.known()
 		head = t.current(ctx)
 		q.At = max(head.Index, exists)
 	}
-	pinned = pinned && q.At <= head.Index // else the quorum was lost right after a write
+	// The head is before q.At if the quorum was lost right after a write. The rows then report
+	// their own head.
+	pinned = pinned && q.At <= head.Index
 	rows, err := k.Client.Query(ctx, q, k.how)
 	if err != nil {
 		return nil, err
 	}
-	// A quorum has signed the newest head, which the tracker can use. That is not so if the result
-	// is about one node itself (Own), or has no hash.
+	// f+1 voters have signed the head of this result, so the tracker can use it. That is not so
+	// if the result is about one node itself (Own). A limited result has no chain hash, which
+	// other callers of the tracker need.
 	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own &&
-		rows.Head().Hash != (juno.Hash{}) { // which a limited answer lacks, and other callers need
+		rows.Head().Hash != (juno.Hash{}) {
 		t.confirmed(rows.Head())
 	}
 	if pinned {
@@ -101,7 +104,9 @@ func (k *Remote) Schema(ctx context.Context) (juno.Schema, error) {
 	return k.schemas.get(ctx, unordered(k).Query)
 }
 
-// unordered returns a backend whose queries add no entry to the log.
+// unordered returns b, or a Remote with the consistency quorum if b has the consistency
+// ordered. An ordered read adds an entry to the log, which the server's own queries should not
+// do.
 func unordered(b Backend) Backend {
 	if k, remote := b.(*Remote); remote && k.how == client.Ordered {
 		return k.Reading(client.Quorum)
@@ -115,6 +120,7 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 ) {
 	args, columns, err := sql.Describe(text, given, nil)
 	if err != nil {
+		// The statement may name a table of a contract, which only the ledger's schema has.
 		schema, unknown := k.Schema(ctx)
 		if unknown != nil {
 			return nil, nil, err
@@ -124,7 +130,8 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 	if err != nil || !selectsAll.MatchString(text) || !k.lacksColumns(ctx) {
 		return args, columns, err
 	}
-	// Only the nodes know what * stands for in their release.
+	// Only the nodes know what * stands for in their release, so the statement is run with NULL
+	// arguments to learn its columns.
 	q := juno.Query{Text: text, Args: make([]juno.Arg, len(args))}
 	if rows, err := unordered(k).Query(ctx, q); err == nil {
 		columns = rows.Columns()
@@ -162,7 +169,8 @@ func (k *Remote) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
 	return v.Text, nil
 }
 
-// value returns the first cell of an answer of a quorum; NULL if there is none.
+// value runs a query with the consistency quorum, and returns its first cell, or NULL if there
+// is no row.
 func (k *Remote) value(ctx context.Context, text string, args ...juno.Value) (juno.Value, error) {
 	q := juno.Query{Text: text, Args: juno.Args(args...)}
 	rows, err := k.Client.Query(ctx, q, client.Quorum)

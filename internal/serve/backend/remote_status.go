@@ -38,14 +38,15 @@ func NodeLine(n *client.NodeStatus) string {
 	return text
 }
 
-// Nodes asks all members for their status.
+// Nodes asks all members for their status, and waits at most StatusWithin.
 func (k *Remote) Nodes(ctx context.Context) []client.NodeStatus {
 	ctx, cancel := context.WithTimeout(ctx, StatusWithin)
 	defer cancel()
 	return k.Client.Status(ctx)
 }
 
-// DistantNodes is Nodes for a new connection: it waits for members that are only far away.
+// DistantNodes is Nodes for a new connection. If the reports of the other nodes suggest that a
+// silent member is only far away, it asks again with a longer time limit.
 func (k *Remote) DistantNodes(ctx context.Context) []client.NodeStatus {
 	all := k.Nodes(ctx)
 	needed := diagnosis.TimeToAnswer(all)
@@ -82,13 +83,16 @@ func (k *Remote) Report(ctx context.Context) (*juno.NodeReport, error) {
 	state := diagnosis.Health(config, nodes)
 	r.Reachable, r.Halted, r.Stalled = state.Quorum, state.Halted, state.Stalled
 	r.DeadlinesHeld = state.DeadlinesHeld
-	if _, err := k.InternalKey(inside.Key{}); err != nil { // a quorum has answered with that
+	// If the nodes refuse the gateway's key, they are reachable, and the key is why writes
+	// stall.
+	if _, err := k.InternalKey(inside.Key{}); err != nil {
 		r.Reachable, r.Stalled = true, err.Error()
 	}
 	return r, nil
 }
 
-// recentNodes returns the tracker's reports of the nodes; without a tracker, it asks them.
+// recentNodes returns the tracker's latest reports of the nodes. Without a tracker, it asks the
+// nodes.
 func (k *Remote) recentNodes(ctx context.Context) []client.NodeStatus {
 	t := k.tracker
 	if t == nil {

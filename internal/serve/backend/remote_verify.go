@@ -8,8 +8,10 @@ import (
 	"juno/client"
 )
 
-// Verify implements Backend. One node checks its own copy, so each finding names it: an
-// auditor who trusts no node runs juno verify on an export.
+// Verify implements Backend. One node checks its own copy, so each finding names that node. An
+// auditor who trusts no node runs juno verify on an export instead. If to is 0, from is ignored
+// and all checks run. Otherwise the chain, the signatures and the proofs of the range are
+// checked.
 func (k *Remote) Verify(
 	ctx context.Context, from, to juno.Index, _ juno.Progress,
 ) (all []juno.Finding, err error) {
@@ -24,7 +26,7 @@ func (k *Remote) Verify(
 		return nil, err
 	}
 	defer rows.Close()
-	const columns = 9 // as the fields of a finding
+	const columns = 9 // one for each field of the finding below
 	for r, ok := rows.Next(); ok && len(r) >= columns; r, ok = rows.Next() {
 		all = append(all, juno.Finding{
 			Check: r[0].Text, From: juno.Index(r[1].Integer), To: juno.Index(r[2].Integer),

@@ -22,7 +22,8 @@ func (k *Remote) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	return o, err
 }
 
-// acknowledged makes later reads see the outcomes. Without a tracker they do anyway.
+// acknowledged reports outcomes to the tracker, if there is one, so that Head and local reads
+// include them. Quorum reads include them in any case.
 func (k *Remote) acknowledged(outcomes ...juno.Outcome) {
 	if k.tracker != nil {
 		k.tracker.acknowledged(outcomes...)

@@ -26,7 +26,8 @@ func OneInteger(ctx context.Context, ledger Queried, q juno.Query) (int64, error
 	return row[0].Integer, rows.Err()
 }
 
-// FixedScale returns the most decimal places that a currency has, -1 if none has fixed ones.
+// FixedScale returns the largest number of decimal places among the currencies at the entry at,
+// or -1 if no currency has a fixed number.
 func FixedScale(ctx context.Context, ledger Queried, at juno.Index) (int, error) {
 	scale, err := OneInteger(ctx, ledger,
 		juno.Query{Text: "SELECT ifnull(max(scale), -1) FROM currencies", At: at})

@@ -12,8 +12,8 @@ import (
 	"juno/internal/access/scope"
 )
 
-// schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
-// it many times.
+// schemas caches the schema of a ledger for schemaLasts, because a client that draws a tree of
+// tables asks for it many times.
 type schemas struct {
 	schemaCache
 	// ofOneNode is for local reads, which must not queue behind a read that awaits a quorum.
@@ -22,24 +22,28 @@ type schemas struct {
 	complete atomic.Bool
 }
 
+// schemaCache has the schema that each scope has last read.
 type schemaCache struct {
 	// turn is a lock, of capacity 1, that is held while a caller uses byScope or queries the
 	// ledger. That can take as long as an outage, and a mutex would keep the other callers beyond
 	// their deadlines.
 	turn    chan struct{}
 	init    sync.Once
-	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
+	byScope map[scope.Scope]askedSchema // a limited caller sees only its own contracts' tables
 }
 
+// askedSchema is a cached schema, with the time at which it was read.
 type askedSchema struct {
 	asked time.Time
 	known juno.Schema
 }
 
-// schemaLasts is how long a new table of a contract may be missing.
+// schemaLasts is how long a cached schema is used, and so how long a new table of a contract
+// may be missing from it.
 const schemaLasts = time.Second
 
-// get returns the schema of the ledger, including the tables of contracts.
+// get returns the schema of the ledger, including the tables of contracts. With an error it
+// returns only the built-in tables.
 func (s *schemaCache) get(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 ) (juno.Schema, error) {

@@ -46,9 +46,10 @@ func (l *Local) Session(name string) (*Session, error) {
 	return s, nil
 }
 
-// Session returns a session of the connection's client, once nodes have answered. name is the
-// client that the user named: it is an error if that client cannot sign. If the user named none and
-// it is not clear who signs, the session only reads.
+// Session returns a session of the connection's client. Call it after nodes have answered, so
+// that it can check whose key the connection has. name is the client that the user named: it is
+// an error if that client cannot sign. If the user named none and it is not clear who signs,
+// the session only reads.
 func (k *Remote) Session(name string) (*Session, error) {
 	s := &Session{backend: k, name: k.As, unsigned: k.Signs(name)}
 	if s.unsigned != nil && name != "" {
@@ -87,7 +88,7 @@ func (s *Session) NextRequest() juno.RequestID { return s.request }
 // Cosigned reports whether commands have cosigners or a gas limit.
 func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
 
-// Submit implements shell.Ledger.
+// Submit implements shell.Ledger. A passive backup answers observations without taking over.
 func (s *Session) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
@@ -152,7 +153,8 @@ func (s *Session) Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 	return b.Receipt(ctx, index)
 }
 
-// Verify implements shell.Ledger.
+// Verify implements shell.Ledger. If the directory cannot be read, it looks for the damage in
+// the files.
 func (s *Session) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {

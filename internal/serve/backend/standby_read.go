@@ -33,7 +33,8 @@ func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return standbyRows{query.Wrap(nodeport.Warn(rows, s.Stale(ctx))), sync.OnceFunc(done)}, nil
 }
 
-// standbyRows keep their opening open.
+// standbyRows are the rows of a passive standby. They keep their opening open until they are
+// closed.
 type standbyRows struct {
 	query.Rows
 	done func()
@@ -45,7 +46,8 @@ func (r standbyRows) Close() error {
 	return r.Rows.Close()
 }
 
-// AwaitExecuted implements Backend.
+// AwaitExecuted implements Backend. The head of a passive standby moves only when its opening
+// is replaced.
 func (s *Standby) AwaitExecuted(ctx context.Context, index juno.Index) error {
 	for {
 		o := s.current.Load()
@@ -63,7 +65,8 @@ func (s *Standby) AwaitExecuted(ctx context.Context, index juno.Index) error {
 	}
 }
 
-// Report implements Backend. A passive backup is ready, or a load balancer would send it nothing.
+// Report implements Backend. A passive backup is reported as reachable. Otherwise it would not
+// count as ready, and a load balancer would send it no requests.
 func (s *Standby) Report(ctx context.Context) (*juno.NodeReport, error) {
 	o, done := s.use()
 	defer done()

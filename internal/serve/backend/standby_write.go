@@ -27,7 +27,8 @@ func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, erro
 	return l.Carry(ctx, payload)
 }
 
-// openPayload returns the client that has signed a payload, and the text of a single command.
+// openPayload verifies the signature of a payload with the keys that are valid at the index at.
+// It returns the client that has signed, and the text of the command, or "" for a batch.
 func openPayload(ring *juno.Keyring, at juno.Index, payload []byte) (client, text string, _ error) {
 	envelope, text, err := envelopeOf(payload)
 	if err != nil {
@@ -38,6 +39,7 @@ func openPayload(ring *juno.Keyring, at juno.Index, payload []byte) (client, tex
 	return record.Subject, text, err
 }
 
+// envelopeOf returns the signed part of a command or a batch. The text is "" for a batch.
 func envelopeOf(payload []byte) (_ juno.Envelope, text string, _ error) {
 	if !submit.IsSignedBatch(payload) {
 		c, err := juno.ParseCommand(payload)
@@ -79,7 +81,7 @@ func (s *Standby) Signer(name string) (Signer, error) {
 	return standbySigner{s, name}, nil
 }
 
-// standbySigner takes over with its first command that can change something.
+// standbySigner makes the standby take over with the first command that is not an observation.
 type standbySigner struct {
 	standby *Standby
 	name    string
@@ -115,6 +117,8 @@ func (s standbySigner) SubmitAt(
 	})
 }
 
+// submit answers observations on a passive standby by trials. Otherwise it takes over, and
+// calls send with the node's signer.
 func (s standbySigner) submit(
 	ctx context.Context, texts []string, send func(Signer) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {
@@ -128,10 +132,12 @@ func (s standbySigner) submit(
 	return send(signer)
 }
 
-// Reserve implements Signer. A number may never be used, so it is no reason to take over.
+// Reserve implements Signer. A reserved number may never be used, so a passive standby reserves
+// it without taking over.
 func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
 	if prefix := s.standby.current.Load().prefix; prefix != nil {
 		// The takeover may append entries from the archive, which have used the next numbers.
+		// So the reservation begins far after them.
 		from := submit.FarAhead(prefix.Highest(s.name) + 1)
 		return s.standby.dir.Reservations(s.name).Reserve(ctx, from, count)
 	}

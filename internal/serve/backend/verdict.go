@@ -56,9 +56,10 @@ func PublicError(err error) error {
 	return health.ErrStopped
 }
 
-// WhileAdmitted returns a context for a write, which ends if the other voters turn out to refuse
-// the node's key. The engine would wait for ever, because the removal never reaches its log. Most
-// writes are over before the first check.
+// WhileAdmitted returns a context for a write, which ends if the other voters turn out to
+// refuse the node's key, as they do after its removal from the cluster. The consensus engine
+// would wait for ever, because the removal never reaches its log. Most writes are over before
+// the first check.
 func WhileAdmitted(ctx context.Context, b Backend) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	timer := time.AfterFunc(refusedKeyPoll, func() {

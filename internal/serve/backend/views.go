@@ -21,6 +21,7 @@ func Gateway(b Backend) gateway.Ledger {
 	return gatewayView{guard{b}}
 }
 
+// gatewayView adapts a guarded backend to gateway.Ledger.
 type gatewayView struct{ guard }
 
 // Submit implements gateway.Ledger.
@@ -28,13 +29,15 @@ func (v gatewayView) Submit(ctx context.Context, payload []byte) (juno.Outcome, 
 	return v.Carry(ctx, payload)
 }
 
+// gatewayCluster is the gateway's view of a Remote, whose read consistency a caller can choose.
 type gatewayCluster struct {
 	gatewayView
 	remote *Remote
 }
 
-// GatewayCluster is what Gateway returns for a Remote. A wrapper must keep all of its methods:
-// without KnownHead, each write would wait for the head after the one before it.
+// GatewayCluster is the interface of the view that Gateway returns for a Remote. A wrapper must
+// keep all of its methods. Without KnownHead, each write would wait until the head includes the
+// previous write.
 type GatewayCluster interface {
 	gateway.Cluster
 	optional.HeadCache
@@ -59,6 +62,7 @@ func Postgres(b Backend) postgres.Ledger {
 	return postgresView{guard{b}}
 }
 
+// postgresView adapts a guarded backend to postgres.Ledger.
 type postgresView struct{ guard }
 
 // ParseWrite implements postgres.Ledger. It refuses a CALL whose command does not parse, which the
@@ -80,6 +84,8 @@ func (postgresView) DescribeWrite(text string) (*juno.Write, error) {
 	return sql.DescribeWrite(text)
 }
 
+// postgresCluster is the PostgreSQL port's view of a Remote, whose read consistency a caller
+// can choose.
 type postgresCluster struct {
 	postgresView
 	remote *Remote
@@ -101,6 +107,7 @@ func (s *Session) Shell() shell.Ledger {
 	return s
 }
 
+// shellCluster is the shell's view of a session on a Remote.
 type shellCluster struct{ *Session }
 
 var _ shell.Cluster = shellCluster{}

@@ -19,8 +19,8 @@ func WithWriteTimeout(
 		fmt.Errorf("%w within %s", transaction.ErrNoWriteQuorum, limit))
 }
 
-// AwaitWritable waits while a backend is known to have no quorum. A command that was sent meanwhile
-// would have an unknown outcome, and be executed after its caller has gone.
+// AwaitWritable waits while a backend is known to have no quorum. A command that was sent
+// meanwhile would have an unknown outcome, and could be executed after its caller has gone.
 func AwaitWritable(ctx context.Context, b Backend) error {
 	switch b := b.(type) {
 	case *Local:
@@ -29,6 +29,7 @@ func AwaitWritable(ctx context.Context, b Backend) error {
 		}
 	case *Remote:
 		for !diagnosis.Health(b.Members(), b.recentNodes(ctx)).Quorum {
+			// Waiting does not help if the nodes refuse the gateway's key.
 			if _, err := b.InternalKey(inside.Key{}); err != nil {
 				return err
 			}

@@ -8,14 +8,16 @@ import (
 	"juno"
 )
 
-// Writer is a directory that one client reads and writes, by itself or through its holder. Its
-// queries may be nested, unlike a Session's, because its reader advances only after a write.
+// Writer is a directory that one client reads and writes, by itself or through its holder.
+// Unlike with a Session, a query may start while the rows of another are open, because the
+// reader advances only at the first query after a write.
 type Writer struct {
 	Signer
 	session *Session
 }
 
-// OpenWriter opens a directory for the client of that name; empty: the only one with a key there.
+// OpenWriter opens a directory for the named client. An empty name stands for the only client
+// whose key is in the directory.
 func OpenWriter(o Options, path, name string) (*Writer, error) {
 	if err := WantEntries(path); err != nil {
 		return nil, err
@@ -52,7 +54,7 @@ func OpenDryRun(o Options, path, name string) (_ *Writer, client string, err err
 	return &Writer{session: s}, client, nil
 }
 
-// Query starts one SQL statement, which sees every command that was acknowledged.
+// Query starts one SQL statement, which sees every acknowledged command of this Writer.
 func (w *Writer) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if w.session.dir.unread() {
 		return w.session.Query(ctx, q)

@@ -10,7 +10,9 @@ import (
 	"juno/datadir"
 )
 
-// A shell that writes steadily would hold the lock for ever, and keep a service from restarting.
+// A shell that writes steadily would hold the lock for ever, and keep a service from
+// restarting. So the service asks for the lock through a file, which the shell checks before
+// each command.
 const (
 	// wantedName is a file that a service keeps rewriting while it waits for the lock. The request
 	// is valid for restartWithin after the file's last change.
@@ -35,9 +37,11 @@ func AskForLock(path string) {
 			<-time.After(holderPause)
 		}
 	}
+	// The file stays for a while, so that no session takes the lock before the caller has.
 	time.AfterFunc(restartWithin, func() { _ = os.Remove(wanted) })
 }
 
+// isWanted reports whether a service has asked for the directory's lock within restartWithin.
 func isWanted(path string) bool {
 	info, err := os.Stat(filepath.Join(path, wantedName))
 	return err == nil && time.Since(info.ModTime()).Abs() < restartWithin
