@@ -8,12 +8,13 @@ func Alone(g *juno.Genesis) bool {
 	return len(g.Config.Voters) == 1 && g.Config.AdminThreshold == 0
 }
 
-// Certify returns a detached commit certificate that the only voter of a ledger signs for one of
-// its committed entries.
+// Certify returns a detached commit certificate that the only voter of a ledger signs for the
+// committed entry at the position at. log must have that entry and the chain hash before it.
 func Certify(
 	key juno.PrivateKey, ledger juno.ClusterID, voter juno.NodeID, at juno.Pos, log juno.History,
 ) (*juno.QuorumCertificate, error) {
-	header, _ := log.HeaderAt(at.Index) // Detach reports one that is missing
+	// If the header is missing, Detach reports that below.
+	header, _ := log.HeaderAt(at.Index)
 	vote := juno.Vote{Term: header.Term, Node: voter, Accepted: &at, Prepared: &at, Committed: at}
 	c := &juno.QuorumCertificate{
 		Term: header.Term, Pos: at, Kind: juno.Commit,

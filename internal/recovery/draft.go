@@ -12,7 +12,7 @@ import (
 const SupersededName = "superseded"
 
 // RetiredSuffix is appended to the key files of a node that must not start, so that no release
-// finds them.
+// of Juno finds a key with which to start the node.
 const RetiredSuffix = ".retired"
 
 // Draft returns the genesis of a successor that continues g after the head h. The successor has the
@@ -20,7 +20,8 @@ const RetiredSuffix = ".retired"
 // is valid once enough administrators have approved its last recovery.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
-	// A rewound ledger without administrators is the exception: its only node approves.
+	// A recovery needs administrators, unless it is rewound. The ledger's only voter can then
+	// approve it.
 	case h.Members.AdminThreshold == 0 && !h.Mode.Rewound:
 		return nil, errors.New("the ledger has no administrators who could approve a recovery")
 	case len(voters) == 0:
@@ -39,7 +40,8 @@ func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*ju
 	return Extend(g, h, change, now)
 }
 
-// Describe names a change that begins another ledger.
+// Describe returns a short text for the change of membership with which a successor or a
+// sandbox begins.
 func Describe(c *juno.ConfigChange) string {
 	if c.Sandbox {
 		return "sandbox of ledger " + c.Predecessor.String()
@@ -47,13 +49,15 @@ func Describe(c *juno.ConfigChange) string {
 	return "recovery of ledger " + c.Predecessor.String()
 }
 
-// IsSandbox reports whether a ledger is a copy for tests, or continues one.
+// IsSandbox reports whether a ledger is a sandbox, which is a copy for tests with its own
+// identity and keys, or continues one.
 func IsSandbox(g *juno.Genesis) bool {
 	return slices.ContainsFunc(g.Recoveries, func(r juno.Recovery) bool { return r.Change.Sandbox })
 }
 
 // Extend returns the genesis of the ledger that continues g after the head h, with a change of
-// membership as its first entry. It fills in the change's predecessor, head and mode.
+// membership as the first entry after the head. It fills in the change's predecessor, head and
+// mode.
 func Extend(
 	g *juno.Genesis, h *Head, change *juno.ConfigChange, now juno.Millis,
 ) (*juno.Genesis, error) {

@@ -8,8 +8,8 @@ import (
 	"juno/verify"
 )
 
-// Source is what a node's directory, a backup, an export or an archive says of a ledger. None of it
-// is trusted.
+// Source has the evidence about a ledger from a node's directory, a backup, an export or an
+// archive. None of it is trusted until Prove has verified it.
 type Source struct {
 	Name string
 	// Epochs are the ends of epochs that the source holds, from epoch 0 on.
@@ -19,13 +19,18 @@ type Source struct {
 	Certificates []*juno.QuorumCertificate
 }
 
-// Head is the highest certified position of a source.
+// Head is the highest certified position of a source. If the highest certificate is for a
+// change of membership that has not ended the epoch, the head is the position before that
+// change (see verify.HeadOf).
 type Head struct {
+	// Source is the name of the source.
 	Source string
 	Pos    juno.Pos
-	Time   juno.Millis // of the entry; 0 if there is none
-	// Committed is the newest position that is proven to be committed. The entries from there to
-	// Pos are prepared, and may have been acknowledged.
+	// Time is the time of the entry at Pos, or of the change of membership after it if
+	// Certificate is for that change. It is 0 if there is no such entry.
+	Time juno.Millis
+	// Committed is the newest position that is proven to be committed. Any entries after it, up
+	// to Pos, are prepared, and may have been acknowledged.
 	Committed juno.Pos
 	// Members is the membership at Pos, and Epochs lead to it from epoch 0.
 	Members *juno.EpochConfig
@@ -33,9 +38,11 @@ type Head struct {
 	// Survivors is the number of voters that is certain to include a member of every quorum. With
 	// that many correct and current sources, the head has every acknowledged entry.
 	Survivors int
-	// Certificate is nil if Pos is where its epoch begins.
+	// Certificate proves Pos. It is nil if the source has no certificate of its newest epoch,
+	// and Pos is then the position after which that epoch begins.
 	Certificate *juno.QuorumCertificate
-	// Mode is how a successor begins. No certificate proves it: the administrators approve it.
+	// Mode says how a successor begins. No certificate proves it: the administrators approve
+	// it.
 	Mode Mode
 }
 
@@ -82,8 +89,10 @@ func Prove(g *juno.Genesis, s *Source) (*Head, error) {
 	return h, nil
 }
 
-// outranks orders the certificates of one epoch as an election does: the chain of the highest one
-// holds everything that was committed in its term or before. nil is the lowest.
+// outranks orders the certificates of one epoch as an election does: the chain of the highest
+// one holds everything that was committed in its term or before. It reports whether a is higher
+// than b. At the same rank a commit certificate is the higher one, and nil is the lowest of
+// all.
 func outranks(a, b *juno.QuorumCertificate) bool {
 	if a == nil || b == nil {
 		return a != nil
@@ -94,7 +103,8 @@ func outranks(a, b *juno.QuorumCertificate) bool {
 	return b.Rank().Less(a.Rank())
 }
 
-// Above reports whether h is to be preferred to other.
+// Above reports whether h is higher than other: it is in a later epoch, or has a higher
+// certificate in the same epoch.
 func (h *Head) Above(other *Head) bool {
 	if h.Members.Epoch != other.Members.Epoch {
 		return h.Members.Epoch > other.Members.Epoch
@@ -123,7 +133,8 @@ func (h *Head) Contradicts(other *Head) error {
 	return nil
 }
 
-// Choose returns the highest of some heads, of which there is at least one.
+// Choose returns the highest of some heads, of which there must be at least one. It returns
+// ErrFork if that head contradicts any of the others.
 func Choose(heads []*Head) (*Head, error) {
 	best := heads[0]
 	for _, h := range heads {
@@ -139,8 +150,8 @@ func Choose(heads []*Head) (*Head, error) {
 	return best, nil
 }
 
-// Recovered returns the head that the last recovery of a genesis continues. Its approvals are not
-// checked.
+// Recovered returns the head that the last recovery of a genesis continues. The recovery's
+// approvals are not checked. name becomes Head.Source.
 func Recovered(name string, successor *juno.Genesis) (*Head, error) {
 	g := successor.Predecessor()
 	if g == nil {

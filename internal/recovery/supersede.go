@@ -2,8 +2,8 @@ package recovery
 
 import "juno"
 
-// Ends returns the recovery with which a successor ended another ledger; nil if it does not
-// continue that one.
+// Ends returns the recovery in the genesis successor that has ended the given ledger. It
+// returns nil if that ledger is not among the direct or indirect predecessors of successor.
 func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
 	for g := successor; g.Predecessor() != nil; g = g.Predecessor() {
 		if r := &g.Recoveries[len(g.Recoveries)-1]; r.Change.Predecessor == ledger {

@@ -33,8 +33,8 @@ const (
 // of its own until the verdict is known, so a source is read once, and a bad one appends nothing.
 type Extension struct {
 	Writer
-	// Conclude sets Verdict, the result of the audit, and Tip, the position of the last staged
-	// entry.
+	// Verdict is the result of the audit. Tip is the position of the last staged entry, or
+	// Start if there is none. Conclude sets both.
 	Verdict *verify.Verdict
 	Tip     juno.Pos
 
@@ -47,8 +47,9 @@ type Extension struct {
 
 var _ relay.Receiver = (*Extension)(nil)
 
-// NewExtension returns a receiver for the entries that follow the position after in the log own.
-// The caller must continue its audit from that position, and call Discard in the end.
+// NewExtension returns a receiver for the entries that follow the position after in the log
+// own. The caller must make the audit continue from that position, with Audit.InternalContinue,
+// and must call Discard in the end.
 func NewExtension(
 	fsys vfs.FS, dir *datadir.Directory, own *wal.Log, after juno.Pos, o files.Options,
 ) (*Extension, error) {
@@ -71,7 +72,8 @@ func (x *Extension) Discard() error { return errors.Join(x.Close(), os.RemoveAll
 // After implements relay.Receiver.
 func (x *Extension) After() juno.Pos { return x.Start }
 
-// HashAt returns the chain hash of one of the directory's own entries.
+// HashAt returns the chain hash of one of the directory's own entries, which are the entries up
+// to Start. It reports false for a later entry, and for one that the log lacks.
 func (x *Extension) HashAt(index juno.Index) (juno.Hash, bool) {
 	if index >= x.Start.Index {
 		return x.Start.Hash, index == x.Start.Index
@@ -89,7 +91,8 @@ func (x *Extension) CheckSame(at juno.Pos) error {
 	return nil
 }
 
-// Genesis implements snapshot.Receiver.
+// Genesis implements snapshot.Receiver. It only checks that the source is of the directory's
+// ledger, because NewExtension has given the audit the directory's own genesis.
 func (x *Extension) Genesis(g *juno.Genesis) error {
 	_, err := verify.FromGenesis(g, x.Options.Cluster)
 	return err
@@ -101,7 +104,9 @@ func (x *Extension) Epoch(e *juno.EpochChange) error {
 	return errors.Join(x.CheckSame(end), x.Audit.Epoch(e))
 }
 
-// Manifest implements snapshot.Receiver. The directory's own state is used instead.
+// Manifest implements snapshot.Receiver. The snapshot is ignored, because the directory has its
+// own state. A snapshot after Start is an error, because the source then lacks the entries that
+// would connect it to the log.
 func (x *Extension) Manifest(m *snapshot.Manifest) error {
 	if m.Pos.Index > x.Start.Index {
 		return fmt.Errorf("%w whether it continues the copy: it has a state in the place of %s; "+
@@ -145,8 +150,9 @@ func (x *Extension) Record(r juno.Record) error {
 	return err
 }
 
-// lacksEndOfEpoch reports whether a record ends an epoch at the last entry of the directory, which
-// was copied before that record was written.
+// lacksEndOfEpoch reports whether r ends an epoch at the directory's last entry, and the
+// directory's log lacks that record. This happens if the directory was copied after the entry
+// was written, but before the record was.
 func (x *Extension) lacksEndOfEpoch(r juno.Record) bool {
 	if r.Kind != juno.RecordEpoch || r.Index != x.Start.Index || x.own == nil {
 		return false
@@ -217,7 +223,9 @@ func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err error) {
 	b, size := &wal.Batch{}, 0
 	var atomicEnd juno.Index
-	var proof juno.Record // the next one, once the batch is long enough
+	// proof is the next proof from the current entry on. It is looked up only once the batch is
+	// long enough, or has reached the last staged entry.
+	var proof juno.Record
 	for e, err := range x.Log.Chain(from, x.Tip.Index+1) {
 		size += juno.EntryBytes(&e.Entry)
 		last := e.Index == x.Tip.Index
@@ -234,7 +242,9 @@ func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err 
 		}
 	}
 	if from == x.Start.Index+1 {
-		from-- // see lacksEndOfEpoch
+		// The first batch also takes a staged record for the entry at Start; see
+		// lacksEndOfEpoch.
+		from--
 	}
 	b.Records, err = walport.Collect(x.Log, from, b.Tip.Index+1, juno.RecordProof, juno.RecordEpoch)
 	if err != nil || !alone || proof.Index != b.Tip.Index {

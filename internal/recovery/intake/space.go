@@ -11,11 +11,12 @@ import (
 var ErrNoSpace = errors.New("too much for this disk")
 
 const (
-	// One byte in reservedShare of the initial free space must stay free.
+	// reservedShare divides the initial free space to give the number of bytes that must stay
+	// free.
 	reservedShare = 4
 	// SpaceCheckBytes is how many bytes may be written between two checks of the free space.
 	SpaceCheckBytes = 16 << 20
-	// itemOverheadBytes estimates the overhead on disk of one element or entry.
+	// itemOverheadBytes estimates the overhead on disk of one snapshot element or entry.
 	itemOverheadBytes = 32
 )
 
@@ -36,8 +37,9 @@ func NewSpaceLimit(fsys vfs.FS, dir string) (*SpaceLimit, error) {
 	return &SpaceLimit{fsys: fsys, dir: dir, keep: free / reservedShare}, err
 }
 
-// Take counts some items that are about to be written, with their total size in bytes. It fails if
-// the free space has fallen below the limit.
+// Take counts some items that are about to be written, with their total size in bytes. Once for
+// every SpaceCheckBytes it checks the free space, and returns ErrNoSpace if that has fallen
+// below the limit.
 func (r *SpaceLimit) Take(items, bytes int) error {
 	r.taken += int64(items)*itemOverheadBytes + int64(bytes)
 	if r.taken < SpaceCheckBytes {

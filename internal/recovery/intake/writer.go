@@ -1,11 +1,14 @@
 // Package intake writes a history from an untrusted source into a log, and audits it on the way.
 //
-// Read writer.go first. A [Writer] makes the new log of an import. An [Extension] continues the log
-// of an existing directory, for an update or a repair. It first stages the new entries in a
-// separate log, and appends nothing unless the audit proves all of them. Neither type keeps a
-// state. A [SpaceLimit] keeps an endless source from filling the disk.
+// Read writer.go first. A [Writer] makes the new log of an import. An [Extension] continues the
+// log of an existing directory, for an update or a repair. It first stages the new entries in a
+// separate log, and appends nothing unless the audit proves all of them. Neither type stores a
+// snapshot or the ledger's state. A [SpaceLimit] keeps an endless source from filling the disk.
 //
-// A proof is a log record with the commit certificate of an entry.
+// The audit (files.ExportAudit) verifies the history, and its result is the verdict. A proof is
+// a log record with the commit certificate of an entry. An epoch is a range of entries under
+// one membership, and an epoch record proves its end. A checkpoint certificate has the voters'
+// signatures on the hash of the state after an entry.
 package intake
 
 import (
@@ -27,17 +30,20 @@ import (
 	"juno/wal"
 )
 
-// ErrNotProven is a history that does not prove what it holds.
+// ErrNotProven means that the audit has refused a history, or that the history contradicts the
+// log which it should continue.
 var ErrNotProven = errors.New("not proven")
 
-// importBatchBytes is how much is synced at a time.
+// importBatchBytes is how many bytes of entries are collected before they are written and
+// synced as one batch.
 const importBatchBytes = 4 << 20
 
 // Writer is the part of a relay.Receiver that takes entries and records. It passes them to the
 // audit and writes them to a log. That log must not be used until the audit's verdict accepts it.
 type Writer struct {
-	Audit    *files.ExportAudit
-	Progress func(uint64) // may be nil
+	Audit *files.ExportAudit
+	// Progress, unless nil, is called with the number of entries and snapshot elements so far.
+	Progress func(uint64)
 	Dir      *datadir.Directory
 	// Log is nil until the first entry or record arrives, or the history ends. It is then created
 	// with Options, and begins after the position Start.
@@ -48,12 +54,14 @@ type Writer struct {
 	space *SpaceLimit
 	// proof is the newest commit certificate so far, or nil.
 	proof *juno.QuorumCertificate
-	// batch is not written yet, and size is the bytes of its entries.
+	// batch has the entries and records that are not written yet, and size is the number of
+	// bytes in those entries.
 	batch wal.Batch
 	size  int
 	// taken counts the entries and the elements of a snapshot so far, for Progress.
 	taken uint64
-	// checkpoints has the first certificate that came for each entry. They are not verified yet.
+	// checkpoints has the first checkpoint certificate that came for each entry. They are not
+	// verified yet.
 	checkpoints map[juno.Index]*juno.CheckpointCertificate
 }
 
@@ -105,6 +113,8 @@ func (w *Writer) openLog() (err error) {
 	return err
 }
 
+// flush writes and syncs the collected entries and records. If an entry may raise the rules
+// version, it first marks the log so that an earlier release refuses to open it.
 func (w *Writer) flush() error {
 	if len(w.batch.Entries) == 0 && len(w.batch.Records) == 0 {
 		return nil
@@ -123,7 +133,9 @@ func (w *Writer) Record(r juno.Record) error {
 		return err
 	}
 	if r.Kind == juno.RecordProof && w.proof != nil && r.Index < w.proof.Pos.Index {
-		return nil // a log keeps its records in order, and the newer one proves more
+		// This proof is older than the previous one. A log keeps its records in order, and the
+		// newer proof covers this entry too.
+		return nil
 	}
 	switch r.Kind {
 	case juno.RecordProof:
@@ -188,7 +200,8 @@ func (w *Writer) Checkpoint(k *juno.CheckpointCertificate) {
 }
 
 // signedCheckpoints returns the records of the checkpoints that voters have signed for the
-// entries from first on, so that later verifications of the copy can compare them.
+// entries from first on, so that later verifications of the copy can compare them. It leaves
+// out a certificate that is invalid, or is not for a position of the log.
 func (w *Writer) signedCheckpoints(first juno.Index) (all []juno.Record, err error) {
 	members, err := salvage.Members(w.Dir, w.Log)
 	if err != nil {
@@ -208,8 +221,9 @@ func (w *Writer) signedCheckpoints(first juno.Index) (all []juno.Record, err err
 	return all, err
 }
 
-// noteEpochs writes the file of epochs. It includes the epochs that end among the imported entries,
-// because a new node signs a snapshot that is older than the membership with its key.
+// noteEpochs writes the directory's file of epochs, which proves the memberships without the
+// log. It includes the epochs that end among the imported entries, because the signer of the
+// snapshot may be a node that was admitted only after the snapshot's entry.
 func (w *Writer) noteEpochs() error {
 	logged, err := salvage.LoggedEpochs(w.Log)
 	if err != nil {

@@ -24,7 +24,8 @@ const (
 	OldSuffix  = ".old"
 )
 
-// Swap does steps 2 and 3. Finish does the last one.
+// Swap does steps 2 and 3 for the log at path. The caller must have done step 1, and calls
+// Finish for step 4.
 func Swap(fsys vfs.FS, path string) error {
 	if err := renameSynced(fsys, path, path+OldSuffix); err != nil {
 		return err
@@ -32,7 +33,9 @@ func Swap(fsys vfs.FS, path string) error {
 	return renameSynced(fsys, path+NextSuffix, path)
 }
 
-// Finish completes a replacement that has passed step 2, and rolls any other back.
+// Finish completes a replacement that has passed step 2, and rolls an earlier one back by
+// removing log.next. It does nothing if no replacement has begun, so it can be called before
+// every start.
 func Finish(fsys vfs.FS, path string) error {
 	_, errLog := fsys.Stat(path)
 	_, errOld := fsys.Stat(path + OldSuffix)

@@ -25,12 +25,14 @@ import (
 	"juno/wal"
 )
 
-// sourcesRetry is how often the sources are asked again for damage that remains.
+// sourcesRetry is the pause after which the sources are asked again for damage that remains.
 const sourcesRetry = 5 * time.Minute
 
 // Repairer repairs one directory's log from the archive of its Guard, and from Named sources.
 type Repairer struct {
-	Dir   *datadir.Directory
+	Dir *datadir.Directory
+	// Guard has the address of the archive in the settings, and decides whose entries the
+	// directory may take.
 	Guard *takeover.Guard
 	// Named has the addresses of the sources that an operator has named.
 	Named []string
@@ -41,19 +43,20 @@ type Repairer struct {
 	Log    func() *wal.Log
 	Commit func() error
 	Warn   func(string)
-	// Repaired reports a repaired defect that the log itself does not report. result is empty, or
-	// continues the sentence.
+	// Repaired reports a repaired defect that the log itself does not report. result is empty,
+	// or is appended to the text of defect and describes the outcome.
 	Repaired func(defect, result string)
 	// Damaged signals new damage to Watch. It must have a buffer of one value.
 	Damaged chan struct{}
 
+	// asking allows only one call of Fill at a time.
 	asking sync.Mutex
 }
 
 // HasSources reports whether there is anything to repair from.
 func (r *Repairer) HasSources() bool { return r.Guard.Archive != "" || len(r.Named) > 0 }
 
-// Wake tells Watch of new damage.
+// Wake signals new damage to Watch. It does not block.
 func (r *Repairer) Wake() {
 	select {
 	case r.Damaged <- struct{}{}:
@@ -61,7 +64,7 @@ func (r *Repairer) Wake() {
 	}
 }
 
-// Watch asks the sources whenever damage is found, until ctx ends.
+// Watch calls Fill after each Wake, and otherwise every sourcesRetry, until ctx ends.
 func (r *Repairer) Watch(ctx context.Context) {
 	for {
 		select {
@@ -76,7 +79,8 @@ func (r *Repairer) Watch(ctx context.Context) {
 	}
 }
 
-// Fill replaces the damaged entries of the log with intact copies from the sources.
+// Fill replaces the damaged entries of the log with intact copies from the sources. Damage that
+// no source repairs is no error here, and stays in the log's Damage.
 func (r *Repairer) Fill(ctx context.Context) error {
 	r.asking.Lock()
 	defer r.asking.Unlock()
@@ -89,7 +93,8 @@ func (r *Repairer) Fill(ctx context.Context) error {
 	return r.Commit()
 }
 
-// Sources returns the sources. One that cannot be opened is a warning, since another may serve.
+// Sources opens the sources. It only warns of one that cannot be opened, because another source
+// may have the same entries.
 func (r *Repairer) Sources(ctx context.Context) []*salvage.Source {
 	all, _ := r.open(ctx)
 	return all

@@ -28,7 +28,8 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if err := logswap.Finish(r.Guard.FS, r.Dir.LogPath()); err != nil {
 		return err
 	}
-	o.Observer = nil // the start reports the damage
+	// The caller starts the ledger afterwards, and that start reports any damage.
+	o.Observer = nil
 	had := o.Held
 	log, err := wal.OpenUnmended(o)
 	o.Held = juno.Pos{}
@@ -37,7 +38,8 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 		log, err = wal.OpenUnmended(o)
 	}
 	if err != nil && !errors.Is(err, wal.ErrNoLog) {
-		return nil // the start reports it
+		// The start of the ledger meets the same error, and reports it.
+		return nil
 	}
 	defer func() {
 		if log != nil {
@@ -71,8 +73,9 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if err := x.AppendTo(log, true); err != nil {
 		return err
 	}
-	// A remembered position without a hash names an entry that a source has told of and could not
-	// supply (package held). The log has that entry now, so a real position replaces it.
+	// A remembered position without a hash names an entry that is known to exist, and that no
+	// source could supply earlier (package held). The log has that entry now, so a real
+	// position replaces it.
 	if had.Index > 0 && had.Hash == (juno.Hash{}) {
 		if err := held.Write(r.Guard.FS, r.Dir.Path, o.Cluster, log.Tip()); err != nil {
 			return err
@@ -93,7 +96,8 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	return nil
 }
 
-// inheritMarks records who wrote the staged entries, and the halt of a named source.
+// inheritMarks records who wrote the staged entries, and the halt of a named source. It fails
+// if the Guard does not accept entries of their writer.
 func (r *Repairer) inheritMarks(
 	ctx context.Context, x *intake.Extension, had juno.Pos, sources []*salvage.Source,
 ) error {
@@ -104,7 +108,8 @@ func (r *Repairer) inheritMarks(
 			return fmt.Errorf("source %s: %w", s.Name, err)
 		}
 		all = all.With(marks.Writers)
-		if !slices.Contains(r.Named, s.Name) { // the start asks the archive of the settings
+		// The start of the ledger itself looks for a halt in the archive of the settings.
+		if !slices.Contains(r.Named, s.Name) {
 			continue
 		}
 		named = named.With(marks.Writers)
@@ -118,7 +123,8 @@ func (r *Repairer) inheritMarks(
 	return r.Guard.Accept(all, named, max(x.Start.Index, had.Index), x.Tip.Index)
 }
 
-// inheritHalt notes a halt before entries are appended. A later resume among them ends it.
+// inheritHalt records a source's halt in the directory, before any entries are appended. A
+// resume with a higher number among those entries ends the halt.
 func (r *Repairer) inheritHalt(ctx context.Context, marks *salvage.Marks) error {
 	members, err := r.Guard.Members()
 	if err != nil {
@@ -155,10 +161,11 @@ func (r *Repairer) chooseTail(
 	return nil, err
 }
 
-// stageTail stages the entries that the sources have after a log, which may be nil, and verifies
-// their chain and certificates. They must lead to the remembered position had. That position may be
-// zero, lie within the log, or lack its hash. If a source tells of later entries that no source
-// has, the error is a *salvage.Gap.
+// stageTail stages the entries that the sources have after a log, which may be nil, and
+// verifies their chain and certificates. They must lead to the remembered position had. That
+// position may be zero, lie within the log, or lack its hash. If had or a source shows that
+// later entries exist, and no source has them, the error is a *salvage.Gap. The extension is
+// returned even with an error, but has no staged entries then.
 func (r *Repairer) stageTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
 ) (*intake.Extension, error) {
@@ -189,8 +196,8 @@ func (r *Repairer) stageTail(
 	return x, nil
 }
 
-// checkTail returns an error unless the staged entries reach the remembered position had, and leave
-// the ledger with one voter.
+// checkTail returns an error unless the staged entries reach the remembered position had, and
+// include no change to a membership with several voters.
 func checkTail(x *intake.Extension, had juno.Pos) error {
 	if last := x.Tip.Index; last < had.Index {
 		return &salvage.Gap{First: last + 1, Last: had.Index}
@@ -232,6 +239,8 @@ func (r *Repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salv
 	if err != nil {
 		return err
 	}
+	// The lost tail may have had the voter's consensus records, so they are made anew from the
+	// certificate. They must be durable before AcceptTailLoss clears the mark of the loss.
 	records := consensus.AloneRecords(proof)
 	halt.Keep(log, records)
 	if err := log.AppendSync(&wal.Batch{Records: records}); err != nil {

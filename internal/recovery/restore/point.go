@@ -16,7 +16,8 @@ type Point struct {
 	Time  juno.Millis
 }
 
-// ParsePoint reads an index, or a time as Juno and PostgreSQL print it. Without a zone it is UTC.
+// ParsePoint parses an index, or a time as Juno and PostgreSQL print it. A time without a zone
+// is in UTC.
 func ParsePoint(text string) (Point, error) {
 	text = strings.TrimSpace(text)
 	if index, err := strconv.ParseInt(text, 10, 64); err == nil && index > 0 {

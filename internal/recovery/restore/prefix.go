@@ -18,7 +18,7 @@ import (
 // errPrefixComplete stops the reading of a source, whose rest may be large or damaged.
 var errPrefixComplete = errors.New("the point is reached")
 
-// headersMax is how many headers a certificate can carry.
+// headersMax is how many entry headers a detached certificate can carry after its own entry.
 const headersMax = 65536
 
 // prefix is a receiver that passes a history on up to a point, and ends it with a certificate of
@@ -27,10 +27,13 @@ const headersMax = 65536
 type prefix struct {
 	relay.Receiver
 	point Point
-	note  func(string)
-	keys  *datadir.Directory // may have the key of the only voter; may be nil
+	// note receives the warning that the point is inside a batch.
+	note func(string)
+	keys *datadir.Directory // may have the key of the only voter; may be nil
 
 	genesis *juno.Genesis
+	// members has the memberships that the ends of epochs have proven, as far as Epoch and
+	// Manifest have passed those on.
 	members *verify.Memberships
 	later   []*juno.EpochChange // the ends of epochs after the point
 	// last is the newest entry that was passed on, prev the chain hash before it, and time its
@@ -93,6 +96,8 @@ func (p *prefix) Manifest(m *snapshot.Manifest) error {
 	}
 	p.last, p.time, p.proven = m.Pos, m.Time, m.Pos.Index
 	// A node also signs snapshots from before its admission, and the copy must know the signer.
+	// So the ends of epochs after the point are passed on until the signer's key is among the
+	// known ones.
 	for _, e := range p.later {
 		if ring, err := p.members.NodeKeys(); err != nil || m.Check(ring) == nil {
 			break
@@ -132,8 +137,8 @@ func (p *prefix) Entries(all []juno.Entry) error {
 	return p.Receiver.Entries(all[:kept])
 }
 
-// keeps reports whether the next entry belongs to the prefix. A batch does so whole or not at all:
-// it has one signature, and no other entry can follow a part of it.
+// keeps reports whether the next entry belongs to the prefix. A batch of commands is kept only
+// if all of it belongs there: it has one signature, and no other entry can follow a part of it.
 func (p *prefix) keeps(e *juno.Entry) bool {
 	if e.Index <= p.batchEnd {
 		return true
@@ -247,9 +252,11 @@ func (p *prefix) reached() bool {
 // End implements snapshot.Receiver. It does nothing, because finish ends the history.
 func (*prefix) End() error { return nil }
 
-// finish ends the history, given how the reading of the source has ended.
+// finish ends the history, given the error with which the reading of the source has ended. It
+// fails if the source does not reach the point.
 func (p *prefix) finish(err error) error {
-	// A proven prefix does not depend on what is wrong after it.
+	// Damage after the point does not matter once the entry with the point's index has its
+	// proof.
 	whole := p.point.Index > 0 && p.reached() && p.proven == p.last.Index && len(p.headers) > 0
 	switch {
 	case errors.Is(err, errPrefixComplete), whole && errors.Is(err, snapshot.ErrCorrupt):

@@ -21,7 +21,8 @@ import (
 	"juno/vfs"
 )
 
-// ErrUnread is an archive that has failed to list or deliver its files, which may well be intact.
+// ErrUnread means that an archive has failed to list or deliver its files. The files themselves
+// may be intact.
 var ErrUnread = errors.New("the archive cannot be read")
 
 // unreadError is an ErrUnread with the message of its cause.
@@ -98,15 +99,16 @@ func (s *Source) candidates(
 	return all, err
 }
 
-// splitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.
+// splitLedgerFolder splits a path or URL before its last element. ok reports whether that
+// element is the hash of a ledger, like the name of a ledger's folder in an archive.
 func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bool) {
 	parent, name := filepath.Split(strings.TrimRight(archivefile.Absolute(path), "/"))
 	ledger, err := juno.ParseHash(name)
 	return parent, ledger, err == nil
 }
 
-// list lists the parts from the one that has the entry from on. A complete listing is kept for
-// later reads.
+// list lists the archive's parts, beginning with the part that has the entry from. A complete
+// listing is kept for later reads.
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err != nil {
@@ -132,7 +134,8 @@ func (s *Source) listed() objects.Store {
 	return archivefile.Listed(s.Store, &l)
 }
 
-// hasAcceptedGap reports whether the complete listing has files before entries that were given up.
+// hasAcceptedGap reports whether the complete listing has a part that is followed by an
+// accepted gap.
 func (s *Source) hasAcceptedGap() bool {
 	return s.listing != nil && slices.ContainsFunc(s.listing.Parts, func(p archivefile.Part) bool {
 		return coverage.Accepted(s.listing, p.To)
@@ -147,9 +150,10 @@ func (s *Source) asPredecessorOf(g *juno.Genesis) {
 }
 
 // ChooseAbandoned makes an archive show the history that ends with the abandoned entries of a
-// writer, and reports whether it did. If the writer has several such histories, the one that ends
-// with the entry end is preferred; end may be 0. It fails for the writer of a timeline without
-// abandoned entries.
+// writer, and reports whether it did. If the writer has several such histories, the one that
+// ends with the entry end is preferred; end may be 0. If the writer has no abandoned entries,
+// ChooseAbandoned fails for the first writer and for a writer that has begun a timeline, and
+// returns false for any other.
 func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.Index) (bool, error) {
 	winner, err := archivefile.Winner(ctx, s.Store, s.Ledger, nil)
 	if err != nil {
@@ -197,6 +201,8 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 			}
 			f := &fileReceiver{relay.Tracer{Receiver: to}, r.Ledger}
 			f.At.Index = p.From - 1
+			// An error comes from damage in the file, from the storage, or from the receiver
+			// (f.Failed). Only after damage does the read go on.
 			if err := p.Read(ctx, r.Store, f, nil); f.isDamage(err) {
 				r.warnf("%s is damaged after entry %d, and should have entries up to %d: %v",
 					p.Name, f.At.Index, p.To-1, cmp.Or(errors.Unwrap(err), err))

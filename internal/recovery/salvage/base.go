@@ -14,8 +14,8 @@ import (
 	"juno/wal"
 )
 
-// Base is a snapshot from which a log could be executed. Its Err is also set if the log does not
-// continue the snapshot.
+// Base is a snapshot from which a log could be executed. Besides the errors of snapshot.List,
+// its Err reports a log that does not continue the snapshot.
 type Base struct {
 	snapshot.Listed
 	// Proven says that the manifest or a checkpoint in the log proves the state. Portable says that
@@ -54,7 +54,8 @@ func Bases(
 	return append(proven, others...), nil
 }
 
-// Continues returns an error unless a log goes on from a position.
+// Continues returns an error unless the log has the position p, either as one of its entries or
+// as its start.
 func Continues(log *wal.Log, p juno.Pos) error {
 	got, err := log.Pos(p.Index)
 	if err == nil && got != p {
@@ -71,7 +72,8 @@ func proves(m *verify.Memberships, of *snapshot.Manifest, all []*juno.Checkpoint
 
 // CertifyState returns the checkpoint certificate of a snapshot, which a node needs to fetch or
 // inherit the state. If the manifest has none, and the only voter's signature alone proves the
-// snapshot, it signs one with that voter's key from dir. Otherwise the result is nil.
+// snapshot, it signs one with that voter's key from dir, which may be nil. If the manifest has
+// none and none can be signed, the result is nil.
 func CertifyState(
 	dir *datadir.Directory, members *verify.Memberships, m *snapshot.Manifest,
 ) (*juno.CheckpointCertificate, error) {

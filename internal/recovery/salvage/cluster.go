@@ -19,14 +19,16 @@ type Cluster interface {
 	Members() *juno.EpochConfig
 	// Newest returns a head that a quorum confirms.
 	Newest(ctx context.Context) (juno.Head, error)
-	// ExportAfter writes the unverified entries of one node.
+	// ExportAfter writes one node's export of the entries (after, upto] to w, without verifying
+	// it. The export may go on to the next certificate.
 	ExportAfter(ctx context.Context, w io.Writer, node juno.NodeID, after, upto juno.Index) error
 }
 
 // QuorumWithin is how long a cluster has to confirm its head.
 const QuorumWithin = 30 * time.Second
 
-// OpenCluster returns a cluster as a source.
+// OpenCluster returns a cluster as a source. It fails unless a quorum confirms a head with at
+// least one entry within QuorumWithin.
 func OpenCluster(
 	ctx context.Context, c Cluster, ledger juno.ClusterID, warn func(string),
 ) (*Source, error) {
@@ -55,7 +57,9 @@ func (s *Source) download(ctx context.Context, consume func(relay.Reader) error)
 		}
 		err = consume(func(to relay.Receiver) error { return d.read(ctx, to) })
 		switch {
-		case err == nil: // only now is it certain that the others were at fault, and not the copy
+		// The warnings have waited for a success. Only now is it certain that the other nodes
+		// were at fault, and not the copy that receives the entries.
+		case err == nil:
 			for _, text := range append(refusals, d.failures()...) {
 				s.warn(text)
 			}

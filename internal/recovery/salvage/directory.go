@@ -20,8 +20,8 @@ import (
 	"juno/wal"
 )
 
-// OpenLog opens the log of a directory for reading, whatever is damaged in it, and verifies its
-// chain.
+// OpenLog opens the log of a directory for reading, and verifies its chain. Damaged entries and
+// records are no error; the log's Damage lists them.
 func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, juno.Pos{}) }
 
 // openLog is OpenLog that verifies only the chain after a position. If the log does not have that
@@ -71,6 +71,7 @@ func (s span) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 	return e.Header(), err == nil
 }
 
+// holds reports whether the span has a position, either as one of its entries or as its start.
 func (s span) holds(at juno.Pos) bool {
 	hash, held := s.HashAt(at.Index)
 	return held && hash == at.Hash
@@ -95,8 +96,9 @@ func (r *reading) openDirectory(after juno.Pos) error {
 	// The remembered position is read before the log. A running node could otherwise advance it
 	// beyond the end of the log that was opened.
 	remembered := held.Read(vfs.OS{}, r.Dir.Path, r.Ledger)
-	// The chain up to the remembered position need not be verified again, unless the caller wants
-	// the whole history.
+	// The chain up to the remembered position need not be verified again, unless the caller
+	// wants the whole history. Neither need the chain up to after, which the caller has
+	// already.
 	verified := remembered
 	if after.Index == 0 || after.Index > verified.Index {
 		verified = after
@@ -111,7 +113,9 @@ func (r *reading) openDirectory(after juno.Pos) error {
 		return errors.Join(err, log.Close())
 	}
 	r.dir, r.proven, r.had = d, max(proof.Index, d.after), lastUnproven(log)
-	if remembered.Index > d.last { // its log is older than the rest of it
+	// The directory has once had more entries than its log has now, so the log is an older
+	// copy.
+	if remembered.Index > d.last {
 		r.had = max(r.had, remembered.Index)
 	}
 	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
@@ -166,7 +170,8 @@ func (d *directory) show(ctx context.Context, want wanted, to relay.Receiver) er
 	return err
 }
 
-// openBase opens the first intact one of the bases. If there is none, noBase says so.
+// openBase opens the first intact one of the bases, and reports whether its state is proven. If
+// there is none, it returns nil and sets noBase.
 func (d *directory) openBase(ctx context.Context) (_ *snapshot.Snapshot, proven bool) {
 	for _, b := range d.bases {
 		if s, err := snapshot.Open(ctx, b.Listed, nil); err == nil {
@@ -182,8 +187,11 @@ func errNoBase(after juno.Index) error {
 		"that entry or a later one", after)
 }
 
+// showBase shows the snapshot that openBase finds, and the proof of its entry. Without a
+// snapshot it shows nothing, and returns no error.
 func (d *directory) showBase(ctx context.Context, to relay.Receiver) error {
-	base, _ := d.openBase(ctx) // the receiver decides whether it trusts a claim
+	// An unproven snapshot is shown too, because the receiver decides whether to trust it.
+	base, _ := d.openBase(ctx)
 	if base == nil {
 		return nil
 	}
@@ -223,7 +231,8 @@ func lastUnproven(log *wal.Log) (last juno.Index) {
 const (
 	// stepEntries is how many entries of a log are read or skipped in one step, at most.
 	stepEntries = 1024
-	// showBytes limits the bytes of payload that one step shows.
+	// showBytes limits the bytes of payload that one step shows, unless a single entry is
+	// larger.
 	showBytes = 1 << 20
 )
 
@@ -249,6 +258,7 @@ func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to relay.
 		}
 		all, err := walport.Entries(s.Log, from, stop, showBytes)
 		next += juno.Index(len(all))
+		// The entries in all come before the damaged one, which is skipped.
 		if tolerant && errors.Is(err, wal.ErrCorrupt) {
 			next++
 		} else if err != nil {
@@ -266,6 +276,7 @@ func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to relay.
 	return nil
 }
 
+// showProofs shows the intact proofs of the entries [lo, hi).
 func (s span) showProofs(lo, hi juno.Index, to relay.Receiver) error {
 	for r, err := range walport.Records(s.Log, juno.RecordProof, lo, hi) {
 		if err == nil {

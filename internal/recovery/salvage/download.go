@@ -14,10 +14,13 @@ import (
 	"juno/snapshot"
 )
 
-// overshootMax is how far after the wanted entry an honest node's next certificate can be: the
-// entries in flight, and an atomic batch.
+// overshootMax limits how many entries a node may send after the last wanted one. An honest
+// node goes on to its next certificate, which can be ahead by the entries in flight and an
+// atomic batch. The limit is twice that distance.
 const overshootMax = 2 * (65_536 + juno.AtomicCommandsMax)
 
+// errOnlyState means that a node has begun with a snapshot while download.acceptState is not
+// set.
 var errOnlyState = errors.New("it has a state in the place of the first entries")
 
 // download shows a receiver the entries of a cluster as one export. If the stream from one node
@@ -27,7 +30,8 @@ type download struct {
 	relay.Receiver
 	cluster Cluster
 	nodes   []juno.NodeID
-	upto    juno.Index
+	// upto is the last entry that is wanted: the head that a quorum has confirmed.
+	upto juno.Index
 	// acceptState allows a node to send a snapshot in place of the first entries.
 	acceptState bool
 
@@ -51,8 +55,9 @@ type download struct {
 	records map[juno.RecordKind]juno.Index
 }
 
-// read asks the nodes in rotation until one has sent the rest. It gives up when all of them have
-// failed in a row without a new entry.
+// read asks the nodes in rotation until one has sent the rest. It gives up when all of them
+// have failed in a row without a new entry. It stops at once if the receiver returns an error,
+// or a stream breaks inside a snapshot.
 func (d *download) read(ctx context.Context, to relay.Receiver) error {
 	after := min(to.After().Index, d.upto)
 	d.Receiver, d.last = to, after
@@ -60,7 +65,9 @@ func (d *download) read(ctx context.Context, to relay.Receiver) error {
 	for turn, idle := 0, 0; idle < len(d.nodes); turn++ {
 		d.node, d.epochs = d.nodes[turn%len(d.nodes)], nil
 		last := d.last
-		// Records follow their entries, so the ones after the newest certificate may be missing.
+		// Records follow their entries, so a broken stream may have left entries without their
+		// records. The next stream therefore begins after the newest proof, and not after the
+		// newest entry.
 		err := d.stream(ctx, min(max(after, d.records[juno.RecordProof]), d.upto))
 		if err == nil || d.refused != nil || d.inState || ctx.Err() != nil {
 			return cmp.Or(ctx.Err(), d.refused, err)
@@ -78,7 +85,8 @@ func (d *download) read(ctx context.Context, to relay.Receiver) error {
 	return errors.Join(all...)
 }
 
-// failures says why nodes were left.
+// failures returns the last error of each node whose stream has broken, in the order of the
+// nodes' ids.
 func (d *download) failures() (all []string) {
 	for _, node := range slices.Sorted(maps.Keys(d.failed)) {
 		all = append(all, d.failed[node].Error())
@@ -111,7 +119,8 @@ func (d *download) stream(ctx context.Context, after juno.Index) error {
 	case broken != nil:
 		return broken
 	}
-	// One node's bytes are no verdict on the ledger, so the error is not wrapped.
+	// Bad data from one node does not show that the ledger is corrupt, so the error is not
+	// wrapped.
 	return fmt.Errorf("%s: %v", d.node, err)
 }
 
@@ -145,7 +154,8 @@ func (d *download) Epoch(e *juno.EpochChange) error {
 	return nil
 }
 
-// Manifest implements snapshot.Receiver.
+// Manifest implements snapshot.Receiver. It accepts a snapshot only with acceptState, and only
+// if the receiver has no entry yet.
 func (d *download) Manifest(m *snapshot.Manifest) error {
 	if d.last > 0 {
 		return errors.New("it sent a state instead of the entries")

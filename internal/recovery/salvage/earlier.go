@@ -11,7 +11,7 @@ import (
 	"juno/snapshot"
 )
 
-// earlierWithin is how long a location in History.Earlier has for its first answer.
+// earlierWithin is the time limit for identifying each location in History.Earlier.
 const earlierWithin = 10 * time.Second
 
 // openEarlier returns all, extended by the readings that may have the entries before the snapshot
@@ -63,6 +63,7 @@ func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Po
 	return all
 }
 
+// notTaken is the format of the warning that the entries before a snapshot are left out.
 const notTaken = "the earlier history was not taken from the archive or another source: %v"
 
 // endAt makes a reading show only the entries up to last that belong to the history of g. g may be
@@ -91,8 +92,9 @@ func (e *ending) Genesis(*juno.Genesis) error { return e.Receiver.Genesis(e.gene
 
 func (e *ending) Epoch(end *juno.EpochChange) error { return e.Record(RecordOf(end)) }
 
-// Manifest leaves out the snapshot of a predecessor, whose signature does not count in a successor.
-// A splice ignores the elements of a state without a manifest.
+// Manifest leaves out the snapshot of a predecessor, whose signature does not count in a
+// successor. It also leaves out a snapshot after last. The elements are still passed on, but a
+// splice ignores the elements of a state without a manifest.
 func (e *ending) Manifest(m *snapshot.Manifest) error {
 	if m.Pos.Index > e.last || m.Cluster != e.genesis.ID() {
 		return nil

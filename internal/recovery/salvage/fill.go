@@ -14,9 +14,10 @@ import (
 	"juno/wal"
 )
 
-// Fill offers the damaged log of a directory what sources have of the entries, proofs and ends of
-// epochs that it lacks. A source that is wrong or cannot be read is named in a warning, and the
-// next is asked. Log.Damage then says what no source has, and Log.Repair makes the rest durable.
+// Fill reads from the sources the entries, proofs and ends of epochs that the damaged log of a
+// directory lacks, and offers them to that log (wal.Log.Offer). A source that is wrong or
+// cannot be read is named in a warning, and the next is asked. Log.Damage then lists the
+// entries that no source has supplied, and Log.Repair makes the repairs durable.
 func Fill(ctx context.Context, dir *datadir.Directory, log *wal.Log, sources []*Source) error {
 	f := &filler{log: log, sources: sources}
 	all := openAll(ctx, sources, juno.Pos{})
@@ -42,7 +43,7 @@ type filler struct {
 	relay.Discard
 	log     *wal.Log
 	sources []*Source
-	// source is the source that is being read, and damage what the log lacked before that read.
+	// source is the source that is being read, and damage is the log's damage before that read.
 	source *Source
 	damage []wal.Damage
 	// records are candidates for the records that the log has lost. They are not verified yet.
@@ -51,7 +52,9 @@ type filler struct {
 	failed error
 }
 
-// wants asks for damaged entries and lost proofs. The ends of epochs come with any later entry.
+// wants reports whether the entries first to last include a damaged entry, or an entry whose
+// proof may be lost. For a range that may have lost ends of epochs, only its last entry is
+// wanted, because the ends of epochs come with any later entry.
 func (f *filler) wants(first, last juno.Index) bool {
 	return slices.ContainsFunc(f.damage, func(d wal.Damage) bool {
 		return d.First <= last && first <= d.Last ||
@@ -82,7 +85,9 @@ func (f *filler) Entries(all []juno.Entry) error {
 			s.warnf("it has other entries than the damaged log had; they are not used")
 		}
 	}
-	if !errors.Is(err, wal.ErrBatch) { // which is the source's fault
+	// wal.ErrBatch is the source's fault, so the next source is asked. Any other error is the
+	// log's.
+	if !errors.Is(err, wal.ErrBatch) {
 		f.failed = err
 	}
 	return err
@@ -116,6 +121,7 @@ func (f *filler) offerRecords(dir *datadir.Directory) error {
 	slices.SortStableFunc(f.records, func(a, b juno.Record) int {
 		return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Kind, b.Kind))
 	})
+	// good gets the first valid record for each index and kind.
 	var good []juno.Record
 	for _, r := range f.records {
 		n := len(good) - 1

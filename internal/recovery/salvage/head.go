@@ -21,16 +21,16 @@ type Extent struct {
 	*recovery.Head
 	// Start is the entry after which the history begins, and Held its last entry, certified or not.
 	Start, Held juno.Index
-	// Damaged is the last entry that the source once had, and cannot supply or prove because of
-	// damage. It is 0 if there is no such entry after the head. TailLost says that the source may
-	// have had still later entries.
+	// Damaged, unless 0, is the last entry after the head that the source once had, and cannot
+	// supply or prove because of damage. TailLost says that the source may have had still later
+	// entries.
 	Damaged  juno.Index
 	TailLost bool
 }
 
-// Prove verifies the chain and the certificates, and makes the history end at the source's highest
-// certified position, which may be only prepared. Others supply only damaged entries. With
-// trustState a directory may begin with a snapshot that nothing proves.
+// Prove verifies the chain and the certificates, and makes the history end at the source's
+// highest certified position, which may be only prepared. Others are read only if the source is
+// damaged. With trustState a directory may begin with a snapshot that nothing proves.
 func (h *History) Prove(ctx context.Context, g *juno.Genesis, trustState bool) (Extent, error) {
 	h.genesis = g
 	var x Extent
@@ -50,8 +50,8 @@ func (h *History) Prove(ctx context.Context, g *juno.Genesis, trustState bool) (
 	return x, nil
 }
 
-// proveFiles uses as much of an export or an archive as is intact: after a disaster there may be
-// nothing else.
+// proveFiles is Prove for an export or an archive. If a strict read meets damage, it uses the
+// parts that are intact, because after a disaster there may be nothing else.
 func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 	x, damage := h.audit(func(to relay.Receiver) error { return h.Read(ctx, to) })
 	h.damaged = isDamage(damage)
@@ -65,6 +65,8 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 	x, err := h.audit(func(to relay.Receiver) (err error) {
 		s := newSplicer(to)
 		// The history should reach the last entry that the main source has a certificate for.
+		// For an export that entry is not known, so proven is 0, and the history goes as far as
+		// any source does.
 		s.claims, s.until = all[0].proven, all[0].proven
 		gap, err = s.run(ctx, all)
 		return err
@@ -96,6 +98,7 @@ func (h *History) audit(read relay.Reader) (Extent, error) {
 	}
 	claim.Epochs = ExtendEpochs(audit.Epochs(), claim.Epochs)
 	claim.Epochs = slices.DeleteFunc(claim.Epochs, func(e juno.EpochChange) bool {
+		// An epoch that ends after the last entry proves nothing about this history's head.
 		return e.Entry.Index > verdict.Held.Index
 	})
 	if seen.Proof != nil && seen.Proof.Detached {
@@ -105,7 +108,8 @@ func (h *History) audit(read relay.Reader) (Extent, error) {
 	return Extent{Head: head, Start: verdict.Start.Index, Held: verdict.Held.Index}, err
 }
 
-// openFilled opens a directory, with the entries that the others have of its damaged ones.
+// openFilled opens the source, which is a directory, and fills its damaged entries from
+// h.Others. The log is read-only, so those entries are kept only in memory.
 func (h *History) openFilled(ctx context.Context) (*directory, error) {
 	r := &reading{Source: h.Source}
 	if err := r.openDirectory(juno.Pos{}); err != nil || len(r.dir.Damage()) == 0 {
@@ -214,9 +218,10 @@ func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err e
 	return recovery.Prove(d.genesis, claim)
 }
 
-// certificatesOf returns the newest commit certificate and the highest prepare certificate of a
-// span. It leaves out a certificate whose entries the span lacks, and warns of it unless the log
-// has dropped that entry.
+// certificatesOf returns the newest commit certificate of a span, and the highest certificate
+// in the node's consensus records, which may be a prepare certificate. Both are detached. It
+// leaves out a certificate whose entries the span lacks, and warns of it unless the log has
+// dropped that entry.
 func certificatesOf(
 	name string, log span, warn func(string),
 ) (all []*juno.QuorumCertificate, err error) {

@@ -15,7 +15,7 @@ import (
 	"juno/snapshot"
 )
 
-// History is a source, with the sources that make up for its defects.
+// History is a main source, together with other sources that supply the entries which it lacks.
 type History struct {
 	*Source
 	// Others supply missing, damaged and newer entries. They may be of predecessors.
@@ -37,9 +37,12 @@ type History struct {
 
 // attempt is one way to read a History.
 type attempt struct {
-	strict   bool // the source is read as it is
-	earlier  bool // the entries before its snapshot are looked for
-	extended bool // some were found
+	// strict says that the main source gets a strict read.
+	strict bool
+	// earlier says that other sources are searched for the entries before its snapshot.
+	earlier bool
+	// extended says that such a source was found. History.read sets it.
+	extended bool
 }
 
 // Use calls consume with a reader of the history, which consume must verify. If that fails, and
@@ -81,13 +84,14 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 	}
 }
 
-// ReadOwn shows a receiver the history from the source's own beginning on.
+// ReadOwn shows a receiver the history from the source's own beginning on. Unlike Use, it makes
+// one attempt, and does not look for the entries before the source's snapshot.
 func (h *History) ReadOwn(ctx context.Context, to relay.Receiver) error {
 	return h.read(ctx, &attempt{strict: h.isStrict()}, to)
 }
 
-// isStrict reports whether the first attempt is a strict read. It is for an export or an archive
-// that has no other source to help it, and is not known to be damaged.
+// isStrict reports whether the first attempt is a strict read. That is the case for an export
+// or an archive that has no Others, and is not known to be damaged.
 func (h *History) isStrict() bool { return h.Kind != Directory && len(h.Others) == 0 && !h.damaged }
 
 // isDamage reports whether an error is about damaged or missing data, which a tolerant read may get
@@ -96,8 +100,8 @@ func isDamage(err error) bool {
 	return errors.Is(err, snapshot.ErrCorrupt) && !errors.Is(err, archive.ErrConflict)
 }
 
-// isFailure reports whether a read has failed for a reason that does not lie in the files, such as
-// an outage of the storage.
+// isFailure reports whether a read has failed for a reason that does not lie in the files, such
+// as an outage of the storage. A conflict between two histories counts as a failure too.
 func isFailure(err error) bool {
 	return err != nil && !isDamage(err) && !archivefile.IsCold(err) &&
 		!errors.Is(err, archive.ErrNone) && !errors.Is(err, juno.ErrNewer)
@@ -146,7 +150,8 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 	}
 	s := newSplicer(to)
 	s.goal = h.goal
-	if len(all) == 1 && first.dir != nil && first.dir.isEmpty() { // it needs no certificate
+	// A ledger without entries ends at its origin, which needs no certificate.
+	if len(all) == 1 && first.dir != nil && first.dir.isEmpty() {
 		s.goal = &juno.Pos{Hash: h.genesis.Origin()}
 	}
 	if err := s.findEnds(ctx, all); err != nil {
@@ -171,7 +176,9 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 	return nil
 }
 
-// openSources opens the source, and then the others. The caller closes them, also after an error.
+// openSources opens the source, and then the others. The caller closes them, also after an
+// error. If a directory's last entries cannot be certified (see decideEnd), that is an error in
+// a ledger that always has one voter, and otherwise a warning.
 func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, error) {
 	// Prove has chosen a span of the directory, and the others only fill its damaged entries.
 	if h.goal != nil && h.Kind == Directory {
@@ -205,6 +212,8 @@ func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, 
 	return all, nil
 }
 
+// readStrictly is Source.Read in the form of reading.read. It adds the remedy to the error for
+// a gap or for a damaged file of an archive.
 func (h *History) readStrictly(ctx context.Context, _ wanted, to relay.Receiver) error {
 	err := h.Read(ctx, to)
 	if errors.Is(err, archive.ErrGap) {

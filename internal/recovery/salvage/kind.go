@@ -17,10 +17,11 @@ import (
 	"juno/verify/files"
 )
 
-// Kind is what a path holds. Its value names it in a message.
+// Kind is the kind of a source, or of the data at a path. Its value names it in a message.
 type Kind string
 
-// The kinds. A Snapshot is no source by itself.
+// These are the kinds. A backup is a Directory. Running is a cluster that is read over the
+// network, so KindOf never returns it. A Snapshot is no source by itself.
 const (
 	Unknown   Kind = ""
 	Directory Kind = "a ledger's directory"
@@ -33,7 +34,8 @@ const (
 // exportMagic begins an export of any version.
 const exportMagic = "juno carrier "
 
-// KindOf tells by its contents what a path holds. It takes every URL for an archive.
+// KindOf determines the kind of a path from its contents. It assumes that every URL is an
+// archive.
 func KindOf(path string) Kind {
 	info, err := os.Stat(path)
 	switch {
@@ -48,6 +50,7 @@ func KindOf(path string) Kind {
 	case bytes.Equal(beginning(path, len(exportMagic)), []byte(exportMagic)):
 		return Export
 	}
+	// A snapshot consists of a state file and a manifest, and is recognized by the manifest.
 	if base, isState := strings.CutSuffix(path, ".state"); isState {
 		path = base + ".manifest"
 	}
@@ -58,6 +61,8 @@ func KindOf(path string) Kind {
 	return Unknown
 }
 
+// kindOfDirectory is KindOf for a directory of the file system. An archive is recognized by a
+// part in a folder that is named after a ledger. path may also be that folder itself.
 func kindOfDirectory(path string) Kind {
 	if _, err := datadir.Open(path); !errors.Is(err, datadir.ErrNoLedger) {
 		return Directory
@@ -83,10 +88,11 @@ func beginning(path string, n int) []byte {
 	return b
 }
 
-// ErrKind is a path that holds no history.
+// ErrKind means that a path holds no history.
 var ErrKind = errors.New("no ledger directory, backup, export or archive")
 
-// Explain returns the error of every subcommand for a path that is missing, or holds no history.
+// Explain returns the error, with a remedy, that subcommands report for a path that is missing
+// or holds no history.
 func Explain(path string) error {
 	info, err := os.Stat(path)
 	switch {

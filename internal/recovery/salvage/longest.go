@@ -10,11 +10,11 @@ import (
 	"juno/snapshot"
 )
 
-// Longest shows a receiver the entries after to.After(), as far as the intact parts of the sources
-// reach. A source with another history causes a snapshot.ErrCorrupt that names it. At a gap the
-// history ends early: the receiver has then been shown End, and the gap is returned. An archive
-// that cannot be opened is an ErrUnread, because it may have the newest entries. Any other such
-// source is only a warning.
+// Longest shows a receiver the entries after to.After(), as far as the intact parts of the
+// sources reach. A source with another history causes a snapshot.ErrCorrupt that names it. At a
+// gap the history ends early: the receiver has then been shown End, and the gap is returned. An
+// archive that cannot be opened is an ErrUnread, because it may have the newest entries. Any
+// other source that cannot be opened causes only a warning.
 func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, error) {
 	all, s := openAll(ctx, sources, to.After()), newSplicer(to)
 	defer closeAll(all...)

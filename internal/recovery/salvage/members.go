@@ -25,11 +25,13 @@ func LoggedEpochs(log *wal.Log) (all []juno.EpochChange, _ error) {
 	return all, nil
 }
 
-// Epochs returns the ends of all epochs that a directory knows of, from its file of epochs and from
-// a log, which may be nil. The file may know of later ones than the log has come to.
+// Epochs returns the ends of all epochs that a directory knows of, from its file of epochs and
+// from a log, which may be nil. The file may have ends after the last entry of the log.
 func Epochs(dir *datadir.Directory, log *wal.Log) ([]juno.EpochChange, error) {
 	noted, err := dir.Epochs()
-	if log == nil || err != nil && log.Start().Index > 0 { // a whole log needs no file
+	// An unreadable file is no error if the log begins with entry 1, because that log has the
+	// ends of all its epochs.
+	if log == nil || err != nil && log.Start().Index > 0 {
 		return noted, err
 	}
 	logged, err := LoggedEpochs(log)
@@ -49,7 +51,8 @@ func ExtendEpochs(all, more []juno.EpochChange) []juno.EpochChange {
 	return all
 }
 
-// Members returns the memberships that Epochs prove.
+// Members verifies the ends of epochs that Epochs returns, and returns the memberships that
+// they prove. log may be nil.
 func Members(dir *datadir.Directory, log *wal.Log) (*verify.Memberships, error) {
 	m, err := verify.FromGenesis(dir.Genesis, juno.ClusterID{})
 	if err != nil {

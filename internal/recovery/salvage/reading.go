@@ -17,7 +17,8 @@ type reading struct {
 	// start is the index of the snapshot with which the source begins, or 0. For an archive it is
 	// the last entry of the file that has the snapshot.
 	start juno.Index
-	// proven is the last entry with a certificate, as far as that is known without reading.
+	// proven is the last entry with a certificate, as far as that is known without reading the
+	// entries. For an archive it comes from the names of the files, and for an export it is 0.
 	proven juno.Index
 	// had is the last entry that a directory may have acknowledged, but whose bytes or certificate
 	// it has lost, or 0. A recovered history that ends before it may be incomplete.

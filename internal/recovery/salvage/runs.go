@@ -20,17 +20,20 @@ func (s *Source) RunsAfter(
 	return err
 }
 
-// appendBytes is the size from which a run ends at the next certificate.
+// appendBytes is the size of the entries, in bytes, from which a run ends at the next
+// certificate.
 const appendBytes = 1 << 20
 
 // runCutter cuts the output of a splicer into runs of about appendBytes.
 type runCutter struct {
 	relay.Discard
-	after   juno.Pos
-	adopt   func([]juno.Entry, *juno.QuorumCertificate) error
+	after juno.Pos
+	adopt func([]juno.Entry, *juno.QuorumCertificate) error
+	// entries have not been passed to adopt yet, and size is their number of bytes.
 	entries []juno.Entry
 	size    int
-	proof   *juno.QuorumCertificate // the newest
+	// proof is the newest certificate so far, or nil.
+	proof *juno.QuorumCertificate
 }
 
 // Entries implements snapshot.Receiver.

@@ -1,4 +1,6 @@
-// Package salvage opens the copies of a ledger's history, for every subcommand but juno verify.
+// Package salvage opens the copies of a ledger's history, and decides where each begins and
+// ends. juno verify uses the package too, but determines the extent of the verified copy by
+// itself, so that one mistake cannot both write and accept a wrong copy.
 //
 // A [Source] is a node's directory or a backup, an export, an archive or a cluster. Any of them may
 // be damaged or forged. This package determines its kind ([KindOf]), its memberships ([Members]),
@@ -11,19 +13,26 @@
 //
 // # Terms
 //
-// To show a history is to call the methods of a relay.Receiver with its genesis, its snapshot if it
-// has one, and its entries and records. A snapshot is also called a state. A proof is a record with
-// the commit certificate of an entry. The end of an epoch is a certified change of membership.
+// To show a history is to call the methods of a relay.Receiver with its genesis, its snapshot
+// if it has one, and its entries and records. A snapshot is also called a state. A proof is a
+// record with the commit certificate of an entry. An epoch is a range of entries under one
+// membership, and its end is the certified entry that changes the membership. A directory keeps
+// those ends in its log and in its file of epochs. A checkpoint certificate has the voters'
+// signatures on the hash of a state.
 //
 // A strict read shows one export or archive as it is, and fails at any damage. A tolerant read
-// shows whatever is intact. A splice joins tolerant reads of one or more sources into one history.
-// A gap is a range of entries that no source supplies, although later ones exist. It is accepted if
-// an operator has given those entries up, which a marker in the archive records.
+// shows whatever is intact. A splice joins tolerant reads of one or more sources into one
+// history. A gap is a range of entries that are known to exist, and that no source supplies. It
+// is accepted if an operator has given those entries up, which a marker in the archive records.
 //
-// A part is one file of an archive, with a range of entries and perhaps a snapshot. A timeline is
-// one branch of the history in an archive: the promotion of a standby begins a new one, and
+// A part is one file of an archive, with a range of entries and perhaps a snapshot. A timeline
+// is one branch of the history in an archive: the promotion of a standby begins a new one, and
 // abandons the former primary's later entries. A predecessor is a ledger that a recovery has
 // replaced, and whose history its successor continues.
+//
+// A writer is a directory that has taken over a ledger of one voter (package lineage). The
+// remembered position of a directory is a position up to which it has verified its log (package
+// held).
 package salvage
 
 import (
@@ -63,7 +72,8 @@ type Source struct {
 	// node can withhold the newest entries.
 	Head juno.Pos
 
-	warn    func(string)
+	warn func(string)
+	// warned has the texts that warnf has passed to warn, so that none is repeated.
 	warned  map[string]bool
 	genesis *juno.Genesis // nil until it is known
 	// start is the index of the snapshot with which an Export begins, or 0.
@@ -74,11 +84,13 @@ type Source struct {
 	timeline *archivefile.Timeline
 	// endsAtGap asks for the entries before a gap, even if an operator has accepted that gap.
 	endsAtGap bool
-	cluster   Cluster
+	// cluster supplies the entries of a Running source, and is nil for other kinds.
+	cluster Cluster
 }
 
-// Open opens a source of the given ledger, and changes nothing in it. A source of another ledger
-// gives verify.ErrPin. warn is called once for each damaged part that a read meets.
+// Open opens a source of the given ledger, and changes nothing in it. A source of another
+// ledger gives verify.ErrPin. warn receives the warnings of later reads, for example one for
+// each damaged part.
 func Open(
 	ctx context.Context, path string, ledger juno.ClusterID, warn func(string),
 ) (*Source, error) {
@@ -87,7 +99,9 @@ func Open(
 	case errors.Is(err, archive.ErrNone):
 		return nil, fmt.Errorf("source %s: %w: it has no file of ledger %s", s.Name, verify.ErrPin,
 			ledger.Short())
-	case s.Kind == Export && s.genesis == nil: // it may be damaged, and other sources may suffice
+	// The beginning of the export may be damaged. That is no error here, because other sources
+	// may suffice.
+	case s.Kind == Export && s.genesis == nil:
 		s.Ledger = ledger
 	case err != nil:
 		return nil, err
@@ -140,10 +154,12 @@ func (s *Source) OpenRelated(ctx context.Context, path string) (*Source, error) 
 			return other, nil
 		}
 	}
-	return nil, errors.New(err.Error()) // a wrong name is no verdict on s
+	// verify.ErrPin is not wrapped, because a wrong path for another source says nothing about
+	// s.
+	return nil, errors.New(err.Error())
 }
 
-// NameOf returns a place without the secrets that a URL may hold.
+// NameOf returns a path or URL for use in messages, without the secrets that a URL may hold.
 func NameOf(path string) string { return redact.Location(path) }
 
 // Genesis returns the genesis of the source's ledger; nil if it cannot be read.
@@ -167,15 +183,18 @@ type Marks struct {
 	// Writers are the recorded takeovers. Disputed are the ones for which an archive records a
 	// fork.
 	Writers, Disputed lineage.Writers
-	// End is the last entry in the log of a directory.
+	// End is the highest entry in the logs of the directories, or 0.
 	End juno.Index
 
-	halt     halt.State // of the directories
+	// halt is the newest halt or resume of the directories. archives are the archives whose
+	// halts and resumes Halt reads.
+	halt     halt.State
 	archives []halt.Archive
 }
 
-// Halt returns the halt or resume with which a copy of the sources begins. members is the copy's
-// membership, whose administrators must have signed an order.
+// Halt returns the halt or resume with which a copy of the sources begins. members is the
+// copy's membership, which has the administrators' keys that verify an archive's orders. A halt
+// without valid signatures counts too, but such a resume does not.
 func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State {
 	s := m.halt
 	for _, a := range m.archives {
@@ -195,8 +214,9 @@ func (m *Marks) Consult(ctx context.Context, address string, ledger juno.Cluster
 	return nil
 }
 
-// MarksOf combines the marks of some sources. An archiver records a writer before its entries, so
-// read the entries first.
+// MarksOf combines the marks of some sources. Call it after reading the entries: an archiver
+// records a writer before that writer's entries, so the marks then cover all entries that were
+// read.
 func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 	for _, s := range sources {
 		switch s.Kind {
@@ -232,7 +252,8 @@ func (s *Source) Read(ctx context.Context, to relay.Receiver) error {
 	return ReadExport(ctx, s.Name, 0, to)
 }
 
-// ReadExport shows a receiver an exported file, or a file of an archive that continues an entry.
+// ReadExport shows a receiver an export, or one part of an archive. after is 0 for an export,
+// and for a part it is the entry before the part's first one.
 func ReadExport(ctx context.Context, path string, after juno.Index, to snapshot.Receiver) error {
 	f, _, err := files.OpenExport(path)
 	if err != nil {
@@ -242,6 +263,8 @@ func ReadExport(ctx context.Context, path string, after juno.Index, to snapshot.
 	return snapshot.Continue(ctx, bufio.NewReaderSize(f, 1<<20), after, to, nil)
 }
 
+// warnf gives a warning that begins with the source's name, unless it has given the same one
+// before.
 func (s *Source) warnf(format string, args ...any) {
 	text := s.Name + ": " + fmt.Sprintf(format, args...)
 	if !s.warned[text] {

@@ -15,7 +15,8 @@ import (
 	"juno/snapshot"
 )
 
-// Gap is a range of entries that no source has intact and certified, although there are later ones.
+// Gap is a range of entries that are known to exist, and that no source has intact and
+// certified. First and Last are both included.
 type Gap struct{ First, Last juno.Index }
 
 // Error names the entries.
@@ -26,7 +27,7 @@ func (g *Gap) Error() string {
 // Unwrap serves errors.Is.
 func (*Gap) Unwrap() error { return snapshot.ErrCorrupt }
 
-// Entries names a range of entries for people.
+// Entries names the entries first to last in a message, such as "entries 3 to 7".
 func Entries(first, last juno.Index) string {
 	if first == last {
 		return fmt.Sprintf("entry %d", first)
@@ -34,6 +35,8 @@ func Entries(first, last juno.Index) string {
 	return fmt.Sprintf("entries %d to %d", first, last)
 }
 
+// newSplicer returns a splicer for a receiver. If the receiver has a history already, the
+// splice continues it, and shows neither a genesis nor a snapshot.
 func newSplicer(to relay.Receiver) *splicer {
 	s := &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*reading]bool{}}
 	if after := to.After(); after != (juno.Pos{}) {
@@ -42,8 +45,9 @@ func newSplicer(to relay.Receiver) *splicer {
 	return s
 }
 
-// run shows one history as an export would, taking each entry from the first source that has it. If
-// the history stops short, run returns the gap.
+// run shows one history as an export would, taking each entry from the first source that has
+// it. If the history stops short, run still shows End, and returns the gap. If it could show
+// nothing at all, it returns the gap as its error.
 func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
 	// Each pass ends with the first source that changes anything. The next pass begins again with
 	// the first source, which may be able to continue from there.
@@ -69,8 +73,9 @@ func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
 	if err := cmp.Or(s.compareRest(), s.reachGoal()); err != nil {
 		return nil, err
 	}
-	// The gap reaches up to the entry that was claimed, or if a source went on after it, up to the
-	// entry with which that source resumed.
+	// The gap reaches up to the entry that was claimed. If a source has gone on after some
+	// missing entries, the gap is only those entries, and ends before the entry with which it
+	// resumed.
 	gap := &Gap{s.shown.Index + 1, s.claims}
 	if s.resumes > 0 {
 		gap = &Gap{s.next(), s.resumes - 1}
@@ -99,7 +104,8 @@ func (s *splicer) reachGoal() error {
 	return s.showEntries(s.pending)
 }
 
-// errEnough ends the reading of a source where it does not continue the history.
+// errEnough ends the reading of a source where it does not continue the history, or once the
+// history has reached splicer.until. It is no failure, and run does not return it.
 var errEnough = errors.New("the source does not continue the history")
 
 // splicer is a receiver that joins several sources into one history. It holds entries back until a
@@ -143,6 +149,7 @@ type splicer struct {
 	resumes juno.Index
 }
 
+// next returns the index of the entry that would continue the pending ones.
 func (s *splicer) next() juno.Index { return s.shown.Index + 1 + juno.Index(len(s.pending)) }
 
 func (s *splicer) wants(_, last juno.Index) bool { return last > s.shown.Index }
@@ -212,7 +219,8 @@ func (s *splicer) epochsIn(after, last juno.Index) (all []juno.Record) {
 	return all
 }
 
-// Entries implements snapshot.Receiver.
+// Entries implements snapshot.Receiver. It skips the entries that the splicer has already, and
+// adds the following ones to pending. It stops the source at an entry that would leave a gap.
 func (s *splicer) Entries(all []juno.Entry) error {
 	for len(all) > 0 && all[0].Index < s.next() {
 		all = all[1:]
@@ -237,17 +245,21 @@ func (s *splicer) Entries(all []juno.Entry) error {
 	return nil
 }
 
-// Record implements snapshot.Receiver.
+// Record implements snapshot.Receiver. A proof that matches a pending entry passes on the
+// entries up to it. The end of an epoch is kept until its entry is passed on.
 func (s *splicer) Record(r juno.Record) error {
 	if _, known := s.epochs[r.Index]; r.Kind == juno.RecordEpoch && !known {
 		s.epochs[r.Index] = r
 		if s.begun && r.Index == s.shown.Index && s.proven {
-			return s.to.Record(r) // it follows the proof of its entry, which was handed on
+			// The entry and its proof have been passed on already, so this record follows at
+			// once.
+			return s.to.Record(r)
 		}
 	}
 	if r.Kind == juno.RecordProof && s.begun && !s.proven && r.Index == s.shown.Index {
 		s.proven = true
-		return s.to.Record(r) // a node needs the proof of the state's entry to go on
+		// This is the proof of the snapshot's entry, which a node needs to continue the log.
+		return s.to.Record(r)
 	}
 	// Only the proof of a pending entry advances the history.
 	if r.Kind != juno.RecordProof || r.Index <= s.shown.Index || r.Index >= s.next() {

@@ -39,6 +39,7 @@ func Adopt(dir *datadir.Directory, g *juno.Genesis, warn func(string)) (retired 
 	return false, switchTo(dir, g, m, warn)
 }
 
+// exists reports false only if a path is known to be absent, and true after any other error.
 func exists(path string) bool {
 	_, err := vfs.OS{}.Stat(path)
 	return !errors.Is(err, fs.ErrNotExist)
@@ -53,7 +54,8 @@ func retire(dir *datadir.Directory, g *juno.Genesis) error {
 	return RetireKeys(dir)
 }
 
-// RetireKeys sets the keys of a directory's node aside, so that it cannot start.
+// RetireKeys renames the current and the next key of a directory's node with
+// recovery.RetiredSuffix, so that the node cannot start.
 func RetireKeys(dir *datadir.Directory) error {
 	fsys, keys := vfs.OS{}, filepath.Dir(dir.NodeKeyPath())
 	for _, next := range []bool{true, false} {
@@ -68,7 +70,8 @@ func RetireKeys(dir *datadir.Directory) error {
 }
 
 // switchTo replaces the genesis of a clients' directory. It first removes the file of epochs,
-// because the successor's genesis has the ends of all epochs that remain valid.
+// because the successor's genesis has the ends of all epochs that remain valid. It warns if
+// that file has a membership change which the successor lacks.
 func switchTo(
 	dir *datadir.Directory, g *juno.Genesis, m *verify.Memberships, warn func(string),
 ) error {

@@ -11,20 +11,21 @@ import (
 	"juno/internal/recovery"
 )
 
-// clockSkewMax is how far the time of a recovery may be ahead of a cosigner's clock. No later entry
-// can have an earlier time.
+// clockSkewMax is how far the time of a recovery may be ahead of a cosigner's clock, unless the
+// head's own time is later still. The limit matters because no entry of the successor can have
+// an earlier time than the recovery.
 const clockSkewMax = 10 * time.Minute
 
 // Plan is the genesis of a successor, with the approvals so far.
 type Plan struct {
 	Genesis *juno.Genesis
 	Head    *recovery.Head
-	// Nodes are the requests of its voters, in the order of their ids.
+	// Nodes are the key requests of the successor's voters, in the order of the voters' ids.
 	Nodes []*juno.KeyRequest
 }
 
-// NewPlan continues a ledger after a head, with the nodes of some requests as its voters. They are
-// numbered in that order.
+// NewPlan returns a plan without approvals, whose successor continues the ledger g after head.
+// Each key request in nodes becomes a voter, and the voters are numbered from 1 in that order.
 func NewPlan(
 	g *juno.Genesis, head *recovery.Head, nodes []*juno.KeyRequest, now juno.Millis,
 ) (*Plan, error) {
@@ -103,8 +104,8 @@ func (p *Plan) Recovery() *juno.Recovery {
 	return &p.Genesis.Recoveries[len(p.Genesis.Recoveries)-1]
 }
 
-// Approve signs the plan with administrators' keys, and returns the names of those who have
-// approved it so far.
+// Approve signs the plan with administrators' keys, and returns the names of all administrators
+// who have approved it so far.
 func (p *Plan) Approve(keys []juno.PrivateKey) (names []string, err error) {
 	r := p.Recovery()
 	for _, key := range keys {

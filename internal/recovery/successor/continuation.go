@@ -19,20 +19,27 @@ import (
 // the genesis, cuts the history at the head, and appends the recovery's entry.
 type continuation struct {
 	*relay.Tracer
+	// genesis is the successor's genesis.
 	genesis *juno.Genesis
 	// node is the successor's node that gets the history.
 	node juno.NodeID
 	// key returns the private key of that node.
-	key         func() (juno.PrivateKey, error)
-	recovery    *juno.Recovery
-	old         *datadir.Directory // may have the key of the predecessor's only voter; may be nil
-	members     *verify.Memberships
+	key func() (juno.PrivateKey, error)
+	// recovery is the last recovery in genesis.
+	recovery *juno.Recovery
+	// old is a directory of the predecessor that may have the key of its only voter. It may be
+	// nil.
+	old *datadir.Directory
+	// members has the memberships that genesis proves.
+	members *verify.Memberships
+	// checkpoints has the source's checkpoint certificates, one of which may prove its
+	// snapshot.
 	checkpoints executor.Checkpoints
 	// ends are the ends of epochs whose records the new log has not got yet.
 	ends []juno.EpochChange
 }
 
-// importInto makes the directory of the successor.
+// importInto makes a directory of the successor in path, from the history of a source.
 func (c *continuation) importInto(
 	ctx context.Context, path string, from *Source, o embedded.ImportOptions,
 ) (info embedded.ImportInfo, err error) {
@@ -61,7 +68,8 @@ func (c *continuation) Genesis(*juno.Genesis) error {
 	return c.Tracer.Genesis(g)
 }
 
-// Epoch implements snapshot.Receiver. The successor's genesis has all that count.
+// Epoch implements snapshot.Receiver. It drops the source's ends of epochs, because the
+// successor's genesis has all the ends that remain valid.
 func (*continuation) Epoch(*juno.EpochChange) error { return nil }
 
 // Manifest implements snapshot.Receiver. The new node signs the snapshot as its own, as it does
@@ -129,7 +137,8 @@ func (c *continuation) endEpochs(before juno.Index) error {
 	return nil
 }
 
-// End implements snapshot.Receiver.
+// End implements snapshot.Receiver. It checks that the history has reached the head, and
+// appends the recovery's entry with its proof and the end of its epoch.
 func (c *continuation) End() error {
 	if head := c.recovery.Change.Head; c.At != head {
 		return fmt.Errorf("it has %s, and the recovery continues %s", c.At, head)

@@ -13,7 +13,8 @@ import (
 	"juno/internal/recovery"
 )
 
-// fenceTry is how long the nodes of a predecessor have for one exchange.
+// fenceTry is the time limit for sending the halt to a predecessor's nodes, and also for
+// collecting their reports.
 const fenceTry = 2 * time.Second
 
 // Fence halts the predecessor's nodes permanently, by sending them the signed halt in the genesis
@@ -75,12 +76,13 @@ func Fenced(n *client.NodeStatus) bool {
 	return n.Err == nil && n.Report.Halted && n.Report.ModeChange == juno.FinalNonce
 }
 
-// Runs reports whether a node answered, if only to refuse the administrator.
+// Runs reports whether a node has answered, even if only to refuse the administrator's key.
 func Runs(n *client.NodeStatus) bool {
 	return n.Err == nil || errors.Is(n.Err, client.ErrNotAdmitted)
 }
 
-// predecessorDirectory makes a clients' directory of the predecessor, without keys.
+// predecessorDirectory makes a clients' directory of the predecessor in path, without keys. of
+// is the successor's directory, from which the transport is taken.
 func predecessorDirectory(path string, of *datadir.Directory, head *recovery.Head) error {
 	settings, err := of.Settings(os.LookupEnv)
 	if err != nil {

@@ -10,17 +10,20 @@ import (
 // Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
 // there are none.
 type Loss struct {
-	// HasHead says that the source's history includes the head of the recovery. Otherwise only the
-	// terms of its entries tell which were kept, and that is uncertain: nodes that were all rolled
-	// back use a term twice.
-	HasHead  bool
+	// HasHead says that the source's history includes the head of the recovery. Otherwise only
+	// the terms of its entries tell which were kept, and that is uncertain: if all nodes were
+	// rolled back, they may use a term a second time.
+	HasHead bool
+	// From and To are the first and the last lost entry.
 	From, To juno.Index
-	Time     juno.Millis // of the last one
+	// Time is the time of the last lost entry, or 0 if only the source's snapshot includes it.
+	Time juno.Millis
 }
 
-// Lost returns the entries that a source of the predecessor has certified, and that a recovery has
-// not kept. These are the entries after the recovery's head, and the entries of a later term, which
-// has abandoned a head that was only prepared.
+// Lost returns the entries that a source of the predecessor has certified, and that a recovery
+// has not kept. These are the entries after the recovery's head, and the entries of a later
+// term, which has abandoned a head that was only prepared. Entries whose loss does not matter
+// (see changes) neither begin nor end the range.
 func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err error) {
 	err = s.history.ReadOwn(ctx, relay.Trace(func(at juno.Pos, e *juno.Entry) {
 		if e == nil {
@@ -42,10 +45,10 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 	return loss, err
 }
 
-// changes reports whether the loss of an entry matters. It does not for a term start or a permanent
-// halt, which are all that nodes add when they return and are fenced. A noop matters, because it is
-// written only to settle pending entries. Whatever a term start has settled, the successor's own
-// first entries settle again.
+// changes reports whether the loss of an entry matters. It does not for a term start or a
+// permanent halt, which are all that nodes add when they return and are fenced. A noop matters,
+// because it is written only to settle pending entries. If a term start has settled pending
+// entries, the successor's own first entries settle them again.
 func changes(e *juno.Entry) bool {
 	if e.Type == juno.EntryMode {
 		m, err := juno.ParseModeChange(e.Payload)

@@ -37,6 +37,8 @@ func (s *Source) Inspect(
 	o := embedded.ImportOptions{Open: embedded.Options{Lookup: unpack.Unlimited}}
 	return unpack.With(ctx, s.history, o, spare, func(l *embedded.Ledger) error {
 		// Only the number of a logged halt or resume is kept, so that it overrules older halts.
+		// A logged halt needs no flag in the recovery, because the successor inherits it with
+		// the entries.
 		_, number, err := l.Halted(ctx) // a successor inherits a logged halt without being told
 		if err != nil {
 			return err

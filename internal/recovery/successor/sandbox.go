@@ -20,6 +20,7 @@ import (
 
 // SandboxOptions say how a sandbox is made.
 type SandboxOptions struct {
+	// HoldDeadlines makes the sandbox begin with held deadlines, as in juno.ConfigChange.
 	HoldDeadlines bool
 	// StateBytesMax and Open are as in embedded.ImportOptions.
 	StateBytesMax int64
@@ -66,6 +67,7 @@ func Sandbox(
 		embedded.ImportOptions{Open: o.Open, StateBytesMax: o.StateBytesMax, Prepare: install})
 }
 
+// sandboxNode is the id of a sandbox's only voter.
 const sandboxNode juno.NodeID = 1
 
 // sandboxKeys are the keys of a sandbox before its directory exists. To draw a key is to generate a
@@ -73,7 +75,8 @@ const sandboxNode juno.NodeID = 1
 type sandboxKeys struct {
 	drawn []drawnKey
 	warn  func(string)
-	err   error // of drawing
+	// err joins the errors of generating keys.
+	err error
 }
 
 type drawnKey struct {
@@ -82,7 +85,8 @@ type drawnKey struct {
 	name string
 }
 
-// draft returns the change that keeps the names and roles of all parties, and none of their keys.
+// draft returns the change of membership with which a sandbox begins. The administrators and
+// clients keep their names and roles, but get new keys. One new voter replaces all nodes.
 func (k *sandboxKeys) draft(members *juno.EpochConfig, valid *inventory.Valid) *juno.ConfigChange {
 	c := &juno.ConfigChange{Previous: members.Hash(), Next: *members, Sandbox: true}
 	next := &c.Next
@@ -110,6 +114,7 @@ func (k *sandboxKeys) draw(role juno.Role, name string) juno.PublicKey {
 	return f.Public
 }
 
+// install saves the keys in the sandbox's directory, and removes the mark of a copy.
 func (k *sandboxKeys) install(dir *datadir.Directory) error {
 	for _, key := range k.drawn {
 		// The names come from the log, and must not choose a path.

@@ -18,9 +18,9 @@ import (
 // seedName is the folder of a node's directory in which its history is put together.
 const seedName = "seed"
 
-// Seed gives a node of a successor that has never run the history of the predecessor, from a source
-// that reaches the head of the recovery. After an error or a crash the node's log is empty or
-// complete.
+// Seed gives the predecessor's history to a node of the successor. The node's log must be
+// empty, and the source must reach the head of the recovery. After an error or a crash the
+// node's log is empty or complete.
 func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error) {
 	g := dir.Genesis
 	r := &g.Recoveries[len(g.Recoveries)-1]
@@ -59,7 +59,8 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error)
 	return install(made, dir)
 }
 
-// checkUnused requires an empty log: a node must not forget what it has signed.
+// checkUnused returns an error unless the node's log is intact and has no entries. Seed
+// replaces the log, and a node must not forget the votes that it has signed.
 func checkUnused(dir *datadir.Directory) error {
 	if err := logswap.Finish(vfs.OS{}, dir.LogPath()); err != nil {
 		return err

@@ -19,9 +19,10 @@ import (
 	"juno/vfs"
 )
 
-// Continue takes all steps of a recovery for a ledger of one voter: it approves a successor after
-// the head of a source, and makes the directory of its node in path. keys is a directory of the
-// predecessor, whose keys and settings come along. The node gets a new key.
+// Continue recovers a ledger of one voter in one step: it approves a successor after the head
+// of a source, and makes the directory of its node in path. keys is a directory of the
+// predecessor, whose keys and settings are copied. The node gets a new key. The predecessor's
+// directories are not changed; Adopt retires them.
 func Continue(
 	ctx context.Context, from *Source, keys *datadir.Directory, path string, o embedded.Options,
 ) (*juno.Genesis, error) {
@@ -59,7 +60,7 @@ func HasNodeKey(dir *datadir.Directory) bool {
 	return exists(dir.NodeKeyPath()) || exists(dir.NodeKeyPath()+recovery.RetiredSuffix)
 }
 
-// loadNodeKey returns the key of a directory's node, also if it was set aside.
+// loadNodeKey returns the key of a directory's node, even if RetireKeys has renamed it.
 func loadNodeKey(dir *datadir.Directory) (*keyfile.File, error) {
 	for _, path := range []string{dir.NodeKeyPath(), dir.NodeKeyPath() + recovery.RetiredSuffix} {
 		if exists(path) {

@@ -22,27 +22,31 @@ import (
 // archive.
 type Source struct {
 	salvage.Extent
-	// Engine is the setting engine of a directory. Exports and archives do not record one.
+	// Engine is the "engine" setting of a directory. Exports and archives do not record one.
 	Engine string
 	// Archive is the archive that has a directory's early entries, or empty; see
 	// lineage.HistoryArchive.
 	Archive string
-	notes   copymark.Notes // of a directory
+	// notes are the notes with which a backup or a restore has marked a directory.
+	notes copymark.Notes
+	// halt is the newest halt or resume that the source or its Archive records; see also
+	// Inspect.
 	halt    halt.State
 	history *salvage.History
 	warn    func(string)
 }
 
-// OpenSource opens the source at path, and verifies its chain and certificates against the genesis
-// g. A source of another ledger gives verify.ErrPin. The sources in others, which may include path,
-// supply its damaged entries and the entries before its snapshot. warn is told of damage, and of
-// parts that cannot be used.
+// OpenSource opens the source at path, and verifies its chain and certificates against the
+// genesis g. A source of another ledger gives verify.ErrPin. The sources in others, which may
+// include path, supply its damaged entries and the entries before its snapshot. warn receives
+// warnings about damage, and about parts that cannot be used.
 func OpenSource(
 	ctx context.Context, g *juno.Genesis, path string, warn func(string), others ...string,
 ) (*Source, error) {
 	return openSource(ctx, g, path, warn, others, false)
 }
 
+// openSource is OpenSource with the argument trustState of salvage.History.Prove.
 func openSource(
 	ctx context.Context, g *juno.Genesis, path string, warn func(string), others []string,
 	trustState bool,
@@ -53,7 +57,9 @@ func openSource(
 	}
 	h := &salvage.History{Source: first}
 	h.Earlier = slices.DeleteFunc(slices.Clone(others), func(p string) bool { return p == path })
-	for _, other := range h.Earlier { // each reports its faults where it is the source itself
+	// Warnings about the others are dropped here. Each of them reports its faults if it is
+	// opened as the main source.
+	for _, other := range h.Earlier {
 		if s, err := salvage.Open(ctx, other, g.ID(), func(string) {}); err == nil {
 			h.Others = append(h.Others, s)
 		}
@@ -90,9 +96,10 @@ func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 	return l.Last(), err
 }
 
-// Best returns the source with the highest head, of at least one. It reads that source again, to
-// compare its entries with the last committed position of each other source, and to check that its
-// head cuts no batch.
+// Best returns the source with the highest head. all must not be empty. It reads that source
+// again, to compare its entries with the last committed position of each other source, and to
+// check that its head is not inside a batch of commands. A contradiction between the sources
+// gives recovery.ErrFork.
 func Best(ctx context.Context, all []*Source) (*Source, error) {
 	heads := make([]*recovery.Head, len(all))
 	for i, s := range all {

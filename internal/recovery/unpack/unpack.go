@@ -1,8 +1,8 @@
 // Package unpack lets a subcommand query any kind of history.
 //
-// A directory is read in place. An export or an archive is restored to the directory for temporary
-// files, and removed afterwards. The ledger has no key there, and so cannot be written. See package
-// salvage for the kinds.
+// A directory is read in place. An export or an archive is restored to the directory for
+// temporary files, and that copy is removed afterwards. The ledger has no key there, and so
+// cannot be written. See package salvage for the kinds.
 package unpack
 
 import (
@@ -43,6 +43,7 @@ func With(
 	return cmp.Or(err, done())
 }
 
+// inPlace is Restore for a history of the kind salvage.Directory, which needs no copy.
 func inPlace(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
 ) (l *embedded.Ledger, done func() error, err error) {
@@ -51,13 +52,15 @@ func inPlace(
 	return l, l.Close, err
 }
 
-// Restore returns a reader of a temporary copy of a history, until done is called.
+// Restore restores a history to a temporary directory, and opens that copy read-only. done
+// closes the ledger and removes the copy.
 func Restore(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
 ) (l *embedded.Ledger, done func() error, err error) {
 	return restoreIn(ctx, h, o, tempdir.New)
 }
 
+// errNoScratch means that the temporary directory could not be created.
 var errNoScratch = errors.New("no temporary copy")
 
 // IsFull reports whether a restore has failed for lack of disk space.
@@ -66,6 +69,7 @@ func IsFull(err error) bool {
 		errors.Is(err, embedded.ErrNoRoom)
 }
 
+// restoreIn is Restore with the temporary directory that newDir creates.
 func restoreIn(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
 	newDir func() (*tempdir.Dir, error),
