@@ -2,15 +2,18 @@
 // node refuses. juno status, /readyz, the metrics, writes, reads, change feeds and logins all ask
 // it, so they cannot disagree.
 //
-// Whether a node votes and whether it answers are separate questions. A node that rebuilds its
-// state votes and does not answer, and an observer answers and does not vote. A write needs a
-// quorum of voters that vote, and f+1 that answer, where f is the number of voters that may be
-// faulty. The engine of a node is its consensus protocol: Juno's own, or CometBFT.
+// Whether a node votes and whether it answers are separate questions. A node answers if it has
+// a state from which it can sign results. A node that rebuilds its state votes and does not
+// answer, and an observer answers and does not vote. A write needs a quorum of voters that
+// vote, and f+1 that answer, where f is the number of voters that may be faulty. The engine of
+// a node is its consensus protocol: Juno's own, or CometBFT.
 //
-// A node supplies the evidence (juno.NodeReport.Stalled, see cluster/progress.go). Nodes of earlier
-// releases do not, so only the other fields of their reports count.
+// A node detects on its own that its writes do not complete, and reports that stall in
+// juno.NodeReport.Stalled (see cluster/progress.go). Nodes of earlier releases do not, so only
+// the other fields of their reports count.
 //
-// Reports are unverified claims. Up to f nodes cannot make a working cluster look unhealthy.
+// Reports are unverified claims. If all other voters work, the false reports of up to f voters
+// cannot make the cluster look stalled or halted.
 //
 // The package also keeps the records of the newest archive and witness rounds.
 package health
@@ -28,7 +31,8 @@ import (
 // half of the offset at which voters refuse the entries.
 const ClockOffsetMax = 5 * time.Second
 
-// Obstacles returns why a write that is sent to this node cannot complete; none if it can.
+// Obstacles returns the reasons why a write that is sent to the reporting node cannot complete.
+// The list is empty if the write can complete.
 func Obstacles(r *juno.NodeReport) []string {
 	all := faults(r)
 	if HaltedByOrder(r) {
@@ -40,7 +44,8 @@ func Obstacles(r *juno.NodeReport) []string {
 // HaltedByOrder reports whether a node obeys a halt that the administrators have signed.
 func HaltedByOrder(r *juno.NodeReport) bool { return r.Halted && r.Stalled != HaltedItself }
 
-// Works reports whether a node completes writes, or would but for a halt.
+// Works reports whether a node completes writes, or would but for a halt by the administrators.
+// A node that has halted itself does not work.
 func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
 
 // faults returns the obstacles other than a halt by the administrators, which is deliberate.
@@ -79,7 +84,8 @@ func onOtherEngine(r *juno.NodeReport) bool {
 	return r.Engine != "" && r.Engine != datadir.OwnEngine
 }
 
-// Quorum returns how many voters a write needs. CometBFT wants more than two thirds.
+// Quorum returns how many voters must vote for a write. comet says that the engine is CometBFT,
+// which needs more than two thirds of the voters.
 func Quorum(config *juno.EpochConfig, comet bool) int {
 	if comet {
 		return 2*len(config.Voters)/3 + 1
@@ -96,17 +102,22 @@ type Cluster struct {
 	// Stalled says why no write can commit, apart from a halt; empty if writes can.
 	Stalled string
 	// Down reports whether so many voters say that they hear no quorum that the remaining ones
-	// cannot have one. If it is false, a stall may be due to the network of whoever has asked.
+	// are no quorum. If it is false, a stall may be due to the network of the process that has
+	// collected the reports.
 	Down bool
-	// DeadlinesHeld reports whether so many voters say that deadlines are held that the remaining
-	// ones are no quorum.
+	// DeadlinesHeld reports whether so many voters say that deadlines are held that the
+	// remaining ones are no quorum. While deadlines are held, no pending entry ends at its
+	// deadline.
 	DeadlinesHeld bool
 }
 
-// OfCluster derives the state of a cluster from the reports of the voters that answer.
+// OfCluster derives the state of a cluster from the reports of its voters. A voter that has not
+// responded has no element in voters.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	// The counts are of voters. working counts those that vote and have no consensusFaults, and
-	// accepting counts the working ones that are not halted. ahead counts those in a later epoch.
+	// accepting counts the working ones that are not halted. ahead counts those in a later
+	// epoch than config, and isolated those that hear no quorum. example is the first fault of
+	// a voter that votes and does not work.
 	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
 	comet, ahead, isolated, example := 0, 0, 0, ""
 	for _, r := range voters {
@@ -141,13 +152,15 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 			example = fmt.Sprintf("%s: %s", r.Node, all[0])
 		}
 	}
+	// The engine counts as CometBFT only if more voters say so than may be faulty.
 	all, needed := len(config.Voters), Quorum(config, comet > config.Faulty())
 	c := Cluster{Quorum: voting >= needed && answering > config.Faulty()}
 	c.Down = isolated > all-needed
 	c.Halted = halted > all-config.Quorum()
 	c.DeadlinesHeld = held > all-config.Quorum()
 	switch {
-	case working < needed && ahead > config.Faulty(): // a count of its voters would mislead
+	// The membership in config is outdated, so a count of its voters would mislead.
+	case working < needed && ahead > config.Faulty():
 		c.Stalled = fmt.Sprintf("the membership of epoch %d has changed, and too few voters work "+
 			"to prove the next one: start those that are down", config.Epoch)
 	case len(voters) < needed:
@@ -160,6 +173,7 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	case working < needed:
 		c.Stalled = fmt.Sprintf("%d of %d voters complete writes, %d are needed (%s)", working, all,
 			needed, example)
+	// Enough voters work, but too few of them are free of a halt.
 	case accepting < needed:
 		c.Halted = true
 	}

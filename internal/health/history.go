@@ -7,7 +7,8 @@ import (
 	"juno/internal/text/redact"
 )
 
-// HistoryFacts says where the entries are that a node's log does not hold.
+// HistoryFacts describes, for a status display, which entries a node retains and the condition
+// of its archive.
 func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 	if h.LogFrom > 1 {
 		all = append(all, juno.TextFact("history", fmt.Sprintf(
@@ -31,9 +32,9 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 	return all
 }
 
-// SharedArchive returns an archive that so many voters have in their settings that the remaining
-// ones are no quorum; empty if there is none. Nodes before 0.7.0 report S3 without the prefix, and
-// do not count.
+// SharedArchive returns an archive that so many voters have in their settings that the
+// remaining ones are no quorum; empty if there is none. Nodes before 0.7.0 report an S3
+// location without its prefix, and such a report does not count.
 func SharedArchive(config *juno.EpochConfig, voters []*juno.NodeReport) string {
 	named := map[string]int{}
 	for _, r := range voters {

@@ -11,8 +11,9 @@ import (
 // message about once a second on either engine.
 const heardWithin = 5 * time.Second
 
-// Ready reports whether a node passes the default check of /readyz, or would but for a halt. All
-// nodes obey a halt, so it is no reason for a client to use another node.
+// Ready reports whether a node passes the check "writes" of /readyz with the default lag, or
+// would but for a halt by the administrators. All nodes obey such a halt, so it is no reason
+// for a client to use another node.
 func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
 
 // SharesOutage reports whether a node without a quorum has evidence that no other node commits
@@ -43,8 +44,8 @@ func SharesOutage(r *juno.NodeReport, config *juno.EpochConfig) bool {
 // entries that the cluster commits. It is safe for concurrent use.
 type Outage struct{ began atomic.Pointer[time.Time] }
 
-// Observe records the result of a check. It has passed if the server is ready, or if no other
-// server can be.
+// Observe records the result of a readiness check. The caller sets passed if the server is
+// ready, or if no other server can be ready either.
 func (o *Outage) Observe(passed bool) {
 	if passed {
 		o.began.Store(nil)
@@ -53,8 +54,8 @@ func (o *Outage) Observe(passed bool) {
 	}
 }
 
-// Duration returns the time since the first of the newest run of failed checks, or 0 if the newest
-// check has passed.
+// Duration returns for how long the checks have been failing without interruption, or 0 if the
+// newest check has passed.
 func (o *Outage) Duration() time.Duration {
 	if began := o.began.Load(); began != nil {
 		return time.Since(*began)

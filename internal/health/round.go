@@ -10,26 +10,28 @@ import (
 	"juno/vfs"
 )
 
-// Job is recurring work that any process may do for a ledger's directory. Its value names the file
-// there that records the newest round. The file is JSON, serves monitoring only, and proves
-// nothing.
+// Job is recurring work that any process may do for a ledger's directory. A round is one run of
+// a job. The value of a Job is the name of the file in the directory that holds its Round. The
+// file is JSON, serves monitoring only, and proves nothing.
 type Job string
 
-// The jobs.
+// Archive copies new entries to an archive, and Witness asks the witnesses to cosign the log.
 const (
 	Archive Job = "archive.round"
 	Witness Job = "witness.round"
 )
 
-// roundBytesMax bounds the file; problemBytesMax leaves space for any escaping.
+// roundBytesMax bounds the file of a Job. problemBytesMax bounds Round.Problem, so that it fits
+// into the file even if JSON escapes every byte.
 const (
 	roundBytesMax   = 8 << 10
 	problemBytesMax = 1000
 )
 
-// Round is the record of a job.
+// Round is the record of a job: its last success, and any problem of its newest round.
 type Round struct {
-	// Time is when the job last succeeded, and Index the newest entry that it covered. Zero: never.
+	// Time is when the job last succeeded, and Index is the newest entry that it covered then.
+	// Time is zero if the job has never succeeded.
 	Time  juno.Millis `json:"time_ms"`
 	Index juno.Index  `json:"index"`
 	// Problem is what failed in the newest round.
@@ -57,7 +59,8 @@ func (j Job) Record(fsys vfs.FS, dir string, r Round) error {
 	return vfs.WriteFile(fsys, filepath.Join(dir, string(j)), append(b, '\n'))
 }
 
-// RoundFacts describes the last cosignature and archive round, for a node that has any.
+// RoundFacts describes the last cosignature if the node has witnesses, and the last archive
+// round if any entry has been archived.
 func RoundFacts(r *juno.NodeReport) (all []juno.Fact) {
 	text := func(index juno.Index, ageMillis int64) string {
 		if ageMillis < 0 {

@@ -8,8 +8,8 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// These values of the field Stalled decide a Verdict. Reports carry them between releases, so the
-// texts must not change.
+// These values of juno.NodeReport.Stalled have a meaning for programs, such as for a Verdict.
+// Reports carry them between releases, so the texts must not change.
 const (
 	// Removed is reported by a node that knows that it is no member any more. The others do not
 	// talk to it, so its other faults are only consequences.
@@ -17,22 +17,25 @@ const (
 	// KeyRefused is reported by a node whose keys are refused by more voters than may be faulty. A
 	// node that was removed or replaced while it was stopped has no other way to learn of that.
 	KeyRefused = "the other voters do not admit this node's key, as after a removal or replacement"
-	// Rebuilding is reported by a node that computes its state again from the log.
+	// Rebuilding is reported by a node that rebuilds its state by replaying the log.
 	Rebuilding = "the state is damaged, and is being rebuilt"
-	// HaltedItself is reported by a node that accepts no commands because too many voters have each
-	// of two states (docs/SPECIFICATION.md, Y4). Its report also has Halted.
+	// HaltedItself is reported by a node that accepts no commands because two different states
+	// at one checkpoint each have enough voters to overrule a node (docs/SPECIFICATION.md, Y4).
+	// Its report also has Halted set.
 	HaltedItself = "the node has halted itself, because the voters had different states at a " +
 		"checkpoint; when juno status shows equal states, juno resume ends that"
 )
 
-// ErrUnfit is wrapped by the error of a request that this node did not execute, and that another
-// node may serve. The ports report it as 503 and 57P03, on which clients try their next address.
+// ErrUnfit is wrapped by the error of a request that this node did not execute, and that
+// another node may serve. The HTTP port reports it as status 503 and the PostgreSQL port as
+// SQLSTATE 57P03, on which clients try their next address.
 var ErrUnfit = errors.New("this node cannot serve the request")
 
 // The errors of a Verdict. Each is an ErrUnfit. All but ErrStopped also wrap the error of package
 // juno by which Go programs and the client protocol recognize it.
 var (
-	// ErrRemoved refuses what a removed node would need the others for.
+	// ErrRemoved refuses the requests, such as writes, for which a removed node would need the
+	// other nodes.
 	ErrRemoved = unfit(Removed+": use another node", juno.ErrNoQuorum)
 	// ErrKeyRefused is the ErrRemoved of a node that reports KeyRefused.
 	ErrKeyRefused = unfit(KeyRefused+": use another node", ErrRemoved)
@@ -44,7 +47,8 @@ var (
 	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.
 	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
-	// ErrNotReady ends the wait for new entries after the GracePeriod.
+	// ErrNotReady ends a client's wait for new entries at a server that has not been ready for
+	// longer than GracePeriod.
 	ErrNotReady = unfit(fmt.Sprintf("this server has not been ready for more than %s, and may "+
 		"lack new entries: use another one", GracePeriod), juno.ErrNoQuorum)
 )

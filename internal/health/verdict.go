@@ -12,7 +12,8 @@ import (
 // other nodes. It is longer than an election, and than the start of a node.
 const GracePeriod = 10 * time.Second
 
-// Verdict says what the ports of a node or a gateway do. The zero Verdict refuses nothing.
+// Verdict says which requests the ports of a node or a gateway refuse. The zero Verdict refuses
+// nothing.
 type Verdict struct {
 	// Reads is the error for every request that needs the state. It is nil if the node answers.
 	Reads error
@@ -25,8 +26,9 @@ type Verdict struct {
 	// Stale completes the sentence "the node …" if its reads may lack acknowledged writes. It is
 	// empty otherwise.
 	Stale string
-	// Generation changes when a quarantine begins or ends. Results that were cached under another
-	// generation may come from a rejected state.
+	// Generation changes when a quarantine begins or ends. A node is quarantined while the
+	// other voters contradict it. Results that were cached under another generation may come
+	// from a state that the voters have rejected.
 	Generation uint64
 }
 
@@ -54,8 +56,8 @@ type Conditions struct {
 	Stopped bool
 	// StateFailed is true if the state can neither be read nor be rebuilt, as on a full disk.
 	StateFailed bool
-	// Fenced is the error for writes if the archive proves that another history has replaced this
-	// one, and nil otherwise.
+	// Fenced is the error for writes if the archive proves that another history has replaced
+	// this one, as after the promotion of a standby. It is nil otherwise.
 	Fenced error
 	// Outage is the result of Outage.Duration.
 	Outage time.Duration
@@ -107,7 +109,7 @@ func OfGateway(outage time.Duration) Verdict {
 func Votes(r *juno.NodeReport) bool {
 	// Nodes of the first release report that they do not vote only in their role.
 	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
-	// Another engine stores the hash of the state with its blocks, so a wrong state stops the node.
+	// CometBFT stores the hash of the state with its blocks, so a wrong state stops the node.
 	stopped := r.Role == roleQuarantined || r.Quarantine != "" && onOtherEngine(r)
 	return !byRole && !stopped && !r.Observing && !r.Forgotten && !r.Recalling
 }
@@ -154,4 +156,5 @@ func staleness(r *juno.NodeReport, behind bool) string {
 	return ""
 }
 
+// votesAlone reports whether a node is the only voter of its ledger.
 func votesAlone(r *juno.NodeReport) bool { return r.Voter && r.Voters == 1 }

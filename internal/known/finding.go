@@ -9,8 +9,9 @@ import (
 // check is the value of Finding.Check in the findings of this package.
 const check = "known"
 
-// Finding converts the result of Evidence.Check to a finding. found is what the evidence has
-// instead of the wanted hash. An undecided finding has no Items.
+// Finding converts outcome, the result of Evidence.Check, to a finding. found describes what
+// the evidence has instead of the wanted hash. An undecided finding has 0 Items, by which
+// IsUndecided recognizes it.
 func Finding(want juno.Pos, found string, outcome error) juno.Finding {
 	f := juno.Finding{Check: check, From: want.Index, To: want.Index + 1, Items: 1, OK: true}
 	switch {
@@ -41,6 +42,7 @@ func Undecided(all []juno.Finding) (first error) {
 	return first
 }
 
+// undecidedError is an ErrUndecided whose text is the detail of a finding.
 type undecidedError string
 
 // Error implements error.

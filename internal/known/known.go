@@ -1,5 +1,7 @@
-// Package known decides whether evidence contains a position that is known from elsewhere, such as
-// the head of last year's audit. The verifiers of logs, receipts and audit packages all use it.
+// Package known decides whether evidence contains a position that is known from elsewhere, such
+// as the head of last year's audit. A position is the index of a log entry with its chain hash,
+// which covers all entries up to it. The verifiers of logs, receipts and audit packages all use
+// the package.
 //
 // There are three outcomes. The position is proven if the evidence has its hash, and contradicted
 // if the evidence has another hash at that index. Otherwise it is undecided. That fails a
@@ -14,9 +16,9 @@ import (
 )
 
 var (
-	// ErrContradicted means that the evidence and the position are of two histories.
+	// ErrContradicted means that the evidence and the position belong to different histories.
 	ErrContradicted = errors.New("it is of another history")
-	// ErrUndecided means that the evidence neither proves nor contradicts what is asked.
+	// ErrUndecided means that the evidence neither proves nor contradicts the position.
 	ErrUndecided = errors.New("cannot tell")
 )
 
@@ -42,7 +44,8 @@ func (e Evidence) Check(want juno.Pos) error {
 	return nil
 }
 
-// Log is the evidence of a log that begins after the entry start, and ends with last.
+// Log returns the evidence of a log that begins after the entry start, and ends with the entry
+// last. hashAt is called only for the indexes from start to last, both included.
 func Log(start, last juno.Index, hashAt func(juno.Index) (juno.Hash, bool)) Evidence {
 	return Evidence{
 		HashAt: func(index juno.Index) (juno.Hash, bool) {

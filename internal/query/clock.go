@@ -9,8 +9,9 @@ import (
 	"juno"
 )
 
-// Clock is the current time as the caller of a statement knows it. Nodes sign their results, so
-// they cannot each read their own clock. A zero field is not given.
+// Clock is the current time as the caller of a statement knows it. Nodes sign their results,
+// which must be equal, so they cannot each read their own clock. A zero field means that the
+// caller does not give that time.
 type Clock struct {
 	// Statement is the value of clock_timestamp(), unless the newest entry is later.
 	Statement juno.Millis
@@ -50,8 +51,8 @@ func (c Clock) Settings() (s Settings) {
 	return s
 }
 
-// CutClock removes the clock's settings from the request, because they do not affect its plan, and
-// returns them as a Clock.
+// CutClock removes the clock's settings from the request, because they do not affect the
+// statement's plan, and returns them as a Clock.
 func (r *Request) CutClock() (c Clock, err error) {
 	s := r.settings
 	if !s.HasClock() {
@@ -69,6 +70,7 @@ func (r *Request) CutClock() (c Clock, err error) {
 // HasClock reports whether a time is among the settings.
 func (s Settings) HasClock() bool { return s.StatementTime != "" || s.TransactionTime != "" }
 
+// readTime parses the value of a clock's setting. An empty text gives 0.
 func readTime(text string) (juno.Millis, error) {
 	if text == "" {
 		return 0, nil
@@ -86,20 +88,23 @@ var (
 	clockWords = strings.Fields(`now today tomorrow yesterday current_date current_time
 		current_timestamp localtime localtimestamp transaction_timestamp statement_timestamp
 		clock_timestamp age datetime strftime julianday unixepoch`)
-	// timeTypes are common names. As a function or in a cast they read the clock if there is no
-	// argument, or if it is a text such as 'today', which may come from a row.
+	// timeTypes are also common names of columns, so they count only as a function or in a
+	// cast. They then read the clock if there is no argument, or if it is a text such as
+	// 'today', which may come from a row.
 	timeTypes = []string{"date", "time", "timestamp", "timestamptz"}
 )
 
 // MayReadClock reports whether the text of a query or of an argument names the current time, or
-// converts to a time. Other queries are sent without a clock, in the form that nodes of every
-// release accept.
+// converts to a time. Other queries need no clock, and can be sent in the form that nodes of
+// every release accept.
 func MayReadClock(q juno.Query) bool {
 	return namesClock(q.Text) || slices.ContainsFunc(q.Args, func(a juno.Arg) bool {
 		return a.Value.Kind == juno.Text && namesClock(a.Value.Text)
 	})
 }
 
+// namesClock reports whether a text has one of clockWords, or one of timeTypes as a function or
+// in a cast. It does not parse the text, so words in literals and comments count too.
 func namesClock(text string) bool {
 	for start, end := 0, 0; start < len(text); start = end + 1 {
 		end = start
@@ -118,7 +123,7 @@ func namesClock(text string) bool {
 	return false
 }
 
-// endsInCast reports whether the name of a type can follow a text.
+// endsInCast reports whether a text ends in "::" or "as", after which a cast names its type.
 func endsInCast(text string) bool {
 	text = strings.TrimRight(text, " \t\r\n")
 	return strings.HasSuffix(text, "::") || strings.EqualFold(text[max(len(text)-2, 0):], "as")

@@ -10,7 +10,8 @@ import (
 
 // The SQLSTATEs of reads that need entries which a node does not have.
 const (
-	// StateNotHeld is object_not_in_prerequisite_state. The node will never have the entries.
+	// StateNotHeld is object_not_in_prerequisite_state. The node does not have the entries, and
+	// a retry does not help; see ArchiveHint.
 	StateNotHeld = "55000"
 	// StateUnavailable is io_error. The node's archive has not provided the entries yet, and a
 	// retry may succeed.
@@ -24,7 +25,8 @@ const ArchiveHint = "a node with the setting archive reads older entries from an
 // functions of this file make those errors, and AsMissingHistory recognizes them.
 type MissingHistory struct {
 	Kind MissingKind
-	// Last is the last missing entry, or the one that a receipt needs. It is 0 for a state.
+	// Last is the last missing entry, or the one that a receipt needs. It is 0 if a state is
+	// missing, or if the error's message names no entry.
 	Last juno.Index
 }
 
@@ -44,12 +46,14 @@ const (
 // stateArgument is invalid_parameter_value.
 const stateArgument = "22023"
 
-// NoEntries is the error of a read that needs some of the entries up to last.
+// NoEntries returns the error of a read that needs some of the entries up to last, which the
+// node does not have.
 func NoEntries(last juno.Index, hint string) *juno.QueryError {
 	return historyError(StateNotHeld, hint, "entries 1 to %d are not held here", last)
 }
 
-// NoEntriesYet is NoEntries while the node rebuilds its history, and has reached an entry.
+// NoEntriesYet is NoEntries for a node that is rebuilding its history from its archive. reached
+// is the entry up to which the rebuild has come.
 func NoEntriesYet(last, reached juno.Index) *juno.QueryError {
 	return historyError(StateUnavailable, "try again later, or ask another node",
 		"entries 1 to %d are not held here yet: the history is being rebuilt from the archive, "+
@@ -72,7 +76,8 @@ func NoStateAtIndex(index int64, readable string) *juno.QueryError {
 	return historyError(stateArgument, "", "there is no state at index %d: %s", index, readable)
 }
 
-// NoStateAtTime is the error of a read at a time before the oldest state.
+// NoStateAtTime is the error of a read at the time t, which is before oldest, the time of the
+// oldest state. readable is as in NoStateAtIndex.
 func NoStateAtTime(t, oldest juno.Millis, readable string) *juno.QueryError {
 	return historyError(stateArgument, "", "there is no state at %s: %s, from %s on", t, readable,
 		oldest)
@@ -84,7 +89,7 @@ func historyError(code, hint, format string, args ...any) *juno.QueryError {
 	}
 }
 
-// IsMissing reports whether an error is about missing history of one of some kinds.
+// IsMissing reports whether an error is about missing history of one of the given kinds.
 func IsMissing(err error, kinds ...MissingKind) bool {
 	gap, ok := AsMissingHistory(err)
 	return ok && slices.Contains(kinds, gap.Kind)

@@ -10,7 +10,7 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// The reports of this file need nodes that know rules version 5.
+// A Report with Keys, and so also one with Keep, needs nodes that know rules version 5.
 
 // KeyBytesMax bounds a key of KeyStates.
 const KeyBytesMax = 64 << 10
@@ -36,7 +36,7 @@ func (w *Writes) Kept(r *Report, at juno.Index) juno.Hash {
 // stateNotKept is the SQLSTATE no_active_sql_transaction_for_branch_transaction.
 const stateNotKept = "25005"
 
-// ErrNotKept refuses a trial after writes that the node does not hold.
+// ErrNotKept refuses a trial whose Report.After names writes that the node does not hold.
 var ErrNotKept = &juno.QueryError{
 	Message: "this node does not hold the earlier writes of the transaction", Offset: -1,
 	Code: stateNotKept,

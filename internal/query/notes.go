@@ -4,7 +4,7 @@ import (
 	"juno"
 )
 
-// Note is a sentence that a front end must show beside an answer.
+// Note is a sentence that a front end must show beside a query's result.
 type Note struct {
 	Text string
 	// Warning is set if the result may not mean what it seems to. Otherwise the note says that the
@@ -37,8 +37,9 @@ func (r Rows) Notes() (all []Note) {
 	return all
 }
 
-// BareDateWarning says which moment a date names where a log index or a time is expected: the end
-// of its day from rules version 4 on, and its start before.
+// BareDateWarning returns the warning for a date that follows AS OF without DATE or TIMESTAMP.
+// Such a date means the end of its day from rules version 4 on, and its start before. end says
+// which applies.
 func BareDateWarning(end bool) string {
 	if end {
 		return "under this ledger's rules version, a date means the end of its day"

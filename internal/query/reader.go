@@ -41,7 +41,8 @@ func (r *reader) word(want string) bool {
 // letter lower case.
 func isWordByte(c byte) bool { return c|0x20-'a' < 26 || c == '_' }
 
-// setting reads name = 'value'.
+// setting reads name = 'value' into the field of s that has this name. Two quotes in the value
+// stand for one.
 func (r *reader) setting(s *Settings) error {
 	for _, f := range s.fields() {
 		if !r.word(f.name) {

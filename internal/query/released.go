@@ -12,9 +12,9 @@ import (
 	"juno"
 )
 
-// Only the texts and the SQLSTATE of an error cross the network, and nodes of earlier releases send
-// no SQLSTATE. This file is the one place that recognizes such errors by their texts. Released
-// programs do that too, so the texts are part of the protocol, and tests pin them.
+// The Go type of an error does not cross the network, and nodes of earlier releases send no
+// SQLSTATE either. This file is the one place that recognizes such errors by their texts.
+// Released programs do that too, so the texts are part of the protocol, and tests pin them.
 
 // pattern compiles an expression on first use, because most runs of a program need none.
 func pattern(expression string) func() *regexp.Regexp {
@@ -49,7 +49,8 @@ func AsMissingHistory(err error) (MissingHistory, bool) {
 	return MissingHistory{}, false
 }
 
-// states has the SQLSTATEs of the errors that come without one. It is tried in order.
+// states maps the messages of errors that come without a SQLSTATE to their SQLSTATEs. It is
+// tried in order.
 var states = []struct {
 	message func() *regexp.Regexp
 	state   string
@@ -99,7 +100,8 @@ func StateOf(err error) string {
 	return ""
 }
 
-// IsUndefined reports whether a query names a table or a column that the node does not have.
+// IsUndefined reports whether an error says that a query names a table or a column that the
+// node does not have.
 func IsUndefined(err error) bool {
 	state := StateOf(err)
 	return state == "42P01" || state == "42703"
@@ -130,8 +132,9 @@ var commandTooLong = pattern(`text of \d+ bytes, at most`)
 // IsCommandTooLong recognizes the error of a signer for a text beyond juno.CommandTextBytesMax.
 func IsCommandTooLong(err error) bool { return commandTooLong().MatchString(err.Error()) }
 
-// FirstUse returns the entry that has used a reference, from the refusal of another use in a trial.
-// Under rules version 3 only the message has it.
+// FirstUse returns the entry that has first used a reference, the name by which a client makes
+// a command idempotent. r is a trial's refusal of another use. Under rules version 3 only the
+// message names that entry.
 func FirstUse(r *juno.Result) (first juno.Index, ok bool) {
 	_, err := fmt.Sscanf(r.Message, "reference %q was used by entry %d", new(string), &first)
 	return first, err == nil
@@ -203,8 +206,8 @@ func Plain(code juno.Code, message string) string {
 	return message
 }
 
-// WithCaution returns a Plain message with its Caution, for a front end that has no place for a
-// hint.
+// WithCaution returns a Plain message followed by its Caution, for a front end that has no
+// field for a hint.
 func WithCaution(code juno.Code, message string) string {
 	message = Plain(code, message)
 	if caution := Caution(code, message); caution != "" {
@@ -213,8 +216,8 @@ func WithCaution(code juno.Code, message string) string {
 	return message
 }
 
-// refusalPrefix begins the message of Refusal. It marks the error in its text, because only texts
-// cross the network.
+// refusalPrefix begins the message of Refusal. It marks the error in its text, because the type
+// of an error does not cross the network.
 const refusalPrefix = subject + "are refused: "
 
 // Refusal returns the error of a query whose writes the ledger refuses, a *juno.QueryError.

@@ -18,18 +18,20 @@ const AccountsMax = 2 * juno.AtomicCommandsMax
 // Report asks for a trial of steps, or for the states of accounts, instead of the rows of the
 // request's statement. All cells of its rows are texts.
 type Report struct {
-	// States asks for the states of Accounts. Otherwise the report is a trial, and covers the steps
-	// from index From on.
+	// States asks for the states of Accounts. Otherwise the report is a trial. A trial executes
+	// all steps, but reports on a step before the index From only if it is refused.
 	States   bool
 	Accounts []string
 	From     int
 	// Keys, with States, says that Accounts holds state keys. In a trial it asks for a row for
-	// every step, with the state keys that the step used.
+	// every step from From on, with the state keys that the step used.
 	Keys bool
-	// Sums, which needs Keys, adds the sums of each step to its row.
+	// Sums, which needs Keys, adds to each row the step's net changes of totals; see Sum.
 	Sums bool
-	// Keep, which needs Keys, asks the nodes to keep the writes of the steps before From. After
-	// names kept writes that precede all steps; a node that lacks them refuses the query.
+	// Keep, which needs Keys, asks the nodes to keep the writes of the steps before From, so
+	// that a later trial need not execute them again. After, which needs Keep, names kept
+	// writes that precede all steps (see Writes.Kept), or is zero. A node that lacks them
+	// returns ErrNotKept.
 	Keep  bool
 	After juno.Hash
 }
@@ -78,13 +80,15 @@ func Continues(code juno.Code) bool {
 	return code == juno.CodeReference || code == juno.CodeID || code == juno.CodeExists
 }
 
-// Tried is the report on a step that was refused, was a replay, has a value, or ran a program or a
-// reversal. Other steps have one only with Report.Keys.
+// Tried is the report on a step that was refused, was a replay (a repetition of an applied
+// command), has a value, or ran a program or a reversal. Other steps have one only with
+// Report.Keys.
 type Tried struct {
-	Step   int
+	Step   int         // the index of the step, from 0
 	Result juno.Result // with Status, Code, Message, Value and Gas
-	// Moves is the digest of the step's movements of money, which the precondition "Group expect
-	// moves" compares. It is empty for a refusal or a replay.
+	// Moves is the digest of the step's movements of money, which the precondition "Group
+	// expect moves" compares. It is empty for a refusal, for a replay, and for a step that is
+	// reported only because of Report.Keys.
 	Moves string
 	// Changes are the net changes of a program or a reversal, one for each balance that it wrote.
 	Changes []Change
@@ -105,7 +109,7 @@ func (t *Tried) Row() []string {
 	}
 }
 
-// ReadTried reads the answer of Try.
+// ReadTried reads the rows of a trial, such as the query of Try returns.
 func ReadTried(rows [][]juno.Value) ([]Tried, error) {
 	all := make([]Tried, len(rows))
 	for i, row := range rows {
@@ -178,7 +182,7 @@ func (s *State) Row(account string) []string {
 	return []string{account, strconv.FormatBool(s.Exists), s.Digest, string(versions)}
 }
 
-// ReadStates reads the answer of States, by the names of the accounts.
+// ReadStates reads the rows of the query of States, and returns the states by account name.
 func ReadStates(rows [][]juno.Value) (map[string]State, error) {
 	all := make(map[string]State, len(rows))
 	for i, row := range rows {

@@ -35,9 +35,9 @@ type Request struct {
 	// it. It is for callers that check something that was made from those blocks. The protocol of a
 	// cluster does not carry it.
 	FromLog bool
-	// Transit asks for transfers and postings as release 0.3.0 showed them, to verify its datasets:
-	// several accounts pay several others through sys:transit. It implies FromLog, and the protocol
-	// does not carry it either.
+	// Transit asks for transfers and postings as release 0.3.0 showed them, to verify its
+	// datasets. If several accounts pay several others, each of them then pays to or from the
+	// account sys:transit. Transit implies FromLog, and the protocol does not carry it either.
 	Transit bool
 
 	settings Settings
@@ -118,14 +118,15 @@ func (r *Request) Set(s Settings) {
 	r.settings, r.start = s, len(prefix)
 }
 
-// Default adds the settings that the request does not have.
+// Default copies from s the settings that the request does not have.
 func (r *Request) Default(s Settings) {
 	if s != (Settings{}) {
 		r.Set(r.settings.Over(s))
 	}
 }
 
-// Scope returns the scope that the settings name.
+// Scope returns the scope that the settings name, which limits the accounts that the statement
+// may read.
 func (r *Request) Scope() (scope.Scope, error) {
 	limit, err := scope.Decode(r.settings.Scope)
 	if err != nil {

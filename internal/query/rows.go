@@ -5,16 +5,16 @@ import "juno"
 // Partial is a query result from a ledger that may not hold its whole history.
 type Partial interface {
 	juno.Rows
-	// Lacks returns the last entry whose rows the answer lacks, 0 if it is whole. It is complete
-	// after the last row.
+	// Lacks returns the last entry whose rows the result lacks, or 0 if the result is whole.
+	// The value is reliable only after the last row has been read.
 	Lacks() juno.Index
 }
 
 // Warned is a query result that can carry warnings.
 type Warned interface {
 	juno.Rows
-	// Warnings returns one sentence for each reason why the result may not mean what it seems to.
-	// It is complete after the last row.
+	// Warnings returns one sentence for each reason why the result may not mean what it seems
+	// to. The list is complete only after the last row has been read.
 	Warnings() []string
 }
 
@@ -59,5 +59,5 @@ func (r Rows) Vouchers() string {
 	return ""
 }
 
-// Wrap returns an answer with the optional methods.
+// Wrap returns a result that has the methods of Partial, Warned and Vouched.
 func Wrap(rows juno.Rows) Rows { return Rows{rows} }

@@ -27,11 +27,13 @@ type Settings struct {
 // Exact is the one value of Settings.Quotients.
 const Exact = "exact"
 
+// field is a setting's name in the prefix, with the field of Settings that holds its value.
 type field struct {
 	name  string
 	value *string
 }
 
+// fields lists the settings in the order of the canonical prefix.
 func (s *Settings) fields() []field {
 	return []field{
 		{"dialect", &s.Dialect},
@@ -71,7 +73,8 @@ func (s Settings) Over(defaults Settings) Settings {
 	return s
 }
 
-// Check refuses an unknown dialect or kind of quotient. The resolver checks the other fields.
+// Check refuses an unknown value of Dialect or Quotients. The other fields are checked where
+// they are used.
 func (s Settings) Check() error {
 	switch {
 	case s.Dialect != "" && s.Dialect != juno.DialectJuno && s.Dialect != juno.DialectPostgres:
@@ -102,6 +105,8 @@ func Cut(text string) (s Settings, start int, err error) {
 	return s, r.at, s.Check()
 }
 
+// invalid returns an error with the SQLSTATE invalid_parameter_value. offset is a byte offset
+// in the query's text, or -1.
 func invalid(offset int, format string, args ...any) error {
 	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: offset, Code: "22023"}
 }

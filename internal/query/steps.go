@@ -24,7 +24,8 @@ type Change struct {
 const (
 	// ChangesMax bounds the changes of all steps together, and with that their memory once decoded.
 	ChangesMax = 4 * juno.AtomicCommandsMax
-	// stepHeadBytesMax is the length of a command or the number of changes, encoded.
+	// stepHeadBytesMax bounds the bytes that encode the length of a step's command, or the
+	// number of its changes.
 	stepHeadBytesMax = 4
 )
 
@@ -65,7 +66,7 @@ func stepsBytes(steps []Step) (n int) {
 type decoder struct {
 	juno.Decoder
 	copied string
-	// excess is the first limit that was exceeded.
+	// excess is the error for the first limit that was exceeded, or nil.
 	excess error
 }
 

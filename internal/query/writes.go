@@ -42,7 +42,8 @@ const (
 const WritesBytesMax = headBytesMax + juno.AtomicTextBytesMax +
 	stepHeadBytesMax*juno.AtomicCommandsMax
 
-// headBytesMax bounds what comes before the first step.
+// headBytesMax is the allowance for the fields before the first step: the time, the form, the
+// client and two numbers. It does not include Report.After.
 const headBytesMax = 8 + 2 + 2 + juno.NameBytesMax + 2*stepHeadBytesMax
 
 // Writes are commands that are not committed, and the client that would sign them.
@@ -54,7 +55,7 @@ type Writes struct {
 	// the preceding entry. It decides default dates, so a transaction passes the time of its newest
 	// write.
 	Time juno.Millis
-	// Steps would be an atomic batch. Nodes of earlier releases refuse them.
+	// Steps would be committed as one atomic batch. Nodes of earlier releases refuse them.
 	Steps []Step
 	// Sums are applied in the entry of the last step, which must be empty. A request with a Report
 	// cannot have sums.
@@ -72,9 +73,10 @@ func (w *Writes) All() []Step {
 	return []Step{{Command: w.Command}}
 }
 
-// Attach returns q reading the state at q.At plus the effects of command, as if client had signed
-// it. It replaces what was attached before; an empty command attaches nothing. q.Args must be
-// complete, and is not changed.
+// Attach returns a copy of q that reads the state at q.At plus the effects of command, as if
+// client had signed it. It replaces any writes that were attached before; an empty command
+// attaches nothing. The writes must remain the last argument, so q.Args must be complete. Its
+// array is not changed.
 func Attach(q juno.Query, client, command string) juno.Query {
 	return Writes{Client: client, Command: command}.Attach(q)
 }
@@ -200,7 +202,8 @@ func (r *Request) decodeForm(d *decoder) error {
 	return d.excess
 }
 
-// CheckArgs is juno.CheckArgs for the arguments in the protocol of a cluster.
+// CheckArgs is juno.CheckArgs for the arguments in the protocol of a cluster. It also accepts a
+// valid WritesArg as the last argument.
 func CheckArgs(args []juno.Arg) error {
 	r := Request{Query: juno.Query{Args: args}}
 	if err := r.cutWrites(); err != nil {

@@ -25,19 +25,21 @@ import (
 const (
 	ExitContradiction cli.ExitCode = 10 // states differ, or a node is quarantined
 	ExitNoQuorum      cli.ExitCode = 11 // no write can commit
-	ExitHalted        cli.ExitCode = 12
-	ExitNodeDown      cli.ExitCode = 13
-	ExitBehind        cli.ExitCode = 14
-	ExitWarning       cli.ExitCode = 15
+	ExitHalted        cli.ExitCode = 12 // administrators have halted the ledger
+	ExitNodeDown      cli.ExitCode = 13 // a node does not answer the caller
+	ExitBehind        cli.ExitCode = 14 // a node lags, catches up, or completes no writes
+	ExitWarning       cli.ExitCode = 15 // any other problem, such as a nearly full disk
 )
 
 // The thresholds from which juno status reports a problem.
 const (
-	// behindMax is how old the newest executed entry of a node may be, compared with the others.
+	// behindMax is how much older a node's last executed entry may be than the newest entry
+	// that any node has executed.
 	behindMax = 10 * time.Second
 	// clockOffMax is how far a clock may be from the median of the nodes' clocks.
 	clockOffMax = time.Second
-	// AlarmAgeMax is how long an alarm counts: it stays in the report until the node is restarted.
+	// AlarmAgeMax is the age from which an alarm is no longer shown. A limit is needed because
+	// the node goes on reporting old alarms.
 	AlarmAgeMax = time.Hour
 )
 
@@ -51,12 +53,12 @@ type Problem struct {
 // Node is a node's report, with the results of comparing it with the other reports.
 type Node struct {
 	*client.NodeStatus
-	Behind        juno.Index // entries
-	BehindSeconds float64
+	Behind        juno.Index    // how many entries up to Cluster.Committed it has not executed
+	BehindSeconds float64       // the same lag, measured by the times of the entries
 	BehindBytes   int64         // estimated from the average size of an entry in its log
 	ClockOff      time.Duration // from the median of all clocks
-	CannotReach   []juno.NodeID
-	UnreachedBy   []juno.NodeID
+	CannotReach   []juno.NodeID // the peers to which it reports no connection
+	UnreachedBy   []juno.NodeID // the nodes that report no connection to it
 }
 
 // ClockWrong reports whether the node's clock differs from the others' by more than is tolerated.
@@ -119,8 +121,10 @@ func (s *Cluster) Committed() (newest juno.Index) {
 	return newest
 }
 
-// Transient reports whether a problem may resolve itself soon, such as a node that has not executed
-// the entry final, the newest committed one when the caller began to wait.
+// Transient reports whether it is worth waiting for a better diagnosis. That is so if any
+// problem is worse than a warning, if a node cannot reach another one that answers, or if a
+// node has not executed the entry final. final is the newest committed entry when the caller
+// began to wait.
 func (s *Cluster) Transient(final juno.Index) bool {
 	for _, n := range s.answering() {
 		if n.Report.Executed < final || slices.ContainsFunc(n.CannotReach, s.answers) {
@@ -130,7 +134,7 @@ func (s *Cluster) Transient(final juno.Index) bool {
 	return s.Code() != cli.ExitOK && s.Code() != ExitWarning
 }
 
-// Code is the exit code of the worst problem.
+// Code returns the exit code of the worst problem, or cli.ExitOK if there is no problem.
 func (s *Cluster) Code() cli.ExitCode {
 	if len(s.Problems) == 0 {
 		return cli.ExitOK
@@ -138,6 +142,7 @@ func (s *Cluster) Code() cli.ExitCode {
 	return s.Problems[0].Code
 }
 
+// add records a problem of the node n, or of the whole cluster if n is nil.
 func (s *Cluster) add(code cli.ExitCode, n *Node, format string, args ...any) {
 	p := Problem{Code: code, Text: fmt.Sprintf(format, args...)}
 	if n != nil {
@@ -146,7 +151,7 @@ func (s *Cluster) add(code cli.ExitCode, n *Node, format string, args ...any) {
 	s.Problems = append(s.Problems, p)
 }
 
-// answering returns the nodes that answer.
+// answering returns the nodes that have answered the caller's request for a report.
 func (s *Cluster) answering() (all []*Node) {
 	for i := range s.Nodes {
 		if s.Nodes[i].Err == nil {
@@ -296,7 +301,7 @@ func (s *Cluster) checkNode(n *Node) {
 	}
 }
 
-// checkAlarms shows a node's recent alarms.
+// checkAlarms records a node's alarms as warnings or as notes, depending on their age.
 func (s *Cluster) checkAlarms(n *Node) {
 	for _, a := range n.Report.Alarms {
 		switch age := n.Report.Clock.Time().Sub(a.Time.Time()); {
@@ -308,7 +313,8 @@ func (s *Cluster) checkAlarms(n *Node) {
 	}
 }
 
-// checkRounds shows how a node's witnesses and its archiver keep up.
+// checkRounds warns if witnesses have not cosigned for a node, and notes the node's last
+// cosignature and archive round.
 func (s *Cluster) checkRounds(n *Node) {
 	if problem := n.Report.WitnessProblem; problem != "" {
 		s.add(ExitWarning, n, "witness %s", problem)

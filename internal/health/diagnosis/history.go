@@ -2,8 +2,9 @@ package diagnosis
 
 import "juno/internal/health"
 
-// checkHistory notes which entries a node holds. It warns if the node cannot query early entries
-// and some node has an archive from which it could rebuild them.
+// checkHistory notes which entries a node retains. A node that is rebuilding its early entries
+// counts as behind. Otherwise checkHistory warns if the node cannot query early entries and
+// some node has an archive from which it could rebuild them.
 func (s *Cluster) checkHistory(n *Node) {
 	h := &n.Report.History
 	for _, f := range health.HistoryFacts(h) {
@@ -13,7 +14,8 @@ func (s *Cluster) checkHistory(n *Node) {
 		s.add(ExitBehind, n, "rebuilds entries 1 to %d from its archive: %s", h.From-1, h.Rebuild)
 		return
 	}
-	if h.From <= 1 || h.LogKept == "certified" { // its operator has given up that history
+	// With log_kept = certified, the node's operator has chosen to give up the early entries.
+	if h.From <= 1 || h.LogKept == "certified" {
 		return
 	}
 	for _, other := range s.answering() {

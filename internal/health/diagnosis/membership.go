@@ -38,8 +38,9 @@ func OnCometBFT(nodes []client.NodeStatus) bool {
 	})
 }
 
-// canVote reports whether a member runs and would vote. One that this machine does not reach counts
-// if most of the others hear it.
+// canVote reports whether a member runs and would vote in the next membership. An observer
+// counts if it answers. A member that this machine does not reach counts if most of the
+// answering nodes hear it.
 func canVote(id juno.NodeID, nodes []client.NodeStatus) bool {
 	// lead is the number of answering nodes that hear the member, less the number that do not.
 	lead := 0

@@ -14,16 +14,20 @@ import (
 const (
 	// answerRoundTrips is how many round trips a new connection and a report take, with a retry.
 	answerRoundTrips = 16
-	// assumedRoundTrip is the shortest round trip that is assumed, because the caller may be
-	// further from a member than the other members are.
+	// assumedRoundTrip is the round trip of a slow path. TimeToAnswer assumes at least this
+	// value if no round trip was measured, or if the caller's request has timed out, because
+	// the caller may be further from a member than the other members are.
 	assumedRoundTrip = 660 * time.Millisecond
 	// votedLately is two intervals between the votes of an idle node.
 	votedLately = 2 * time.Second
 )
 
-// TimeToAnswer returns how much time the members that have not answered the caller may need, from
-// the round trips that the other nodes report to them. It returns 0 if no node hears them.
+// TimeToAnswer returns how much time the members that have not answered the caller may need. It
+// estimates that from the round trips to those members that the other nodes report. It returns
+// 0 unless some node is connected to such a member, and has measured a round trip or heard it
+// lately.
 func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
+	// silent has each member's error, which is nil if the member has answered.
 	silent := make(map[juno.NodeID]error)
 	for i := range all {
 		silent[all[i].Node.ID] = all[i].Err
@@ -45,6 +49,7 @@ func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
 	return longest
 }
 
+// heardLately reports whether a node has received a vote from its peer within votedLately.
 func heardLately(p *juno.PeerReport) bool {
 	return p.HeardMillis >= 0 && p.HeardMillis < votedLately.Milliseconds()
 }
@@ -58,7 +63,8 @@ func (s *Cluster) quorumOutOfReach() bool {
 			voters++
 		}
 	}
-	// Releases that report no quorum size do not report a stall either.
+	// An earlier release reports the quorum size as 0, which makes the result false. That is
+	// intended: such a node reports no stall either, so it is not known to work.
 	return len(answering) > 0 && !slices.ContainsFunc(answering, func(n *Node) bool {
 		return voters >= n.Report.Quorum || !health.Works(&n.Report)
 	})

@@ -3,13 +3,16 @@ package statecheck
 import "juno"
 
 const (
-	// frameKind is the first byte of a report. No frame of either engine begins with it, and nodes
-	// up to release 0.7.0 drop it.
+	// frameKind is the first byte of a report's frame, the message that carries it between
+	// nodes. No frame of either consensus engine begins with it, and nodes up to release 0.7.0
+	// drop such a frame.
 	frameKind     = 32
 	reportVersion = 1
-	// signedKind differs from a checkpoint's kind, so that reports never add up to a certificate.
+	// signedKind is the kind under which a report is signed. It differs from a checkpoint's
+	// kind, so that the signatures of reports never add up to a checkpoint certificate.
 	signedKind juno.Kind = 21
-	// samplesSent repeats each sample in several reports, because a frame may be lost.
+	// samplesSent is the most samples in a report. Each sample is thus sent in several reports,
+	// because a frame may be lost.
 	samplesSent = 4
 	// frameBytes is the length of the longest frame.
 	frameBytes = 7 + samplesSent*(8+2*juno.HashBytes) + juno.SignatureBytes
@@ -17,8 +20,9 @@ const (
 
 // Report is a voter's newest samples, such as node2's after entries 1180 and 1200.
 //
-// Canonical bytes: frame kind (1), the body, its signature (64). The body is version (1), node (4),
-// count (uvarint), and of each sample the index (8), the chain hash (32) and the state hash (32).
+// Canonical bytes, with sizes in parentheses: frame kind (1), the body, its signature (64). The
+// body is version (1), node (4), count (uvarint), and for each sample the index (8), the chain
+// hash (32) and the state hash (32).
 type Report struct {
 	Node    juno.NodeID
 	Samples []Sample

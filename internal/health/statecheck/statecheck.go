@@ -1,9 +1,10 @@
 // Package statecheck compares a node's state hashes with those that the voters report
 // (docs/SPECIFICATION.md, H4).
 //
-// Hashes can be compared only at the same entry. An idle node takes a sample at its last entry. A
-// busy one takes it before the first entry of each period of ledger time, which is the same entry
-// on all nodes.
+// Hashes can be compared only at the same entry. A sample is a state hash with the position of
+// that entry. An idle node takes a sample at its last entry. A busy one takes it before the
+// first entry of each period of ledger time, which is the same entry on all nodes. In the
+// comments, f is the number of voters that may be faulty.
 //
 // The package is pure. Its caller takes the samples, sends the reports and acts on the verdict.
 package statecheck
@@ -30,8 +31,9 @@ type Sample struct {
 	State juno.Hash
 }
 
-// BeginsPeriod reports whether the state before an entry is sampled, given the time of the entry
-// before it. A client's batch is never divided.
+// BeginsPeriod reports whether the state before the entry e is sampled. before is the time of
+// the preceding entry. No sample is taken before a command of a client's batch, so that a batch
+// is never divided.
 func BeginsPeriod(before juno.Millis, e *juno.Entry, period juno.Millis) bool {
 	if e.Time == before || e.Time/period == before/period {
 		return false
@@ -39,14 +41,16 @@ func BeginsPeriod(before juno.Millis, e *juno.Entry, period juno.Millis) bool {
 	return e.Type != juno.EntryCommand || !juno.IsBatched(e.Payload)
 }
 
-// Needed returns how many voters must agree to overrule a node. Where f is 0 that is still two, so
-// that one wrong voter of three does not stop the others. An only voter overrules its observers.
+// Needed returns how many voters must agree to overrule a node, which is normally f+1. Where f
+// is 0 it is still two, so that one wrong voter of three does not stop the others. If there is
+// only one voter, it alone overrules its observers.
 func Needed(c *juno.EpochConfig) int { return min(max(c.Faulty()+1, 2), len(c.Voters)) }
 
 // Table holds the recent samples of all nodes, oldest first.
 type Table map[juno.NodeID][]Sample
 
-// Add records samples. Each replaces the node's earlier one of that entry, as after a rebuild.
+// Add records samples of a node, and keeps its newest samplesKept. A sample replaces the node's
+// earlier one at the same index, as happens after a rebuild.
 func (t Table) Add(node juno.NodeID, samples ...Sample) {
 	all := t[node]
 	for _, s := range samples {
@@ -56,7 +60,7 @@ func (t Table) Add(node juno.NodeID, samples ...Sample) {
 	t[node] = all[max(0, len(all)-samplesKept):]
 }
 
-// Report returns what a node tells the others.
+// Report returns the newest samples of a node, which it sends to the other nodes.
 func (t Table) Report(node juno.NodeID) Report {
 	all := t[node]
 	return Report{node, slices.Clone(all[max(0, len(all)-samplesSent):])}
@@ -67,7 +71,7 @@ func (t Table) Report(node juno.NodeID) Report {
 type Verdict struct {
 	Own    Sample
 	Agreed juno.Hash
-	Voters []juno.NodeID // empty if a checkpoint has given the verdict
+	Voters []juno.NodeID // empty if the verdict is from a checkpoint or a stored record
 }
 
 // Err returns nil if the hashes are equal, and otherwise an ErrDiffers.
@@ -87,8 +91,9 @@ func (v *Verdict) Err() error {
 		v.Own.State.Short(), v.Agreed.Short(), where)
 }
 
-// Compare returns the verdict on the newest sample of a node that has one, or nil. If enough voters
-// confirm that sample and enough contradict it, it counts as contradicted.
+// Compare returns the verdict on a node's newest sample that enough other voters confirm or
+// contradict, or nil if there is no such sample. If enough voters confirm that sample and
+// enough contradict it, it counts as contradicted.
 func (t Table) Compare(node juno.NodeID, c *juno.EpochConfig) *Verdict {
 	for _, own := range slices.Backward(t[node]) {
 		voters := make(map[juno.Hash][]juno.NodeID)
@@ -103,7 +108,8 @@ func (t Table) Compare(node juno.NodeID, c *juno.EpochConfig) *Verdict {
 				return &Verdict{own, hash, voters[hash]}
 			}
 		}
-		// One of f+1 voters is correct. A ledger of two voters has no more to ask.
+		// f+1 other voters suffice to confirm a sample, because one of them is correct. The
+		// threshold is not Needed, which a voter could never reach in a ledger of two voters.
 		if len(voters[own.State]) > c.Faulty() {
 			return &Verdict{own, own.State, voters[own.State]}
 		}

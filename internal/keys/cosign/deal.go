@@ -13,8 +13,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// reader returns a service client for the sender that has no key, and so can only read. If l is
-// nil, it works offline.
+// reader returns a service client that has no key, and so can only read. If l is nil, the
+// client works offline.
 func (s *Sender) reader(l Ledger) service.Client {
 	g := s.Dir.Genesis
 	c := service.Client{Rules: new(typed.Rules), Genesis: g, Cluster: g.ID()}
@@ -24,7 +24,9 @@ func (s *Sender) reader(l Ledger) service.Client {
 	return c
 }
 
-// CheckDeal returns a *juno.RefusalError that says why a text cannot be a deal.
+// CheckDeal returns nil if a text can be a deal on the ledger, and otherwise a
+// *juno.RefusalError that says why it cannot. It also fails if the ledger's rules version
+// cannot be read.
 func (s *Sender) CheckDeal(ctx context.Context, l Ledger, text string) error {
 	return s.reader(l).CheckDeal(ctx, text)
 }
@@ -91,7 +93,9 @@ func partyText(p api.Party) string {
 	return text
 }
 
-// Withdrawal returns the command that withdraws or cancels a deal.
+// Withdrawal returns the text of the command by which the client s.Name withdraws the deal in
+// file. With cancel, or for a cosigner, the command ends every proposal with the deal's payment
+// id; see service.Client.Withdrawal.
 func (s *Sender) Withdrawal(ctx context.Context, file []byte, cancel bool) (_ string, err error) {
 	c := s.reader(nil)
 	if c.Key, err = s.Dir.ClientKey(s.Name); err != nil {
@@ -100,7 +104,8 @@ func (s *Sender) Withdrawal(ctx context.Context, file []byte, cancel bool) (_ st
 	return c.Withdrawal(ctx, file, cancel)
 }
 
-// WithdrawalWarnings returns warnings about what an applied withdrawal of a deal has not ended.
+// WithdrawalWarnings returns warnings about other proposals with the deal's payment id, which
+// the sender's applied withdrawal has not ended.
 func (s *Sender) WithdrawalWarnings(ctx context.Context, l Ledger, file []byte) []string {
 	key, err := s.Dir.ClientKey(s.Name)
 	if err != nil {
@@ -111,6 +116,7 @@ func (s *Sender) WithdrawalWarnings(ctx context.Context, l Ledger, file []byte) 
 	return c.WithdrawalWarnings(ctx, file)
 }
 
+// submitDeal gives the resumed deal a request number, signs it and submits it.
 func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, err error) {
 	c := s.reader(nil)
 	c.Sender, c.Skip = a, func(juno.RequestID) {} // a new process has fresh numbers

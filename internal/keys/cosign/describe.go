@@ -9,14 +9,15 @@ import (
 	"juno/internal/keys/enrol"
 )
 
-// holder is a node or an administrator.
+// holder is a node or an administrator, with its key. The field node is 0 for an administrator.
 type holder struct {
 	name string // "node3", "administrator ann"
 	node juno.NodeID
 	key  juno.PublicKey
 }
 
-// keysOnlyIn returns the keys of one membership that another does not give to the same holder.
+// keysOnlyIn returns the holders in the membership c that the membership other lacks, or lists
+// with another key.
 func keysOnlyIn(c, other *juno.EpochConfig) []holder {
 	holders := func(c *juno.EpochConfig) (all []holder) {
 		for _, m := range slices.Concat(c.Voters, c.Observers) {
@@ -33,6 +34,8 @@ func keysOnlyIn(c, other *juno.EpochConfig) []holder {
 
 // summary says in one line how two memberships differ.
 func summary(before, next *juno.EpochConfig) string {
+	// Differences gets a copy of next with the old administrators, because their changes are
+	// described below.
 	nodes := *next
 	nodes.Admins, nodes.AdminThreshold = before.Admins, before.AdminThreshold
 	all := []string{juno.Clean(before.Differences(&nodes))}
@@ -64,7 +67,7 @@ func summary(before, next *juno.EpochConfig) string {
 	return strings.Join(all, ", ")
 }
 
-// describe returns all that a membership change does, in several lines.
+// describe returns everything that a membership change does, in several lines.
 func describe(cluster juno.ClusterID, before, next *juno.EpochConfig) string {
 	text := fmt.Sprintf("%s\n  ledger %s, epoch %d to %d", summary(before, next), cluster,
 		before.Epoch, next.Epoch)

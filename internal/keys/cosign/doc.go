@@ -2,9 +2,10 @@
 // sender.go first for commands, and party.go for changes.
 //
 // The sender of a command (a [Sender]) begins it by signing bytes that name all signers. The
-// cosigners sign those bytes, in any order and on any machine. The sender then signs the whole and
-// submits it. A deal is such a command with a deadline in place of the request number, so that it
-// can wait for its signatures.
+// cosigners sign those bytes, in any order and on any machine. The sender then signs the whole
+// and submits it. Every command has a request number, which the ledger executes at most once
+// for each client. A deal is a command whose cosigners sign a deadline in place of that number,
+// so that it can wait for its signatures.
 //
 // The membership is the list of nodes and administrators, and each change of it begins a new epoch.
 // The mode is the set of switches for the whole ledger, such as a halt of writes. A change of

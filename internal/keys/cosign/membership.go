@@ -18,14 +18,16 @@ var ErrOtherChange = errors.New("not the change that was asked for")
 // Change is a membership change that a party has drafted, or has checked against its own request.
 type Change struct {
 	*juno.ConfigChange
-	// Description is all that the change does, with the fingerprints of its keys.
+	// Description says everything that the change does, with the fingerprints of its keys.
 	Description string
 	// InForce says that the change has begun an epoch already, and needs no more signatures.
 	InForce bool
-	// NewKey is the key that the change enrols, and Node its node; zero if there is none.
+	// NewKey is the key that the change enrols, or zero if it enrols none. Node is the node
+	// that the change adds or affects, and is 0 for a change of the administrators.
 	NewKey juno.PublicKey
 	Node   juno.NodeID
-	// Home is the party's directory that holds NewKey, if any.
+	// Home is the directory that holds NewKey: the party's own, or the request's NodeDir. It is
+	// nil if neither has the key.
 	Home *datadir.Directory
 
 	party    *Party
@@ -34,7 +36,7 @@ type Change struct {
 	held     *heldKey // the file of NewKey in Home, or nil
 }
 
-// Draft begins a change. It signs nothing.
+// Draft begins a change. It signs nothing, but may generate a node's new key in r.NodeDir.
 func (p *Party) Draft(r Request) (*Change, error) {
 	if err := p.resolve(&r); err != nil {
 		return nil, err
@@ -80,6 +82,7 @@ func (p *Party) resolve(r *Request) error {
 	return p.Learn(epochs)
 }
 
+// openNode opens a node's directory, and refuses one that belongs to another ledger.
 func (p *Party) openNode(path string) (*datadir.Directory, error) {
 	dir, err := datadir.Open(path)
 	if err == nil && dir.Genesis.ID() != p.Dir.Genesis.ID() {
@@ -111,7 +114,9 @@ func (p *Party) generateNodeKey(r *Request) (juno.PublicKey, error) {
 	return m.Public, err
 }
 
-// draft returns the change that a request makes to a membership.
+// draft returns the change that a request makes to the membership before. key is the new key,
+// or zero if the action needs none. It refuses a key that is in use, or was in an earlier
+// epoch.
 func (p *Party) draft(r *Request, before *juno.EpochConfig, key juno.PublicKey) (
 	*juno.ConfigChange, error,
 ) {
@@ -161,6 +166,8 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 		return nil, errors.Join(fmt.Errorf("%s is %w: in it, %s", file, ErrOtherChange,
 			describe(p.Dir.Genesis.ID(), before, &begun.Next)), err)
 	}
+	// If the party knows the change's epoch already, that epoch has begun either with this
+	// change, which is then in force, or with another one that has overtaken it.
 	began := p.all.Of(epoch)
 	if began != nil && began.Config().Hash() != begun.Next.Hash() {
 		return nil, fmt.Errorf("%w: epoch %d began with %q; nothing of %s is in force: begin the "+
@@ -182,7 +189,8 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 
 // checkSignatures refuses a change with a signature that the nodes would refuse.
 func (p *Party) checkSignatures(c *juno.ConfigChange, newKey juno.PublicKey) error {
-	// The signed bytes are the payload without its two lists; an empty list takes one byte.
+	// The signed bytes are the payload without its two lists, the proofs of possession and the
+	// approvals. An empty list takes one byte.
 	body := (&juno.ConfigChange{Previous: c.Previous, Next: c.Next}).Payload()
 	body = body[:len(body)-2]
 	message := juno.AppendSigningBytes(nil, juno.KindProof, p.Dir.Genesis.ID(), body)
@@ -195,6 +203,7 @@ func (p *Party) checkSignatures(c *juno.ConfigChange, newKey juno.PublicKey) err
 	return p.checkApprovals(juno.KindConfig, body, c.Approvals)
 }
 
+// newChange wraps a change of the membership before in a Change, and looks for its new key.
 func (p *Party) newChange(r *Request, before *juno.EpochConfig, change *juno.ConfigChange) (
 	*Change, error,
 ) {
@@ -300,7 +309,8 @@ func (c *Change) readyNode() error {
 	if err := c.Home.Renumber(c.Node); err != nil || len(c.party.epochs) == 0 {
 		return err
 	}
-	// The voters of the genesis may all have other keys by now.
+	// The new node needs the epochs, because the voters of the genesis may all have other keys
+	// by now.
 	return c.Home.NoteEpochs(c.party.epochs)
 }
 

@@ -9,12 +9,12 @@ import (
 	"juno"
 )
 
-// numberAheadMax is how far the number of a mode change, a time in milliseconds, may be ahead of
-// the clock unless the cosigner confirms it. Later changes need higher numbers, so a very high one
-// would block them.
+// numberAheadMax is how far the number of a mode change (its Nonce, normally a time in
+// milliseconds) may be ahead of the clock unless the cosigner confirms it. Later changes need
+// higher numbers, so a very high one would block them.
 const numberAheadMax = 10 * time.Minute
 
-// DescribeMode returns all that a change of the mode does, in several lines.
+// DescribeMode returns everything that a change of the mode does, in several lines.
 func (p *Party) DescribeMode(m *juno.ModeChange) string {
 	what := "resume writes"
 	switch {
@@ -58,8 +58,8 @@ func (p *Party) ReviewMode(asked juno.ModeChange, file string, payload []byte, n
 	return begun, nil
 }
 
-// modeBody returns the signed bytes: the payload without its list of approvals, which takes one
-// byte if empty.
+// modeBody returns the signed bytes of a mode change: the payload without its list of
+// approvals, which takes one byte if empty.
 func modeBody(m juno.ModeChange) []byte {
 	m.Approvals = nil
 	b := m.Payload()

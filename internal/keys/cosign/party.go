@@ -21,23 +21,24 @@ import (
 type Party struct {
 	Dir *datadir.Directory
 
-	all      *verify.Memberships
-	members  *juno.EpochConfig  // the newest membership, or the one given to AdminKeys
-	epochs   []juno.EpochChange // the epoch changes that prove all
-	by       []string           // the administrators who were named to sign, if any
-	admins   []*heldKey         // the administrators' key files in Dir
-	admitted *heldKey           // the key with which Refresh reached a node
+	all      *verify.Memberships // the proven membership of each known epoch
+	members  *juno.EpochConfig   // the newest membership, or the one given to AdminKeys
+	epochs   []juno.EpochChange  // the epoch changes that prove those memberships
+	by       []string            // the administrators who were named to sign, if any
+	admins   []*heldKey          // the administrators' key files in Dir; only for by, if set
+	admitted *heldKey            // the key with which Refresh reached a node
 }
 
 // heldKey is a key file. It is decrypted only if it is used.
 type heldKey struct {
 	*keyfile.File
 	name  string
-	admin bool
+	admin bool // it is an administrator's key
 	next  bool // it is to replace the key of that name
 	old   bool // it was replaced, and counts only where a membership names it
 }
 
+// sign calls the function sign with the private key, and returns any failure of the signer.
 func (h *heldKey) sign(ctx context.Context, sign func(juno.PrivateKey)) error {
 	key, err := h.Key()
 	if err != nil {
@@ -61,7 +62,8 @@ func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldK
 }
 
 // Open reads a party's directory. by names the administrators who sign; without names, as many
-// sign as are needed.
+// sign as are needed. If an administrator's next key has come into force, Open installs it as
+// the present key.
 func Open(path string, by []string) (*Party, error) {
 	p, err := read(path, by)
 	if err == nil {
@@ -158,6 +160,7 @@ func (p *Party) adopt() {
 	}
 }
 
+// administrates reports whether a key belongs to an administrator in p.members.
 func (p *Party) administrates(h *heldKey) bool { return p.adminIndex(h.Public.ID()) >= 0 }
 
 func (p *Party) adminIndex(id juno.KeyID) int {
@@ -166,7 +169,8 @@ func (p *Party) adminIndex(id juno.KeyID) int {
 	})
 }
 
-// Holds reports whether the directory has an administrator's key.
+// Holds reports whether key is among the administrators' key files that the party has read,
+// including next and replaced keys.
 func (p *Party) Holds(key juno.PublicKey) bool {
 	return slices.ContainsFunc(p.admins, func(h *heldKey) bool { return h.Public == key })
 }
@@ -215,6 +219,8 @@ func (p *Party) ConnectionKey() (juno.PrivateKey, error) {
 	return h.Key()
 }
 
+// connectionKey returns the key of a present administrator, or else the client's key with which
+// Refresh has reached a node.
 func (p *Party) connectionKey() (*heldKey, error) {
 	keys, err := p.approvers()
 	switch {
@@ -241,6 +247,7 @@ func (p *Party) pending(signed []juno.Approval) ([]*heldKey, error) {
 	return keys, err
 }
 
+// has reports whether a list has a signature under the id of key. It verifies nothing.
 func has(signed []juno.Approval, key juno.PublicKey) bool {
 	return slices.ContainsFunc(signed, func(a juno.Approval) bool { return a.Key == key.ID() })
 }
@@ -280,7 +287,8 @@ func AdminKeys(path string, names []string, members *juno.EpochConfig) (
 	return keys, err
 }
 
-// checkApprovals refuses approvals of a body that the nodes would refuse.
+// checkApprovals returns an error unless each approval is a valid signature of body by an
+// administrator in p.members. It does not check that there are enough approvals.
 func (p *Party) checkApprovals(kind juno.Kind, body []byte, signed []juno.Approval) error {
 	message := juno.AppendSigningBytes(nil, kind, p.Dir.Genesis.ID(), body)
 	for _, a := range signed {

@@ -14,8 +14,8 @@ import (
 // refreshWithin bounds the wait for nodes that neither answer nor refuse the connection.
 const refreshWithin = 3 * time.Second
 
-// Refresh asks the cluster for newer memberships. A cluster that cannot be reached is no error:
-// changes can be signed offline.
+// Refresh asks the cluster for newer memberships, and stores them as Learn does. A cluster that
+// cannot be reached is no error, because changes can be signed offline.
 func (p *Party) Refresh(ctx context.Context, o client.Options) error {
 	if p.Members().Voters[0].Address == "" {
 		return nil // an embedded ledger
@@ -96,7 +96,8 @@ func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) 
 		l = countLinks(members, states)
 		mu.Unlock()
 	}
-	// Whatever was proven counts, however the wait ends.
+	// The errors of these waits are ignored, because the epochs that the client has verified
+	// are valid however the wait ends.
 	if proven.Quorum(l.up) {
 		_ = c.Await(ctx)
 	} else if l.up > 0 {

@@ -45,20 +45,21 @@ func (a Action) OfAdmins() bool { return strings.HasPrefix(string(a), "admin ") 
 // Request is the membership change that a party asks for.
 type Request struct {
 	Action    Action
-	Node      juno.NodeID // 0 for NodeAdd, and for NodeRotate with a NodeDir
-	Address   string
-	Admin     string // whom AdminRemove removes
-	Threshold *int   // nil: unchanged
+	Node      juno.NodeID // the existing node to change; NodeRotate can take it from NodeDir
+	Address   string      // the node's new address, if any
+	Admin     string      // the administrator's name, unless Member gives it
+	Threshold *int        // how many administrators must approve later changes; nil: unchanged
 
-	// Member, Fingerprint and NodeDir each name the new key. If several are given, they must agree.
+	// Member and Fingerprint each name the new key. If both are given, they must agree.
 	Member      *juno.KeyRequest
 	Fingerprint string
-	// NodeDir is a node's directory that holds the new key. For a new change without Member, the
-	// key is generated there.
+	// NodeDir is a node's directory. If it holds the new key, that names the key too. For a new
+	// change without Member, the key is generated there.
 	NodeDir string
 }
 
-// check compares the ways in which a request names the new key.
+// check returns an error unless Member, if it is given, agrees with the role that the action
+// needs, and with Address and Fingerprint.
 func (r *Request) check() error {
 	m := r.Member
 	switch role := r.Action.NewKeyRole(); {
@@ -104,6 +105,8 @@ func (r *Request) edit(key juno.PublicKey) juno.ConfigEdit {
 	}
 }
 
+// replaceNode gives a member a new key. NodeRecover may also change its address, and NodeRotate
+// may not.
 func (r *Request) replaceNode(next *juno.EpochConfig, key juno.PublicKey, address string) error {
 	m, _, ok := next.Member(r.Node)
 	switch {
@@ -120,6 +123,8 @@ func (r *Request) replaceNode(next *juno.EpochConfig, key juno.PublicKey, addres
 	return juno.ReplaceMember(m)(next)
 }
 
+// editAdmins applies an action on the administrators to next, and checks the resulting
+// threshold.
 func (r *Request) editAdmins(next *juno.EpochConfig, key juno.PublicKey) error {
 	name := r.Admin
 	if r.Member != nil {

@@ -20,9 +20,9 @@ import (
 // Sender signs commands that have cosigners or a gas limit.
 type Sender struct {
 	Dir       *datadir.Directory // holds the sender's key, and perhaps the cosigners' keys
-	Name      string
-	Cosigners []string // names or key ids
-	Gas       uint64
+	Name      string             // the name of the client that signs here
+	Cosigners []string           // names or key ids
+	Gas       uint64             // the gas limit of each command; 0: the limit of the ledger
 
 	signed []byte // the payload of a resumed command that is complete
 	deal   []byte // the file of a resumed deal that is complete
@@ -48,8 +48,9 @@ type Ledger interface {
 	Author() (Author, error)
 }
 
-// Submit signs commands one after the other, each with all its signatures, and submits them. They
-// are numbered from first on, or if that is 0, from the next number on.
+// Submit signs commands one after the other, each with all its signatures, and submits them.
+// Their request numbers begin at first or, if that is 0, at the client's next number. If Resume
+// has completed a command or a deal, Submit sends that instead of signing the texts.
 func (s *Sender) Submit(
 	ctx context.Context, l Ledger, first juno.RequestID, texts []string,
 ) ([]juno.Outcome, error) {
@@ -75,7 +76,9 @@ func (s *Sender) Submit(
 			if err == nil {
 				payload, err = s.finish(ctx, c)
 			}
-			if i > 0 && errors.Is(err, juno.ErrSigner) { // those before it have their outcomes
+			// The earlier commands were sent, so a failure of the signer must not discard their
+			// outcomes.
+			if i > 0 && errors.Is(err, juno.ErrSigner) {
 				for ; i < len(texts); i++ {
 					outcomes[i].Err = fmt.Errorf("not sent: %w", err)
 				}
@@ -128,7 +131,8 @@ func (s *Sender) Begin(
 		if err != nil {
 			return nil, nil, err
 		}
-		// Others may sign for days: nobody may use the number meanwhile.
+		// The cosigners may take days to sign, so the number is reserved to keep other commands
+		// from using it meanwhile.
 		if request, err = a.Reserve(ctx, 1); err != nil {
 			return nil, nil, fmt.Errorf("%w; --request N takes a number of your choice", err)
 		}
@@ -176,10 +180,11 @@ func (s *Sender) signHere(
 	return missing, signing.Do(ctx, key, func(k juno.PrivateKey) { begin(k, s.Dir.Genesis.ID()) })
 }
 
-// Resume continues a command that was read from a file, and returns the keys that have yet to sign.
-// A cosigner adds its signature to c, but only if it has stated the text that it agreed to. If c is
-// the sender's own, it must be fully cosigned; complete is then true, and Submit sends it. The
-// terms of another's deal are written to terms.
+// Resume continues a command that was read from a file, and returns the keys that have yet to
+// sign. agreed has the text that the user expects, if the user has stated one. A cosigner adds
+// its signature to c only if it has stated that text. If c is the sender's own, it must be
+// fully cosigned; complete is then true, and Submit sends it. The terms of another client's
+// deal, and any warning about an own deal, are written to terms.
 func (s *Sender) Resume(
 	ctx context.Context, file string, c *juno.Command, agreed []string, terms io.Writer,
 ) (complete bool, missing []string, err error) {
@@ -223,6 +228,8 @@ func (s *Sender) resumeOwn(
 	ctx context.Context, file string, c *juno.Command, public juno.PublicKey, notes io.Writer,
 ) (err error) {
 	p, _ := deal.Parse(c.Payload()) // nil for a command with a request number
+	// A recovery gives the ledger a new hash, under which earlier signatures are invalid.
+	// Report that cause rather than a bad signature.
 	for g := s.Dir.Genesis.Predecessor(); g != nil; g = g.Predecessor() {
 		if c.BegunBy(public, g.ID()) || p != nil && p.CheckProposed(public, g.ID()) == nil {
 			return fmt.Errorf("%s was signed for ledger %s, which a recovery has superseded: "+

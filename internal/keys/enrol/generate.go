@@ -29,8 +29,9 @@ func CheckFields(r *juno.KeyRequest) error {
 	return checkName(r.Name)
 }
 
-// Generate writes the key file that create returns to path and signs the request, which it writes
-// to path.pub. It overwrites neither file, and leaves neither after an error.
+// Generate writes the key file that create returns to path. It signs the request r with that
+// key, and writes it to path.pub. It overwrites neither file, and removes its own files after
+// an error.
 func Generate(
 	ctx context.Context, path string, r *juno.KeyRequest,
 	create func(path string) (*keyfile.File, error),
@@ -68,7 +69,7 @@ func Generate(
 	return WritePublic(path+RequestSuffix, FormatRequest(r))
 }
 
-// reserve creates an empty file under a name that is not taken.
+// reserve creates an empty file, and fails if the name is taken.
 func reserve(path string) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {

@@ -13,13 +13,14 @@ import (
 	"juno/datadir"
 )
 
-// Terms are what the founders of a ledger choose besides its members.
+// Terms are the settings that the founders of a ledger choose besides its members. See
+// juno.Genesis for ProtectClients and Open.
 type Terms struct {
-	Threshold       int // 0: a majority of the administrators
+	Threshold       int // how many administrators must approve a change; 0: a majority
 	ProtectClients  bool
 	Open            bool
-	CheckpointEvery uint64 // 0: the default
-	Rules           uint8  // 0: the current version
+	CheckpointEvery uint64 // entries between two checkpoints; 0: the default
+	Rules           uint8  // the first rules version; 0: the newest one
 }
 
 // NewGenesis makes a genesis from requests. The nodes are voters, numbered from 1 in the order of
@@ -70,7 +71,7 @@ func NewGenesis(requests []*juno.KeyRequest, t Terms) (*juno.Genesis, error) {
 	return g, g.Check()
 }
 
-// SortAdmins puts administrators into the order of a membership.
+// SortAdmins sorts administrators by name, which is their order in a membership.
 func SortAdmins(all []juno.Admin) {
 	slices.SortFunc(all, func(a, b juno.Admin) int { return cmp.Compare(a.Name, b.Name) })
 }
@@ -117,7 +118,7 @@ func kindOf(role juno.Role) juno.Role {
 	return role
 }
 
-// Warnings returns what is allowed but unwise in a membership.
+// Warnings returns one sentence for each choice in a membership that is allowed but unwise.
 func Warnings(c *juno.EpochConfig) (all []string) {
 	if len(c.Voters) < 4 {
 		all = append(all, "fewer than 4 voters tolerate no faulty node")

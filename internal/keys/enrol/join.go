@@ -16,23 +16,26 @@ import (
 
 // Joined reports what Join did with one key file.
 type Joined struct {
-	File    string
+	File    string // the path that was given to Join
 	Public  juno.PublicKey
 	Role    juno.Role
 	Name    string // "node3" for a node that is enrolled
 	Address string
-	Node    juno.NodeID // provisional unless Enrolled
+	Node    juno.NodeID // meaningful only for a node's key; provisional unless Enrolled
 	// Enrolled says that the genesis or the newest known membership has the key.
 	Enrolled bool
-	// Replaces, if not empty, describes the holder of another key under this name or address.
+	// Replaces is not empty if the key is to replace another one. It describes the holder of
+	// that key under the same name or address, or is the path of that key's file in the
+	// directory.
 	Replaces string
 	Next     bool // the key is stored beside the present one until it is in force
 	Moved    bool // File was deleted
 }
 
-// Join makes a party's own directory of a ledger from its key files, or adds keys and newer epochs
-// to the directory that is at path. A node's key makes a node directory and is moved there; other
-// keys make a clients' directory and are copied. No key is decrypted.
+// Join makes a party's own directory of a ledger from its key files, or adds keys and newer
+// epochs to the directory that is at path. A node's key makes a node directory, and is moved
+// there unless it comes from a data directory. Other keys make a clients' directory, which has
+// no log, and are copied. No key is decrypted.
 //
 // A key must either have the name and role in the ledger that its request asks for, or not be in
 // the ledger yet. A key that is to replace another is accepted only with replace. Nothing is
@@ -67,10 +70,10 @@ type joining struct {
 	Ledger
 	replace  bool
 	dir      *datadir.Directory
-	fresh    bool // dir has yet to be made
-	close    func() error
-	founding *juno.EpochConfig // the membership of the genesis
-	all      *verify.Memberships
+	fresh    bool                // dir has yet to be made
+	close    func() error        // releases the lock of the keys' folder, if open has taken it
+	founding *juno.EpochConfig   // the membership of the genesis
+	all      *verify.Memberships // the proven membership of each known epoch
 	steps    []step
 }
 
@@ -162,6 +165,7 @@ func (j *joining) plan(file string) error {
 // asked for.
 func (j *joining) identify(s *step) error {
 	k, newest := s.key, j.all.Newest().Config()
+	// now is the key's seat in the newest membership, and first its seat in the genesis.
 	now, first := seatOf(j.Genesis, newest, k.Public), seatOf(j.Genesis, j.founding, k.Public)
 	if now != nil {
 		// A node may have moved since the genesis.
@@ -241,7 +245,8 @@ func (j *joining) place(s *step) error {
 func (j *joining) checkFirstStart(s *step) error {
 	k := s.key
 	inUse := k.home != nil && k.home.Genesis.ID() == j.Genesis.ID()
-	// A key that came after the genesis has countersigned its enrolment, from its directory.
+	// A key that came after the genesis has had a directory, from which it countersigned its
+	// enrolment.
 	later := s.Enrolled && seatOf(j.Genesis, j.founding, k.Public) == nil
 	if k.role == juno.RoleNode && (inUse || later) {
 		return errors.New("this key has had a node directory, and a node that starts again from " +
@@ -250,7 +255,8 @@ func (j *joining) checkFirstStart(s *step) error {
 	return nil
 }
 
-// install writes the keys and the epochs. A new directory counts only when it is complete.
+// install writes the keys and the epochs. A new directory cannot be opened until it is
+// complete, and is removed after an error.
 func (j *joining) install() (err error) {
 	if j.fresh {
 		path := j.dir.Path

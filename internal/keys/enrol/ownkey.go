@@ -13,7 +13,8 @@ import (
 	"juno/vfs"
 )
 
-// ownKey is a party's key file, and what its owner has asked to be enrolled as.
+// ownKey is a party's key file, with the name, role and address under which its owner has asked
+// to be enrolled.
 type ownKey struct {
 	*keyfile.File
 	name    string
@@ -43,6 +44,8 @@ func LoadKey(path string) (*keyfile.File, error) {
 	return nil, err
 }
 
+// loadOwnKey reads a key file. It takes the name and the role from the file's path if that is
+// in a data directory, and otherwise from the request beside the file.
 func loadOwnKey(path string) (*ownKey, error) {
 	f, err := LoadKey(path)
 	if err != nil {
@@ -97,7 +100,8 @@ func (k *ownKey) fits(s *seat) bool {
 	return s.name == k.name && (s.role == k.role || k.home != nil && kindOf(s.role) == k.role)
 }
 
-// rivals reports whether a seat has the name or the address that the owner has asked for.
+// rivals reports whether a seat has the name or, for a node, the address that the key's owner
+// has asked for. Operators and clients share one namespace.
 func (k *ownKey) rivals(s *seat) bool {
 	if k.role == juno.RoleNode {
 		return s.role == k.role && s.address == k.address
@@ -112,8 +116,9 @@ func (k *ownKey) String() string {
 	return k.role.String() + " " + k.name
 }
 
-// release deletes the file of a node's key that is now in a directory. A copy would invite a
-// second directory with an empty log, whose node would have forgotten its votes.
+// release deletes the original file of a node's key once the key is installed, unless that file
+// belongs to a data directory. A copy would invite a second directory with an empty log, whose
+// node would have forgotten its votes.
 func (k *ownKey) release() (moved bool, err error) {
 	if k.role != juno.RoleNode || k.home != nil {
 		return false, nil

@@ -19,8 +19,9 @@ import (
 func WritePublic(path string, data []byte) error { return writePublic(path, data, 0o644) }
 
 // WriteForCosigners is WritePublic for a file that other parties add their signatures to. In a
-// folder with the sticky bit they cannot replace it, so those who may write to the folder may write
-// to the file. Every cosigner checks its contents.
+// folder with the sticky bit they cannot replace the file. So it is made writable for all if
+// the folder is, or for the group if the folder is writable for its group and has the setgid
+// bit. That is safe, because every cosigner checks the contents.
 func WriteForCosigners(path string, data []byte) error {
 	mode := fs.FileMode(0o644)
 	switch folder := folderMode(path); {
@@ -87,7 +88,9 @@ func overwrite(path string, data []byte, reason error) error {
 	return errors.Join(err, f.Truncate(int64(len(data))), f.Sync(), f.Close())
 }
 
-// Ledger is the public description of a ledger: all that a party needs to make its directory.
+// Ledger is the public description of a ledger: everything that a party needs to make its
+// directory, apart from its own keys. Epochs are the proofs of the membership changes since the
+// genesis.
 type Ledger struct {
 	Genesis   *juno.Genesis
 	Epochs    []juno.EpochChange

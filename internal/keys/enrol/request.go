@@ -25,7 +25,8 @@ import (
 //	proof 64 hexadecimal digits
 //	proof 64 hexadecimal digits
 //
-// Only a node has an address. It is read word by word, so line breaks and indentation are free.
+// Only a node has an address. The file is read word by word, so line breaks and indentation do
+// not matter.
 const requestHeader = "juno request 1"
 
 // RequestSuffix is appended to the name of a key file to name its request.
@@ -107,7 +108,7 @@ func ParseRequest(b []byte) (*juno.KeyRequest, error) {
 	if err != nil {
 		return nil, fmt.Errorf("not a key request: %w", err)
 	}
-	// A reply to a mail quotes its lines.
+	// A reply to a mail quotes its lines with the character >, so words made of it are dropped.
 	words := slices.DeleteFunc(strings.Fields(text), func(w string) bool {
 		return strings.Trim(w, ">") == ""
 	})
@@ -140,6 +141,8 @@ func checkName(name string) error {
 	return nil
 }
 
+// parseFields reads the words after the header of a request. The fields have a fixed order, and
+// the first error is returned.
 func parseFields(words []string) (_ *juno.KeyRequest, err error) {
 	field := func(label string) (value string) {
 		if len(words) >= 2 && words[0] == label {

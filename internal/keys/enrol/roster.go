@@ -39,6 +39,7 @@ func seats(g *juno.Genesis, c *juno.EpochConfig) (all []seat) {
 	return all
 }
 
+// seatOf returns the seat of a key among the seats of g and c, or nil.
 func seatOf(g *juno.Genesis, c *juno.EpochConfig, key juno.PublicKey) *seat {
 	all := seats(g, c)
 	if i := slices.IndexFunc(all, func(s seat) bool { return s.public == key }); i >= 0 {
@@ -47,8 +48,10 @@ func seatOf(g *juno.Genesis, c *juno.EpochConfig, key juno.PublicKey) *seat {
 	return nil
 }
 
-// LastUse finds the last epoch up to upTo in which a key was in use, and returns that epoch and the
-// key's holder. The holder is "" if neither those epochs nor the genesis name the key.
+// LastUse finds the last epoch up to upTo in which a key was in use, and returns that epoch and
+// the key's holder. The holder is "" if neither those epochs nor the genesis name the key. A
+// client of the genesis counts as in use in every epoch, because only the log records changes
+// of clients' keys.
 func LastUse(g *juno.Genesis, all *verify.Memberships, upTo uint32, key juno.PublicKey) (
 	holder string, epoch uint32,
 ) {

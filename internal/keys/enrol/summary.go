@@ -36,8 +36,8 @@ type Summary struct {
 	Continues string `json:"continues,omitempty"`
 	After     string `json:"after,omitempty"`
 
-	config *juno.EpochConfig
-	faulty int
+	config *juno.EpochConfig // the membership that the ledger begins with
+	faulty int               // how many voters may be faulty
 }
 
 // Summarize describes a genesis.

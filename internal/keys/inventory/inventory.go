@@ -1,8 +1,9 @@
 // Package inventory compares the key files of a directory with the valid keys of its ledger, so
 // that a copy which could never be written to is noticed before it is needed.
 //
-// It reads public keys only, and needs no passphrase. Its findings are warnings: a right directory
-// may have an outdated file, or lack the key of a client who keeps it elsewhere.
+// It reads public keys only, and needs no passphrase. Its findings are only warnings, because a
+// usable directory may have an outdated file, or lack the key of a client who keeps it
+// elsewhere.
 package inventory
 
 import (
@@ -19,9 +20,9 @@ import (
 	"juno/vfs"
 )
 
-// Compare returns one sentence for each key file in keys that cannot sign at the end of the log in
-// ledger, which may be the same directory. after is as in [Read]. Without a readable log it finds
-// only damaged and missing files.
+// Compare returns one sentence for each key file in the directory keys that cannot sign at the
+// end of the log in the directory ledger. The two may be the same. after is as in [Read].
+// Without a readable log, Compare finds only damaged and missing files.
 func Compare(
 	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
 ) (problems []string) {
@@ -60,8 +61,8 @@ func Compare(
 	return problems
 }
 
-// remedy says how a directory gets the valid key. If a restore has undone a client's rotation, the
-// directory still has that key among its replaced ones.
+// remedy returns advice on how a directory gets the valid key, want. If a restore has undone a
+// client's rotation, the directory may still have that key among its replaced ones.
 func remedy(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) string {
 	for _, f := range keyfile.Replaced(vfs.OS{}, dir.KeyPath(role, name, false)) {
 		if role == juno.RoleClient && f.Public == want {

@@ -21,8 +21,10 @@ type Valid struct {
 	Members *juno.EpochConfig
 }
 
-// Read follows the changes of keys in the log of a directory, without executing or verifying it.
-// Unless after is 0, it reads only later entries, and knows only the clients that they name.
+// Read follows the changes of keys in the log of a directory, without executing or verifying
+// it. If after is not 0, it reads only the entries after that index. It then knows only the
+// clients that those entries name, and Members is empty unless one of them changes the
+// membership.
 func Read(ctx context.Context, dir *datadir.Directory, after juno.Index) (*Valid, error) {
 	log, err := walport.OpenUnverified(vfs.OS{}, dir.LogPath(), dir.Genesis)
 	if err != nil {
@@ -86,8 +88,8 @@ func (v *Valid) apply(e *juno.Entry) error {
 	return nil
 }
 
-// readSnapshot reads the keys from the newest intact snapshot that the log continues, and returns
-// the snapshot's index.
+// readSnapshot reads the keys from an intact snapshot that the log continues, and returns the
+// snapshot's index. Any such snapshot will do, because Read applies the later entries.
 func (v *Valid) readSnapshot(
 	ctx context.Context, dir *datadir.Directory, log *wal.Log,
 ) (juno.Index, error) {

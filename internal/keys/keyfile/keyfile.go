@@ -1,6 +1,7 @@
 // Package keyfile reads and writes the files that hold private keys: plain, encrypted with a
-// passphrase, or naming a key of an SSH agent. A key file is self-contained, so a copy of its bytes
-// is a copy of the key with its protection. Its public key can always be read.
+// passphrase, or naming a key of an SSH agent. A key file is self-contained, so a copy of its
+// bytes is a copy of the key with its protection. Its public key can be read without the
+// passphrase or the agent.
 //
 // An encrypted key is decrypted once per process. The package asks for a passphrase only through
 // the function given to [SetPrompt]. Read keyfile.go first.
@@ -46,7 +47,7 @@ type File struct {
 	Public juno.PublicKey
 	Form   Form
 
-	data []byte
+	data []byte          // the file's bytes, which Save writes unchanged
 	key  juno.PrivateKey // set for the form Plain
 	pem  string          // the file's text, for the form Encrypted
 }
@@ -64,7 +65,8 @@ func Load(fsys vfs.FS, path string) (*File, error) {
 	return parse(path, data)
 }
 
-// parse never quotes the file's contents in an error: they may be secret.
+// parse reads the bytes of a key file. Its errors do not quote the contents, which may be
+// secret.
 func parse(path string, data []byte) (*File, error) {
 	f := &File{Path: path, data: data}
 	text, err := textfile.Compact(data)
@@ -106,8 +108,8 @@ func Generate(path string, encrypt bool) (*File, error) {
 	return f.Encrypt()
 }
 
-// Successor returns a file for path with a new key that is protected like f's, by the same
-// passphrase.
+// Successor returns a file for path with a new key that is protected like f's: plain, or
+// encrypted with the same passphrase. For an agent's key it fails with ErrNoSuccessor.
 func (f *File) Successor(path string) (*File, error) {
 	switch f.Form {
 	case Encrypted:
@@ -136,7 +138,7 @@ func (f *File) CheckSuccessor(next *File) error {
 	return nil
 }
 
-// Encrypt returns the file under a new passphrase.
+// Encrypt returns a copy of the file that is encrypted with a new passphrase. It saves nothing.
 func (f *File) Encrypt() (*File, error) {
 	key, err := f.ownKey()
 	if err != nil {
@@ -149,7 +151,7 @@ func (f *File) Encrypt() (*File, error) {
 	return newEncrypted(f.Path, secret{key, passphrase})
 }
 
-// Decrypt returns the file in the plain form.
+// Decrypt returns a copy of the file in the plain form. It saves nothing.
 func (f *File) Decrypt() (*File, error) {
 	key, err := f.ownKey()
 	if err != nil {
@@ -183,7 +185,7 @@ func Convert(fsys vfs.FS, path string, convert func(*File) (*File, error)) error
 	return after.Save(fsys, path)
 }
 
-// ownKey returns a key whose secret is in the file.
+// ownKey is Key, but refuses an agent's key, whose secret is not in the file.
 func (f *File) ownKey() (juno.PrivateKey, error) {
 	if f.Form == Agent {
 		return juno.PrivateKey{}, fmt.Errorf("%s holds no secret: the key is in an SSH agent",

@@ -16,6 +16,7 @@ import (
 // ssh refuses a file that asks for more than 2,048 rounds of bcrypt.
 const opensshHeader = "-----BEGIN OPENSSH PRIVATE KEY-----\n"
 
+// parseOpenSSH reads an OpenSSH private key. One without a passphrase has the form Plain.
 func (f *File) parseOpenSSH(text string) error {
 	raw, err := ssh.ParseRawPrivateKey([]byte(text))
 	if missing := (*ssh.PassphraseMissingError)(nil); errors.As(err, &missing) {
@@ -84,8 +85,8 @@ func newEncrypted(path string, s secret) (*File, error) {
 // errWrongPassphrase is the error of decrypt for a passphrase that is not the file's.
 var errWrongPassphrase = errors.New("wrong passphrase")
 
-// decrypt returns the key of an encrypted file. The format has no MAC; what shows a change of the
-// ciphertext is that the key does not match the public key.
+// decrypt returns the key of an encrypted file. The format has no message authentication code,
+// so a changed key is detected by comparing it with the file's public key.
 func (f *File) decrypt(passphrase string) (juno.PrivateKey, error) {
 	raw, err := ssh.ParseRawPrivateKeyWithPassphrase([]byte(f.pem), []byte(passphrase))
 	if passphrase == "" || errors.Is(err, x509.IncorrectPasswordError) {

@@ -41,15 +41,15 @@ type secret struct {
 // attempt is an encrypted file's text and a passphrase.
 type attempt struct{ pem, passphrase string }
 
-// process caches the passphrases and decrypted keys of this process. Its mutex guards unlocked and
-// passphrases, and asking guards the other fields.
+// process caches the passphrases and decrypted keys of this process. Its own mutex guards
+// unlocked and passphrases, and the mutex asking guards the other fields.
 var process = struct {
 	sync.Mutex
 	prompt      Prompt
 	unlocked    map[string]secret // by the file's text
-	passphrases map[string]string // by slot
-	failed      map[attempt]error // a server must not pay for bcrypt again at each request
-	pipes       map[string]string // passphrase files that can be read only once
+	passphrases map[string]string // by the result of the function slot
+	failed      map[attempt]error // so that a server does not run bcrypt at each request
+	pipes       map[string]string // by path, for files that can be read only once
 }{
 	unlocked: map[string]secret{}, passphrases: map[string]string{}, failed: map[attempt]error{},
 	pipes: map[string]string{},
@@ -72,13 +72,13 @@ func owner(path string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(name, filepath.Ext(name)), NextSuffix)
 }
 
-// slot returns the key for process.passphrases. It is the same for a key file and its successor,
-// which share a passphrase.
+// slot returns the key for process.passphrases. It is the same for a key file and the next key
+// beside it, which usually share a passphrase.
 func slot(path string) string {
 	return filepath.Join(filepath.Dir(path), owner(path)+filepath.Ext(path))
 }
 
-// remember keeps a file's secret. The caller holds process.
+// remember caches a file's secret. The caller holds the mutex of process.
 func (f *File) remember(s secret) {
 	process.unlocked[f.pem], process.passphrases[slot(f.Path)] = s, s.passphrase
 }
@@ -170,10 +170,12 @@ func newPassphrase(path string, replaces bool) (passphrase string, err error) {
 	return passphrase, nil
 }
 
-// trimBlanks removes what an editor or echo on Windows leaves unseen at the end of a file.
+// trimBlanks removes the invisible trailing characters that an editor, or echo on Windows,
+// leaves at the end of a file.
 func trimBlanks(passphrase string) string { return strings.TrimRight(passphrase, " \t\r\n") }
 
-// ask calls the prompt. The caller holds asking.
+// ask calls the prompt. Its error names alternative as another source of the passphrase. The
+// caller holds asking.
 func ask(path string, isNew bool, alternative string) (passphrase string, err error) {
 	err = errors.New("no passphrase is given")
 	if process.prompt != nil {
@@ -185,8 +187,10 @@ func ask(path string, isNew bool, alternative string) (passphrase string, err er
 	return passphrase, nil
 }
 
-// passphraseFile returns the passphrase that the environment has for a key file, and the file that
-// it is from; "" if there is none. The caller holds asking.
+// passphraseFile returns the passphrase that the environment has for a key file, and the path
+// from which it was read; from is "" if there is none. It tries the systemd credential of the
+// key's owner, then the general credential, and then PassphraseVariable. The caller holds
+// asking.
 func passphraseFile(path string) (passphrase, from string, err error) {
 	if dir := os.Getenv(credentialsVariable); dir != "" {
 		for _, name := range []string{credentialName + "." + owner(path), credentialName} {
@@ -203,7 +207,7 @@ func passphraseFile(path string) (passphrase, from string, err error) {
 	return passphrase, from, err
 }
 
-// readPassphrase reads a file, which may be a pipe. The caller holds asking.
+// readPassphrase reads a passphrase from a file, which may be a pipe. The caller holds asking.
 func readPassphrase(path string) (string, error) {
 	if passphrase, ok := process.pipes[path]; ok {
 		return passphrase, nil

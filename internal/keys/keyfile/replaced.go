@@ -30,8 +30,8 @@ func original(path string) string {
 	return strings.TrimSuffix(rest, ext)
 }
 
-// Keep copies the key at path to its [ReplacedPath], unless it is the key that is to take its
-// place. A missing or damaged file has no key to keep.
+// Keep copies the key at path to its [ReplacedPath] before the key successor takes its place.
+// It does nothing if path holds successor already, or if the file is missing or damaged.
 func Keep(fsys vfs.FS, path string, successor juno.PublicKey) error {
 	f, err := Load(fsys, path)
 	switch {

@@ -13,6 +13,7 @@ import (
 // client at a time. Further ones run when they are needed.
 const prefetchesMax = 10
 
+// prefetches counts the early queries that are running in this process.
 var prefetches atomic.Int32
 
 // Prefetcher lets sequential code share one round trip among several queries: a page that calls
@@ -25,6 +26,7 @@ type Prefetcher[T any] struct {
 	started []*prefetch[T]
 }
 
+// prefetch is a query that Start has begun. result and err are valid once done is closed.
 type prefetch[T any] struct {
 	query  juno.Query
 	done   chan struct{}
@@ -41,8 +43,8 @@ func NewPrefetcher[T any](
 	return p
 }
 
-// Start may begin a query for a later Get. It ignores one without an index, whose result depends on
-// when it runs.
+// Start may begin a query for a later Get. It ignores a query whose field At is 0, because such
+// a query reads the newest entry, so its result depends on when it runs.
 func (p *Prefetcher[T]) Start(q juno.Query) {
 	if q.At == 0 || !p.Distant.Load() || p.find(q) >= 0 {
 		return
@@ -74,7 +76,8 @@ func (p *Prefetcher[T]) Get(q juno.Query) (T, error) {
 	return p.run(p.ctx, q)
 }
 
-// Discard releases the unused results as they arrive. It does not wait.
+// Discard calls release with each successful result that no Get has taken, as it arrives. It
+// does not wait, and release runs on other goroutines.
 func (p *Prefetcher[T]) Discard(release func(T)) {
 	for _, f := range p.started {
 		go func() {

@@ -106,7 +106,7 @@ type RowsHash struct {
 	b     []byte
 }
 
-// NewRowsHash returns the hash of an answer of these columns without rows.
+// NewRowsHash begins the hash of a result with these columns.
 func NewRowsHash(columns []juno.Column) RowsHash {
 	h := RowsHash{sum: sha256.New()}
 	_, _ = h.sum.Write(AppendColumns([]byte(rowsTag), columns)) // a hash never fails to write
@@ -126,7 +126,7 @@ func (h *RowsHash) Add(row []juno.Value) {
 // Count returns the number of rows.
 func (h *RowsHash) Count() uint64 { return h.count }
 
-// Sum returns the hash. Nothing may be added afterwards.
+// Sum returns the hash. It may be called only once, and nothing may be added afterwards.
 func (h *RowsHash) Sum() (s juno.Hash) {
 	_, _ = h.sum.Write(binary.BigEndian.AppendUint64([]byte{0}, h.count))
 	h.sum.Sum(s[:0])

@@ -35,15 +35,18 @@ func unprovable(message, hint string) error {
 	return &juno.QueryError{Message: message, Hint: hint, Offset: -1, Code: "0A000"}
 }
 
-// Draft is a query receipt that is being made.
+// Draft is a query receipt that is being made. A query receipt is a file that proves the result
+// of one query offline, by the signed readings of voters.
 type Draft struct {
 	Receipt *juno.QueryReceipt
-	// Query is what to run: its text has the canonical prefix, which verifiers rebuild.
+	// Query is the query to run. Its text has the canonical prefix of the settings, which a
+	// verifier rebuilds from the receipt.
 	Query   juno.Query
 	request query.Request
 }
 
-// NewDraft begins the receipt of a query within a scope, which becomes one of its settings.
+// NewDraft begins the receipt of a query. limit has the accounts that the reader may see. If it
+// is limited, it narrows the scope among the query's settings.
 func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
 	r, err := query.Decode(q)
 	if err != nil {
@@ -116,8 +119,8 @@ func tooLarge(limit string) error {
 	}
 }
 
-// Of returns the reading that a node signs for a receipt. The fields for the node, its term and its
-// signature are left empty.
+// Of returns the reading that a node signs for a receipt. The fields for the node, its term,
+// its key and its signature are left empty.
 func Of(r *juno.QueryReceipt) (juno.Reading, error) {
 	s, err := query.FromMap(r.Settings)
 	if err != nil {

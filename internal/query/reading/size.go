@@ -9,12 +9,13 @@ import (
 const (
 	// resultBytesMax bounds a result that a client holds whole until the voters agree on it.
 	resultBytesMax = 256 << 20
-	// cellBytes is what a cell counts besides its text.
+	// cellBytes is the size that is counted for each cell, besides its text or blob.
 	cellBytes = 64
 )
 
-// Size is the size of a quorum read's result so far. The client and the nodes that only hash the
-// rows count alike, so that all of them stop at the same row.
+// Size is the estimated size in bytes of a quorum read's result so far. In a quorum read, the
+// client holds the rows and compares their hash with the hashes from other nodes. The client
+// and those nodes count alike, so that all of them stop at the same row.
 type Size int
 
 // Add counts cells, and refuses a result that is too large.

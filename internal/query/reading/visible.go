@@ -8,9 +8,9 @@ import (
 	"juno/internal/access/scope"
 )
 
-// CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see the
-// whole of an entry, which a receipt would show. It asks the table log, which hides the size of
-// such entries.
+// CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see
+// the whole of an entry, which a receipt would show. It queries the SQL table log, whose column
+// bytes is NULL for such an entry.
 func CheckEntry(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 	index juno.Index,
@@ -39,7 +39,8 @@ func CheckEntry(
 	return nil
 }
 
-// ScopeOf returns the scope of a client.
+// ScopeOf returns the scope of a client, which is the accounts to which the ledger restricts
+// it. A client without a restriction has the zero scope.
 func ScopeOf(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error), client string,
 ) (scope.Scope, error) {

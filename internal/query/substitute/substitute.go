@@ -17,13 +17,16 @@ type Executor func(*tree.Statement, *types.Env, []types.Value, Database) ([][]ty
 
 // Database is the state that one statement reads.
 type Database interface {
-	// Parameters returns the columns of a table that take its arguments, and then its AS OF.
+	// Parameters returns the indexes of a table's parameter columns: those that take its
+	// arguments, and then the one that takes its AS OF.
 	Parameters(*tree.Table) []int
 	// Scan reads all rows and columns of a table without an index, column blocks or a cache.
+	// parameters has the values of the parameter columns, by column index.
 	Scan(t *tree.Table, parameters map[int]types.Value, each func([]types.Value)) error
 	// Native returns one of the scalar functions that are not on the resolver's list.
 	Native(name string) types.Scalar
-	// Returned follows each call of a function, and returns the error for the user.
+	// Returned must be called after each call of a function, with that call's error. It returns
+	// the error to show to the user.
 	Returned(function string, err error) error
 }
 
