@@ -15,13 +15,14 @@ import (
 // goroutine that watches the files changes it.
 type access struct {
 	options Options
-	files   []*watched
+	files   []*watched // the token file and the certificate, if they are configured
 
-	tokens   *tokenFile                      // nil: no authentication
-	pair     atomic.Pointer[tls.Certificate] // nil: no TLS
-	postgres *postgres.Server                // nil: not served, or not yet
+	tokens   *tokenFile                      // nil without --tokens
+	pair     atomic.Pointer[tls.Certificate] // nil without TLS
+	postgres *postgres.Server                // nil until the PostgreSQL port is open
 }
 
+// newAccess checks the flags for tokens and TLS, and loads the files that they name.
 func newAccess(o Options) (*access, error) {
 	if (o.Cert == "") != (o.Key == "") {
 		return nil, cli.Usagef("--tls-cert and --tls-key belong together")
@@ -49,12 +50,15 @@ func newAccess(o Options) (*access, error) {
 	return a, nil
 }
 
-// setCertificate gives both ports a certificate and its key.
+// setCertificate gives both ports a certificate and its key. contents has the two PEM files, in
+// that order.
 func (a *access) setCertificate(contents [][]byte) error {
 	pair, err := tls.X509KeyPair(contents[0], contents[1])
 	count := func(mark string) int { return bytes.Count(contents[0], []byte(mark)) }
+	// X509KeyPair ignores an unfinished block at the end of the chain. A reload refuses such a
+	// file, and so keeps the previous certificate. The first load accepts it.
 	if err == nil && a.pair.Load() != nil && count("-----BEGIN") > count("-----END") {
-		err = errors.New("the certificate chain is cut off") // which X509KeyPair ignores
+		err = errors.New("the certificate chain is cut off")
 	}
 	if err != nil {
 		return fmt.Errorf("%s and %s: %w", a.options.Cert, a.options.Key, err)
@@ -66,7 +70,7 @@ func (a *access) setCertificate(contents [][]byte) error {
 	return nil
 }
 
-// tlsConfig returns TLS settings that always present the current certificate; nil: no TLS.
+// tlsConfig returns TLS settings that always present the current certificate, or nil without TLS.
 func (a *access) tlsConfig() *tls.Config {
 	if a.pair.Load() == nil {
 		return nil
@@ -76,7 +80,9 @@ func (a *access) tlsConfig() *tls.Config {
 	}}
 }
 
-// postgresTLS is tlsConfig with the certificate by value, because SCRAM binds to it.
+// postgresTLS returns TLS settings that contain the current certificate, or nil without TLS. The
+// PostgreSQL server needs the certificate itself, and not a callback, for the channel binding of
+// SCRAM. setCertificate passes later certificates to that server.
 func (a *access) postgresTLS() *tls.Config {
 	pair := a.pair.Load()
 	if pair == nil {
@@ -85,8 +91,9 @@ func (a *access) postgresTLS() *tls.Config {
 	return &tls.Config{Certificates: []tls.Certificate{*pair}}
 }
 
-// WatchCertificate returns TLS settings for another server, with the certificate that o names,
-// which is reloaded until stop is called. They are nil if o names none.
+// WatchCertificate returns TLS settings for a server outside this package, such as a witness. They
+// present the certificate that o names, which is reloaded until stop is called. The settings are
+// nil if o names no certificate. Otherwise o.Log must not be nil.
 func WatchCertificate(o Options) (_ *tls.Config, stop func(), _ error) {
 	a, err := newAccess(o)
 	if err != nil {

@@ -26,35 +26,41 @@ import (
 	"juno/postgres"
 )
 
-// book holds all that the ports keep for one ledger. Two books share no session, lock, cache or
-// counter.
+// book holds all that the ports keep for one ledger. Two books share no session, row lock or
+// metric. They do compete for the cores, the memory and the connections of the process.
 type book struct {
 	name    string          // empty for the only ledger of a server
-	backend backend.Backend // nil: none is open
+	backend backend.Backend // nil if no ledger is open
 	options Options
-	signer  postgres.Signer // nil: nothing is signed here
+	signer  postgres.Signer // nil without --sign-as, or without a ledger
 	// share is the book's part of the process's query slots and memory. It is nil for the only
 	// ledger of a server, which may use all of them.
 	share   *budget.Client
-	budget  *budget.Book // its part of the memory for writes, and of the connections
-	traffic postgres.Traffic
+	budget  *budget.Book     // accounts for its memory for writes, and for its connections
+	traffic postgres.Traffic // the counters of its PostgreSQL sessions
 	size    sizeLimit
 	drain   drain
-	closed  atomic.Bool
+	closed  atomic.Bool // set by close; it ends logKeyChanges
 
-	coordinator transaction.Coordinator // of the writes of both ports
-	registry    activity.Registry       // of their sessions
+	coordinator transaction.Coordinator // shared by the writes of both ports; see coordinate.go
+	registry    activity.Registry       // lists the sessions of both ports
 	shared      sharedKey
-	keyCheck    backend.KeyCheck // of signer
+	keyCheck    backend.KeyCheck // checks the key of signer; may be nil
 
-	gateway  *gateway.Gateway // nil without an HTTP port
+	// gateway is nil without an HTTP port. It is also nil in the server's own book under
+	// StartBooks, where a router handles the requests.
+	gateway  *gateway.Gateway
 	sessions *postgres.Server // nil without a PostgreSQL port
 	close    func() error     // ends the sessions; it may be called again
 }
 
+// newBook returns a book that has no signer and no servers until prepare is called. ledger may be
+// nil.
 func newBook(name string, ledger backend.Backend, o Options) *book {
 	b := &book{name: name, backend: ledger, options: o, budget: o.buffers.Book(name, o.Log)}
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
+	// Only a Local backend gets a size limit, and lists the queries of the client protocol in the
+	// book's registry.
 	if node, ok := ledger.(*backend.Local); ok {
 		node.Internal(inside.Key{}).Registry().Store(&b.registry)
 		b.size.bytesMax = node.Internal(inside.Key{}).Settings().SizeBytesMax
@@ -113,7 +119,8 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	return nil
 }
 
-// context returns the context of the book's callers.
+// context returns the context of the book's callers: ctx with the access log and the book's share,
+// if the book has them.
 func (b *book) context(ctx context.Context) context.Context {
 	if b.options.AccessLog {
 		ctx = caller.WithLog(ctx, b.options.Log)
@@ -124,6 +131,8 @@ func (b *book) context(ctx context.Context) context.Context {
 	return ctx
 }
 
+// newGateway returns the HTTP handler of the book. If tokens is nil, callers need no token. If the
+// book has no ledger, the handler answers admitted requests for the ledger with status 503.
 func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 	o := gateway.Options{Version: b.options.Version}
 	if tokens != nil {
@@ -146,6 +155,8 @@ func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 	return g
 }
 
+// newSessions returns the PostgreSQL server of the book. config is nil if that server does no TLS
+// handshake itself.
 func (b *book) newSessions(config *tls.Config) *postgres.Server {
 	var ledger postgres.Ledger
 	if b.backend != nil {

@@ -29,7 +29,8 @@ const (
 	startWithin = 10 * time.Second
 )
 
-// Opener opens the ledger of a book. The log names the book.
+// Opener opens the ledger of a book, and returns it with the function that closes it. The events of
+// log have the name of the book.
 type Opener func(ctx context.Context, path string, o backend.Options, log *slog.Logger) (
 	_ backend.Backend, close func() error, _ error)
 
@@ -41,25 +42,31 @@ type bookSet struct {
 	open    Opener
 	names   *bookroot.Names
 
-	capacity, opening chan struct{} // a slot for each ledger that is open, and that is being opened
-	ctx               context.Context
+	// capacity and opening are semaphores. capacity has a slot taken for each ledger that is open
+	// or being opened, and opening for each call of open that is running.
+	capacity, opening chan struct{}
+	ctx               context.Context // of the tenants; stop cancels it
 	stop              context.CancelFunc
-	running           sync.WaitGroup
-	count             atomic.Int64 // of tenants
+	running           sync.WaitGroup // the goroutines of the tenants
+	count             atomic.Int64   // the length of tenants, for other goroutines
 
-	// Only the goroutine that scans uses these.
+	// Only the goroutine that scans uses these two. tenants has the tenants by name. problems has
+	// the warnings of the last scan, which the next scan does not log again.
 	tenants  map[string]*tenant
-	problems map[string]bool // that the last scan has logged
+	problems map[string]bool
 
-	served atomic.Pointer[map[string]*book] // never changed in place
+	// served has the books by name, for routing callers. publish replaces the map and never changes
+	// it, so readers need no lock.
+	served atomic.Pointer[map[string]*book]
 
 	mu       sync.Mutex
-	frozen   bool
-	closeErr error // of the ledgers
+	frozen   bool  // set by freeze, when the server stops
+	closeErr error // the errors in closing ledgers since then
 }
 
 // StartBooks is Start for each subdirectory of root that has a token file, now or later. A book is
-// served below /NAME/, and as the database NAME. Options.Tokens may read the metrics of all.
+// served below /NAME/, and as the database NAME. The tokens of Options.Tokens may read the metrics
+// of all books, and give access to no book.
 func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	o.books = true
 	s, err := newServer(nil, o)
@@ -77,6 +84,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.books.scan(false)
+	// The tenants are collected before polling begins, because later scans change the map.
 	first := slices.Collect(maps.Values(s.books.tenants))
 	s.unwatch = poll(o.Reload, func(forced bool) {
 		checkAll(s.access.files, s.options.Log, forced)
@@ -93,14 +101,15 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	return s, nil
 }
 
-// newBookSet returns the books of a process that may have the given number of files open. The ports
-// may take half of those.
+// newBookSet returns an empty set for a process that may have the given number of files open. The
+// ports may take about half of those files.
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
 		names:    bookroot.NewNames(root),
 		capacity: make(chan struct{}, min(booksMax, files/filesPerBook)),
-		// A replay takes much memory, and after a crash every ledger has one.
+		// Few ledgers are opened at a time, because replaying a log takes much memory, and after a
+		// crash every ledger has to replay its log.
 		opening: make(chan struct{}, max(4, runtime.GOMAXPROCS(0))),
 	}
 	s.ctx, s.stop = context.WithCancel(context.Background())
@@ -185,7 +194,8 @@ func (s *bookSet) freeze() []*book {
 	return slices.Collect(maps.Values(*s.served.Load()))
 }
 
-// noteClosing keeps the error of a ledger that a stop has closed, for the exit code.
+// noteClosing keeps the error in closing a ledger if the server is stopping. Server.Close returns
+// that error, so that it reaches the exit code.
 func (s *bookSet) noteClosing(name string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,7 +204,7 @@ func (s *bookSet) noteClosing(name string, err error) {
 	}
 }
 
-// close closes all ledgers.
+// close ends all tenants, and waits until they have closed their ledgers.
 func (s *bookSet) close() error {
 	if s == nil {
 		return nil

@@ -14,18 +14,20 @@ import (
 	"juno/postgres"
 )
 
-// router gives a request for /north/v1/head to the book north, as one for /v1/head. A name is only
-// ever a key of a map, and never a path.
+// router passes a request for /north/v1/head to the book north, as a request for /v1/head. It uses
+// the name only as the key of a map, and never as a path in the file system.
 type router struct {
 	books *bookSet
-	// overview answers /livez, /readyz and /metrics.
+	// overview answers /livez, /readyz and /metrics of the process, and every path that does not
+	// begin with a valid name of a book.
 	overview http.Handler
 	// unknown admits nobody. It answers for a name that is no book, and for a book that does not
 	// know the caller's token, so that the two cannot be told apart.
 	unknown http.Handler
 }
 
-// styleFile matches the web UI's own files. A book that is named static has no such paths.
+// styleFile matches the style sheets, scripts and images of the web UI. It takes no route away from
+// a book that is named static, because no route of a book has a path such as /app.css.
 var styleFile = regexp.MustCompile(`^/static/[a-z.]+\.(css|js|svg)$`)
 
 // prepareRoutes makes the server's own book hand its callers to the others, and returns the handler
@@ -41,6 +43,7 @@ func (s *Server) prepareRoutes() http.Handler {
 			}
 		})
 	}
+	// This token file is never loaded, so it admits nobody.
 	nobody := newTokenFile(s.options)
 	operators := nobody
 	if s.access.tokens != nil {
@@ -51,6 +54,7 @@ func (s *Server) prepareRoutes() http.Handler {
 	return router{s.books, s.drain.guard(overview), s.drain.guard(s.newGateway(nobody))}
 }
 
+// gateways returns the HTTP handlers of the books that are served, for their metrics.
 func (s *bookSet) gateways() (all []*gateway.Gateway) {
 	for _, b := range *s.served.Load() {
 		all = append(all, b.gateway)
@@ -64,12 +68,16 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	segment, rest, below := strings.Cut(strings.TrimPrefix(r.URL.EscapedPath(), "/"), "/")
 	name, _ := url.PathUnescape(segment) // EscapedPath is valid
 	resolved, err := proxy.Resolve(r)
+	// own says that the path is a route of the process. A book may still have such a name, because
+	// its paths have a further slash.
 	own := !below && slices.Contains([]string{"livez", "readyz", "metrics"}, name)
 	if err != nil || own || !bookroot.IsName(name) {
-		t.overview.ServeHTTP(w, r) // which also reports the mistake of a proxy
+		t.overview.ServeHTTP(w, r) // it also reports the error of Resolve
 		return
 	}
-	if styleFile.MatchString(r.URL.Path) { // for the page that asks for the name of a book
+	// The overview's page, which asks for the name of a book, needs these files. The handler
+	// unknown serves them without a token.
+	if styleFile.MatchString(r.URL.Path) {
 		t.unknown.ServeHTTP(w, resolved)
 		return
 	}
@@ -80,6 +88,7 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, proxy.OriginOf(r).Prefix+home.String(), http.StatusTemporaryRedirect)
 		return
 	}
+	// The book sees the path without its name.
 	within := *r.URL
 	within.Path, within.RawPath = strings.TrimPrefix(r.URL.Path, "/"+name), "/"+rest
 	r.URL = &within

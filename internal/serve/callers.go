@@ -14,12 +14,14 @@ import (
 )
 
 const (
-	// callersMax bounds the connections of a port where the process may have very many files.
+	// callersMax bounds the claimed connections of a port, however high the open-file limit is.
 	callersMax = 8192
 	// A port accepts 1/spareShare more connections than it lets authenticate, and at least
 	// spareMin. They are for probes, for cancel requests, and for callers who have yet to log in.
 	spareShare, spareMin = 16, 4
-	// loginWithin is how long a connection is safe from newer ones before it has authenticated.
+	// loginWithin is how long a new connection has to authenticate before a full port may close it
+	// for a newer one. An unclaimed connection that is idle, as after a probe, may be closed
+	// earlier.
 	loginWithin = time.Second
 	// admitPoll is the time between two attempts to admit a connection to a full port.
 	admitPoll = 5 * time.Millisecond
@@ -30,24 +32,26 @@ const (
 // is bounded.
 //
 // The listener does not know whose a connection is until it has authenticated, so it accepts a few
-// more than the bound. Claim then decides whether the new connection or another one has
-// to go. A probe such as /livez claims nothing, and so is always answered.
+// more than the bound. Claim then decides whether the new connection or another one is closed. A
+// probe such as /livez claims nothing, and so is answered even if all shares are used up.
 type Callers struct {
 	net.Listener
+	// max bounds the claimed connections, and max+spare bounds all open ones.
 	max, spare int
 	own        *budget.Book // counts the evictions of unauthenticated connections; may be nil
 
+	// mu guards the fields below, and the mutable fields of each connection that are not atomic.
 	mu       sync.Mutex
 	open     map[*connection]struct{}
-	shares   budget.Share[*connection] // of the claimed ones, by book, token and address
-	accepted time.Time                 // of the newest connection
+	shares   budget.Share[*connection] // counts the claimed ones by book, token and address
+	accepted time.Time                 // when admit was last called
 }
 
 // Limit returns a listener with the limits that suit this process.
 func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
 
-// newCallers returns the listener of a process that may have filesMax files open. Each of the two
-// ports may take a quarter of them.
+// newCallers returns the listener of a process that may have filesMax files open. The claimed
+// connections of each of the two ports may take a quarter of those files, up to callersMax.
 func newCallers(l net.Listener, filesMax uint64) *Callers {
 	most := max(int(min(filesMax/4, callersMax)), 2)
 	return &Callers{
@@ -59,20 +63,22 @@ func newCallers(l net.Listener, filesMax uint64) *Callers {
 // connection is a connection that a Callers has accepted.
 type connection struct {
 	net.Conn
-	of      *Callers
-	address string
+	of      *Callers // the listener that has accepted it
+	address string   // the remote host, without its port
 
 	// idle is since when the connection has been idle, or zero while it is not.
 	idle time.Time
 	// arrived is when the connection was admitted, or when it was ordered to give way.
 	arrived time.Time
 	share   *budget.Share[*connection] // nil unless it is claimed
-	book    *budget.Book
-	token   string
-	evict   func(*budget.Refusal)
+	// book, token and evict are the arguments of Claim; see caller.Slot.
+	book  *budget.Book
+	token string
+	evict func(*budget.Refusal)
+	// evicted says that the connection was chosen to give way. It cannot be claimed again.
 	evicted bool
 
-	protected  atomic.Bool // see caller.Slot
+	protected  atomic.Bool // see Protect in caller.Slot
 	unfinished atomic.Bool // an HTTP/1.0 response is under way
 }
 
@@ -104,8 +110,9 @@ func (l *Callers) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// admit adds a connection. On a full port it closes an unclaimed connection instead, which must be
-// idle or older than loginWithin. It reports false if there is none.
+// admit adds a connection. On a full port it first closes the oldest unclaimed connection that is
+// idle or has had loginWithin since it arrived. If there is none, it adds nothing and reports
+// false.
 func (l *Callers) admit(c *connection, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -122,6 +129,7 @@ func (l *Callers) admit(c *connection, now time.Time) bool {
 		if victim == nil {
 			return false
 		}
+		// giveWay has already counted the eviction of a connection that was claimed.
 		if l.own != nil && !victim.evicted {
 			l.own.NoteEviction("", victim.address, &budget.Refusal{
 				Limit: budget.Connections, Message: "the port is full, and it has not logged in",
@@ -129,7 +137,7 @@ func (l *Callers) admit(c *connection, now time.Time) bool {
 		}
 		victim.evicted = true
 		delete(l.open, victim)
-		_ = victim.Conn.Close() // the server notices, and forgets it
+		_ = victim.Conn.Close() // its server ends it after the next read or write fails
 	}
 	l.open[c] = struct{}{}
 	return true
@@ -149,6 +157,7 @@ func (c *connection) Claim(book *budget.Book, token string, evict func(*budget.R
 	if _, open := l.open[c]; !open || c.evicted {
 		return c.refusal()
 	}
+	// The connection is counted first, so that displaces compares the shares with it included.
 	c.share = l.shares.Join(c, book.Name, token, c.address)
 	c.share.Add(1)
 	if l.shares.Used() <= int64(l.max) {
@@ -210,8 +219,8 @@ func (c *connection) goesBefore(other *connection) bool {
 	return !c.idle.IsZero() && (other.idle.IsZero() || c.idle.Before(other.idle))
 }
 
-// giveWay ends a claimed connection. If it has a function evict, it stays among the open ones while
-// that sends the reason to the client.
+// giveWay ends a claimed connection. If the connection has an evict function, it stays open, but
+// unclaimed, while its server sends the reason to the client. Otherwise it is closed at once.
 func (c *connection) giveWay() {
 	c.leaveShare()
 	c.evicted, c.arrived = true, time.Now()
@@ -222,7 +231,7 @@ func (c *connection) giveWay() {
 		return
 	}
 	delete(c.of.open, c)
-	_ = c.Conn.Close() // the server notices, and forgets it
+	_ = c.Conn.Close() // its server ends it after the next read or write fails
 }
 
 func (c *connection) refusal() *budget.Refusal {
@@ -233,6 +242,7 @@ func (c *connection) refusal() *budget.Refusal {
 	}
 }
 
+// leaveShare makes the connection unclaimed. The caller holds the mutex of the listener.
 func (c *connection) leaveShare() {
 	if c.share != nil {
 		c.share.Add(-1)

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// drainPoll is the time between two looks at the connections.
+	// drainPoll is the time between two checks of the connections during a drain.
 	drainPoll = 10 * time.Millisecond
 	// lull is how long a client that has just connected, or got a response, may take to send its
 	// request. If its connection were closed meanwhile, it could not know that nothing was
@@ -26,14 +26,18 @@ const (
 	lullWithin = time.Second
 )
 
+// errStopping refuses a write that would be submitted after the drain has ended.
 var errStopping = fmt.Errorf("nothing was sent: the server is stopping: %w", juno.ErrBusy)
 
 // drain is the state of a planned stop.
 type drain struct {
+	// begun is set when the drain begins, and makes guard refuse new HTTP requests. ended is set
+	// when it stops waiting, and makes book.write refuse the writes that are not yet submitted.
 	begun, ended atomic.Bool
 	// requests counts the running HTTP requests.
 	requests atomic.Int64
-	// writes counts the running writes of all ports.
+	// writes is above zero while a write of either port is running. It is not their exact number,
+	// because both guard and book.write count an HTTP write.
 	writes atomic.Int64
 	// wrote is true if a write has ended since finishDrain last checked.
 	wrote atomic.Bool
@@ -44,8 +48,9 @@ func (d *drain) endWrite() {
 	d.writes.Add(-1)
 }
 
-// Shutdown is Close for a planned stop. The ports accept nothing new, and writes get their answers
-// for up to backend.DrainWithin. Reads have httpClosesWithin after the last write.
+// Shutdown is Close for a planned stop. The ports accept nothing new, and running writes have up to
+// backend.DrainWithin to get their responses. Within that time, reads may go on for
+// httpClosesWithin after the last write.
 func (s *Server) Shutdown() error { return s.shutdown(nil) }
 
 // ShutdownUntilInterrupt is Shutdown for a program. A further Ctrl-C ends the wait for the writes,
@@ -62,7 +67,8 @@ func (s *Server) shutdown(interrupts <-chan os.Signal) error {
 	s.closing.Store(true)
 	all := append(s.books.freeze(), s.book)
 	if s.postgres != nil {
-		_ = s.postgres.listener.Close() // Close reports what fails
+		// The PostgreSQL port accepts no further connection. An error of this call is not reported.
+		_ = s.postgres.listener.Close()
 	}
 	for _, b := range all {
 		b.beginDrain()
@@ -85,7 +91,7 @@ func (s *Server) shutdown(interrupts <-chan os.Signal) error {
 	return s.Close()
 }
 
-// retire is Shutdown for one book of a server that goes on.
+// retire is Shutdown for one book of a server that goes on. It does not close the book's ledger.
 func (b *book) retire() {
 	b.beginDrain()
 	finishDrain([]*book{b}, time.Now(), func() bool {
@@ -94,6 +100,7 @@ func (b *book) retire() {
 	_ = b.close() // it has no listener, so it cannot fail
 }
 
+// beginDrain makes the book refuse new HTTP requests and new PostgreSQL statements.
 func (b *book) beginDrain() {
 	b.drain.begun.Store(true)
 	if b.sessions != nil {
@@ -104,6 +111,8 @@ func (b *book) beginDrain() {
 // finishDrain waits while inUse is true, but no longer than httpClosesWithin after the last write,
 // or backend.DrainWithin in total. Then it makes the books refuse all writes.
 func finishDrain(all []*book, began time.Time, inUse func() bool) {
+	// wrote is the last time at which a write was seen. The flag drain.wrote reveals a write that
+	// began and ended between two checks.
 	for wrote := began; inUse(); <-time.After(drainPoll) {
 		for _, b := range all {
 			if b.drain.writes.Load() > 0 || b.drain.wrote.Swap(false) {
@@ -141,8 +150,9 @@ func (l *Callers) expectsRequest() bool {
 	return time.Since(l.accepted) < lull
 }
 
-// guard refuses the HTTP requests that come during a drain, except for /livez. It counts a write
-// from its first byte, because it may read the ledger for long before it submits a command.
+// guard refuses the HTTP requests that come during a drain, except for /livez. It counts a request
+// as a write unless it is a GET or a query. It does so from the start of the handler, because a
+// write may read the ledger for a long time before it submits a command.
 func (d *drain) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		d.requests.Add(1)
@@ -159,6 +169,7 @@ func (d *drain) guard(next http.Handler) http.Handler {
 	})
 }
 
+// refuseStopping sends status 503, and has the connection closed after the response.
 func refuseStopping(w http.ResponseWriter, r *http.Request) {
 	kind := "application/problem+json"
 	body := `{"status":503,"title":"The server is stopping","hint":"Nothing was sent."}`

@@ -10,11 +10,18 @@ import (
 
 // Flags are the settings that every program that serves a ledger takes.
 type Flags struct {
-	Postgres  string // address of the PostgreSQL port; empty: none
-	Tokens    string // file; empty: no authentication, on loopback addresses only
-	Cert, Key string // files; empty: no TLS
-	Hosts     string // separated by commas
-	SignAs    string // client
+	// Postgres is the address of the PostgreSQL port. If it is empty, that port is not served.
+	Postgres string
+	// Tokens is the path of the token file. If it is empty, Start lets callers in without a token,
+	// and accepts only loopback addresses. With StartBooks each book has its own file.
+	Tokens string
+	// Cert and Key are the paths of the TLS certificate and its key. Both are empty without TLS.
+	Cert, Key string
+	// Hosts lists the host names that the HTTP port accepts besides IP addresses and localhost,
+	// separated by commas.
+	Hosts string
+	// SignAs is the client whose key signs the unsigned commands of callers. It may be empty.
+	SignAs string
 	// RequireTLS refuses PostgreSQL clients that do not use TLS.
 	RequireTLS bool
 	// Transactions is the setting juno.transactions of new PostgreSQL sessions.
@@ -23,10 +30,11 @@ type Flags struct {
 	Trust proxy.Trust
 	// AccessLog adds reads and logins to the log.
 	AccessLog bool
-	// LogSlow is how long a statement or a lock wait lasts before it is logged; 0: none is.
+	// LogSlow is how long a statement or a lock wait lasts before it is logged. With 0, none is
+	// logged.
 	LogSlow time.Duration
-	// WriteTimeout limits how long a write waits for a quorum and for its outcome; 0: no limit,
-	// or client.DefaultTimeout for a gateway that connects to a cluster.
+	// WriteTimeout limits how long a write waits for a quorum and for its outcome. 0 means no
+	// limit, or client.DefaultTimeout for a gateway that connects to a cluster.
 	WriteTimeout time.Duration
 }
 

@@ -6,10 +6,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// stopHandshakes makes a listener ignore new connections, whose next attempt finds it closed.
-// Closing it at once would reset those in its backlog, which have sent their requests already.
+// stopHandshakes makes a listener drop the first packet of each new connection. When the client
+// sends that packet again, it finds the listener closed. Closing the listener at once would reset
+// the connections in its backlog, which may have sent their requests already.
 func stopHandshakes(l net.Listener) {
-	// The filter drops the TCP segments whose flags have SYN, and keeps all others.
+	// The filter drops the TCP segments whose flags have SYN, and keeps all others. flagsAt is the
+	// offset of the flags in the TCP header. A filter returns the number of bytes to keep.
 	const flagsAt, syn, keep, drop = 13, 0x02, 1<<32 - 1, 0
 	filter := []unix.SockFilter{
 		{Code: unix.BPF_LD | unix.BPF_B | unix.BPF_ABS, K: flagsAt},

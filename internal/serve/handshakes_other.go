@@ -4,5 +4,5 @@ package serve
 
 import "net"
 
-// stopHandshakes needs the socket filters of Linux.
+// stopHandshakes does nothing here, because it needs the socket filters of Linux.
 func stopHandshakes(net.Listener) {}

@@ -6,10 +6,11 @@ import (
 	"juno"
 )
 
-// logKeyChanges logs when the key of --sign-as is replaced or ends, until the book is closed.
+// logKeyChanges polls the key of --sign-as until the book is closed. It logs when the key becomes
+// unusable, as after a revocation, and when it is replaced or usable again.
 func (b *book) logKeyChanges() {
 	log := b.options.Log.With("file", "keys/"+b.options.SignAs+".key")
-	var before juno.PublicKey
+	var before juno.PublicKey // the key of the last successful check; zero before the first
 	failing := false
 	for tick := time.Tick(pollEvery); !b.closed.Load(); <-tick {
 		key, err := b.keyCheck() // a failed check may return no key

@@ -8,6 +8,7 @@ import (
 	"juno/internal/sys/rawconn"
 )
 
+// startPostgres opens the PostgreSQL port, and serves it in a new goroutine.
 func (s *Server) startPostgres() (*port, error) {
 	socket, err := s.listen("--pg ", s.options.Postgres)
 	if err != nil {
@@ -27,7 +28,7 @@ func (s *Server) startPostgres() (*port, error) {
 		url = "postgresql://" + listener.Addr().String() + "/NAME"
 	}
 	return &port{listener, url, func() error {
-		// The server may not have begun to accept.
+		// Closing s.sessions has closed the listener too, unless Serve had not begun by then.
 		if err := listener.Close(); !errors.Is(err, net.ErrClosed) {
 			return err
 		}

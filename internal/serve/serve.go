@@ -32,21 +32,25 @@ const (
 // Options say what is served, and where.
 type Options struct {
 	Flags
-	// HTTP is the address of the HTTP port; empty: none.
+	// HTTP is the address of the HTTP port. If it is empty, that port is not served.
 	HTTP string
 	// AnyPort falls back to a free port of 127.0.0.1 if an address cannot be listened on.
 	AnyPort bool
 	// Version is the program's version.
 	Version string
-	// Err takes warnings; nil: they are dropped.
+	// Err receives warnings. If it is nil, they are dropped.
 	Err io.Writer
-	// Log takes the events of writes and reloads; nil: they are dropped. It must not block.
+	// Log receives the events of the server, such as writes, reloads and evictions. It must not
+	// block. If it is nil, the events are dropped.
 	Log *slog.Logger
-	// Reload makes the server read its tokens and certificate at once; see Hangups. It may be nil.
+	// Reload makes the server read its tokens and certificate at once, whenever it delivers a
+	// signal; see Hangups. It may be nil.
 	Reload <-chan os.Signal
 
-	books   bool            // see StartBooks
-	buffers *budget.Buffers // of all books; tests set smaller ones
+	// books says that the server was started by StartBooks.
+	books bool
+	// buffers is the memory for the writes of all books. Tests set a smaller one.
+	buffers *budget.Buffers
 }
 
 // authenticates reports whether every caller needs a token.
@@ -57,15 +61,17 @@ type Server struct {
 	// book is the only ledger. With StartBooks it has no ledger, and handles the requests that
 	// belong to no other book.
 	*book
-	access *access
+	access *access  // nil if Start has opened no port
 	books  *bookSet // nil with one ledger
 	// failed receives the error of a port. It is buffered for both ports.
-	failed  chan error
+	failed chan error
+	// closing is set when a stop begins. From then on, the end of a port is not a failure.
 	closing atomic.Bool
+	// unwatch stops the goroutine that polls the tokens, the certificate and the root of the books.
 	unwatch func()
 
-	http, postgres *port // nil: not served
-	web            *http.Server
+	http, postgres *port        // nil if that port is not served
+	web            *http.Server // the server of the HTTP port
 }
 
 // port is a listener, and the server that accepts from it.
@@ -95,6 +101,7 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 	return s, nil
 }
 
+// newServer checks the options, fills in their defaults, and returns a server without ports.
 func newServer(b backend.Backend, o Options) (*Server, error) {
 	if o.Err == nil {
 		o.Err = io.Discard
@@ -114,6 +121,7 @@ func newServer(b backend.Backend, o Options) (*Server, error) {
 	return &Server{book: newBook("", b, o), unwatch: func() {}, failed: make(chan error, 2)}, nil
 }
 
+// openPorts starts the ports that have an address. If one fails, it closes the server.
 func (s *Server) openPorts(handler http.Handler) (err error) {
 	if s.options.HTTP != "" {
 		s.http, err = s.startHTTP(handler)
@@ -127,7 +135,8 @@ func (s *Server) openPorts(handler http.Handler) (err error) {
 	return nil
 }
 
-// warnOfLimitedKey warns if there are unlimited tokens whose reads will be refused.
+// warnOfLimitedKey warns if a gateway to a cluster has an unlimited token, although the nodes limit
+// the key with which the gateway reads. The reads of such a token will be refused.
 func (s *Server) warnOfLimitedKey() {
 	k, remote := s.backend.(*backend.Remote)
 	if !remote || s.access.tokens == nil {
@@ -144,10 +153,12 @@ func (s *Server) warnOfLimitedKey() {
 	}
 }
 
-// listen opens a port; flag is how an error names it.
+// listen opens a listener. It refuses an address that other machines can reach, unless callers need
+// tokens. flag is the text that precedes the address in that error.
 func (s *Server) listen(flag, address string) (net.Listener, error) {
 	var config net.ListenConfig
-	config.SetMultipathTCP(false) // such a socket takes no filter; see stopHandshakes
+	// A Multipath TCP socket does not accept the filter of stopHandshakes.
+	config.SetMultipathTCP(false)
 	listener, err := network.Listen(context.Background(), config, "tcp", address)
 	if err != nil && s.options.AnyPort {
 		listener, err = net.Listen("tcp", "127.0.0.1:0")
@@ -204,7 +215,9 @@ func (s *Server) Close() (err error) {
 	s.closing.Store(true)
 	s.unwatch()
 	var closing sync.WaitGroup
-	for _, b := range s.books.freeze() { // the port waits for their sessions, too
+	// The books are closed concurrently with the server's own book. The PostgreSQL server of that
+	// book has accepted all connections, so closing it also waits for the sessions of the others.
+	for _, b := range s.books.freeze() {
 		closing.Go(func() { _ = b.close() }) // it has no listener, so it cannot fail
 	}
 	err = s.close()

@@ -19,8 +19,9 @@ import (
 // server puts a marker, a command without effect, between the library's numbers and the numbers of
 // its own batches.
 //
-// A library also skips ahead once it is 2,048 numbers behind. Forcing that would need no marker,
-// but two such leaps make the numbers of all commands in flight too old.
+// A library also skips ahead once it is 2,048 numbers behind, which is half of the window of
+// numbers that the ledger accepts. Forcing such a skip would need no marker, but two of them would
+// make the numbers of all commands in flight too old.
 const (
 	markerText = `(list "request number marker")`
 	// markerAhead is how many commands a library sends before it meets the marker, and thus before
@@ -29,23 +30,27 @@ const (
 	// markerGap is how many numbers after the marker stay free, for the other threads of a library
 	// while one verifies the receipt.
 	markerGap = 128
-	// stuckAfter is how often a library sends a command in vain before it counts as unable to
-	// verify the conflict. It gives up after eight times.
+	// stuckAfter is how often a library must have sent the same command under a taken number before
+	// it counts as unable to verify the conflict. By default a library gives up after eight
+	// attempts.
 	stuckAfter = 4
-	// conflictsKept bounds the memory for counting that.
+	// conflictsKept bounds the commands in sharedKey.conflicts. A full map is emptied.
 	conflictsKept = 4096
 )
 
 // sharedKey keeps the request numbers of client libraries apart from the numbers of the server's
 // atomic batches.
 type sharedKey struct {
-	client string // that the server signs for
+	client string // the client of --sign-as, or empty
 
-	marking sync.Mutex // held while a marker is sent, so that no batch overtakes it
-	marker  juno.RequestID
+	marking sync.Mutex     // held while a marker is sent, so that no batch overtakes it
+	marker  juno.RequestID // the number of the newest marker, or 0; guarded by marking
 
-	mu        sync.Mutex
-	relayed   juno.RequestID // the highest number that a library of that client has used
+	mu sync.Mutex
+	// relayed is the highest number that a library of that client has chosen automatically and used
+	// through this book.
+	relayed juno.RequestID
+	// conflicts counts, by a command's signature, how often it has found its number taken.
 	conflicts map[juno.Signature]int
 }
 
@@ -74,7 +79,7 @@ func (k *sharedKey) relay(
 	return o, err
 }
 
-// countConflict returns how often a command has found its number taken.
+// countConflict records that a command has found its number taken, and returns how often it has.
 func (k *sharedKey) countConflict(command juno.Signature) int {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -104,8 +109,9 @@ func inAtomicBatch(
 	return err == nil && r.Batch != nil && r.Batch.Head.Atomic
 }
 
-// mark sends a marker, unless one is ahead of every library. The batch that follows is valid
-// without it, and reports any failure that both have in common.
+// mark sends a marker, unless no library has passed the previous one. It returns no error, because
+// the batch that follows is valid without a marker. A failure that also affects the batch is
+// reported by the batch.
 func (k *sharedKey) mark(ctx context.Context, signer postgres.Signer) {
 	k.marking.Lock()
 	defer k.marking.Unlock()
@@ -124,7 +130,8 @@ func (k *sharedKey) mark(ctx context.Context, signer postgres.Signer) {
 	}
 }
 
-// markingSigner sends a marker before an atomic batch that needs one.
+// markingSigner sends a marker before an atomic batch that needs one. It does so only in Submit,
+// because the caller of SubmitAt has chosen the numbers already.
 type markingSigner struct {
 	postgres.Signer
 	shared *sharedKey

@@ -39,17 +39,21 @@ var duplicateCodes = []juno.Code{
 // the ledger appends itself, for example at deadlines, do not pass through it. The zero value has
 // no limit.
 type sizeLimit struct {
+	// disk measures the book's files. It is nil unless the backend is a backend.Local.
 	disk backend.Disk
 	// settings reads the book's settings as they are now.
 	settings func() (datadir.Settings, error)
 
 	mu sync.Mutex
-	// bytesMax is the limit in force, or 0 for none. written is the setting as it was last read.
+	// bytesMax is the limit in force, in bytes, or 0 for none. written is the setting as it was
+	// last read. The two differ only if a test has set bytesMax.
 	bytesMax, written int64
 
+	// measured is the time of the last measurement, and full says that it exceeded the limit.
 	measured time.Time
 	full     bool
-	// retriesUntil is when the retries so far would have been paid for at retryBytesPerSecond.
+	// retriesUntil is the state of the rate limit for retries. It is the time by which the retries
+	// that were admitted so far would have been sent at retryBytesPerSecond.
 	retriesUntil time.Time
 }
 
@@ -64,7 +68,9 @@ func (b *book) checkSize(ctx context.Context, sent submission) error {
 	if err := sent.unpack(); err != nil {
 		return err
 	}
-	ctx = scope.Lift(ctx) // only the ledger's own answer reaches a limited token
+	// The queries below run without the limits of the caller's token. Their rows do not reach the
+	// caller, who gets only the outcome of the write or the refusal.
+	ctx = scope.Lift(ctx)
 	if b.isLogged(ctx, &sent) {
 		return nil // the ledger answers it without a new entry
 	}
@@ -101,8 +107,8 @@ func (b *book) isFull() (bytesMax int64, full bool) {
 	if time.Since(s.measured) < measureEvery {
 		return s.bytesMax, s.full
 	}
-	// A change of the setting applies at once, because juno status reports by the file. While the
-	// file is invalid, the last limit stays.
+	// A change of the setting applies without a restart, because juno status also uses the value in
+	// the file to report a book as full. While the file is invalid, the last limit stays.
 	if now, err := s.settings(); err == nil && now.SizeBytesMax != s.written {
 		s.bytesMax, s.written = now.SizeBytesMax, now.SizeBytesMax
 	}
@@ -131,6 +137,7 @@ func (s *sizeLimit) admitRetry(texts []string, now time.Time) bool {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	// owed is how long the backlog of retries, with this one, would take at the steady rate.
 	owed := max(s.retriesUntil.Sub(now), 0) + duration(bytes)
 	if owed > duration(retryBurstBytes) {
 		return false
@@ -139,7 +146,7 @@ func (s *sizeLimit) admitRetry(texts []string, now time.Time) bool {
 	return true
 }
 
-// unpack gives a submission the texts of its payload, if it has one.
+// unpack fills in the fields texts and atomic from the payload, if the submission has one.
 func (s *submission) unpack() error {
 	if s.payload == nil {
 		return nil
@@ -194,7 +201,8 @@ func (b *book) repeats(ctx context.Context, s *submission) (bool, error) {
 	return !s.atomic, nil
 }
 
-// isRepeated tries a command, and reports whether it is a replay or a duplicate. A reference stays
+// isRepeated runs a command as a trial, which commits nothing. It reports whether the command would
+// get the outcome of an earlier one, or be refused with one of duplicateCodes. A reference stays
 // used for ever, so the result still holds when the command is executed.
 func (b *book) isRepeated(ctx context.Context, client, text string) (bool, error) {
 	rows, err := b.backend.Query(ctx, juno.Query{

@@ -19,14 +19,16 @@ type tokenFile struct {
 	watched
 	options  Options
 	tokens   *gateway.Tokens
-	expiry   time.Time        // of the next token; zero: none expires
-	sessions *postgres.Server // nil: not served, or not yet
+	expiry   time.Time        // when the next token expires; zero if none will
+	sessions *postgres.Server // nil until attach is called
 
-	binding bookroot.Binding // of the tokens that are in effect
-	ledger  *juno.Genesis    // of the open book; nil: the binding is not checked
+	// binding has the ledger hashes that the file named when its tokens were put into effect.
+	binding bookroot.Binding
+	// ledger is the genesis that was passed to bind. While it is nil, no binding is checked.
+	ledger *juno.Genesis
 }
 
-// newTokenFile admits nobody until the file is loaded.
+// newTokenFile returns the token file that o names. It admits nobody until the file is loaded.
 func newTokenFile(o Options) *tokenFile {
 	f := &tokenFile{options: o, tokens: &gateway.Tokens{}}
 	f.watched = watched{
@@ -35,7 +37,8 @@ func newTokenFile(o Options) *tokenFile {
 	return f
 }
 
-// setTokens gives both ports the tokens of a file, or neither.
+// setTokens gives both ports the tokens of a file, whose text is contents[0]. If it fails, both
+// keep their previous tokens.
 func (f *tokenFile) setTokens(contents [][]byte) error {
 	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
 	if err != nil {
@@ -47,6 +50,8 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 			return err
 		}
 	}
+	// Several tokens may have the same name, and are then passwords of one PostgreSQL user. A SCRAM
+	// exchange uses only one salt, so some of them may be unusable on that port.
 	users, _ := logins(tokens)
 	for name, own := range users {
 		usable, err := postgres.InternalUsable(inside.Key{}, own)
@@ -80,13 +85,15 @@ func (f *tokenFile) unbind() { f.ledger = nil }
 // other tokens.
 func (f *tokenFile) admit(tokens *gateway.Tokens) {
 	var users map[string][]postgres.Login
-	users, f.expiry = logins(tokens) // first, so that no token expires unnoticed in between
+	// The next expiry is found before Replace revokes the expired tokens. In the other order, a
+	// token that expired between the two steps would never be revoked by poll.
+	users, f.expiry = logins(tokens)
 	f.tokens.Replace(tokens)
 	if f.sessions == nil {
 		return
 	}
 	for name, own := range users {
-		users[name], _ = postgres.InternalUsable(inside.Key{}, own) // setTokens has read them
+		users[name], _ = postgres.InternalUsable(inside.Key{}, own) // setTokens has checked them
 	}
 	f.sessions.InternalSetLogins(inside.Key{}, users)
 }
@@ -97,7 +104,8 @@ func (f *tokenFile) attach(sessions *postgres.Server) {
 	f.admit(f.tokens)
 }
 
-// poll revokes the tokens that have expired, and tells the metrics about the file.
+// poll runs after every check of the file. It records for the metrics whether the last reload has
+// failed, and revokes the tokens that have expired.
 func (f *tokenFile) poll(log *slog.Logger) {
 	f.tokens.InternalNoteInvalid(inside.Key{}, f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {

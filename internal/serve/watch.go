@@ -20,7 +20,7 @@ const pollEvery = 500 * time.Millisecond
 // watched is the files of one setting. They are compared by content, and opened by name each time,
 // so it does not matter whether they are rewritten, renamed or behind a symbolic link that changes.
 type watched struct {
-	what  string // for the log
+	what  string // names the setting in the log, such as "tokens"
 	paths []string
 	// apply parses the contents, and puts them into effect only if they are valid.
 	apply func(contents [][]byte) error
@@ -30,9 +30,10 @@ type watched struct {
 	// piped has the contents of the files that can be read only once, as in --tokens <(…).
 	piped map[string][]byte
 	// handled is the last reading that was applied, or reported as invalid.
-	handled  reading
+	handled reading
+	// previous is the reading of the last check.
 	previous reading
-	failed   bool // handled was not applied
+	failed   bool // the reading in handled was invalid, and was not applied
 }
 
 // reading is the contents of files at one time, or why they could not be read.
@@ -83,12 +84,14 @@ func (w *watched) readFile(path string) ([]byte, error) {
 	return os.ReadFile(path)
 }
 
+// special reports whether a path exists and is not a regular file, such as a pipe.
 func special(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && !info.Mode().IsRegular()
 }
 
-// check applies the files if they have changed and settled, or in any case if forced.
+// check applies the files if they have changed and settled, which means that the previous check has
+// read the same contents. If forced is set, it applies them in any case.
 func (w *watched) check(log *slog.Logger, forced bool) {
 	if w.onCheck != nil {
 		defer w.onCheck(log)

@@ -26,14 +26,14 @@ const sentBytes, sentCopies, signedFactor = 1200, 4, 12
 
 // submission is the commands of one write: texts that the server signs, or a signed payload.
 type submission struct {
-	client  string
-	first   juno.RequestID // 0: the commands get new numbers
-	texts   []string
-	atomic  bool
-	payload []byte
+	client  string         // whose key signs the commands
+	first   juno.RequestID // the number of the first command; 0 if they get new numbers
+	texts   []string       // for a payload, empty until unpack is called
+	atomic  bool           // the commands form an atomic batch; for a payload, set by unpack
+	payload []byte         // nil if the server signs
 }
 
-// memory estimates the working memory of the write.
+// memory estimates the working memory of the write, in bytes.
 func (s *submission) memory() int {
 	n := sentBytes*len(s.texts) + signedFactor*len(s.payload)
 	for _, text := range s.texts {
@@ -98,17 +98,20 @@ func (b *book) logged(ledger gateway.Ledger) gateway.Ledger {
 	return l
 }
 
+// loggedReplica is a loggedLedger that keeps the methods of optional.Replica.
 type loggedReplica struct {
 	loggedLedger
 	optional.Replica
 }
 
+// loggedLedger is the ledger of the HTTP port. It passes each signed payload through book.write.
 type loggedLedger struct {
 	gateway.Ledger
 	book *book
 }
 
-// Guards implements caller.Guarded: the ledger is a view of package backend.
+// Guards implements caller.Guarded. The wrapped ledger is from backend.Gateway, which confines each
+// call to the accounts of the caller's token.
 func (loggedLedger) Guards(scope.Scope) {}
 
 // Verdict implements health.Source.
@@ -138,6 +141,7 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	return o, err
 }
 
+// loggedCluster is a loggedLedger that keeps the methods of backend.GatewayCluster.
 type loggedCluster struct {
 	loggedLedger
 	cluster backend.GatewayCluster
@@ -153,10 +157,12 @@ func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
 	return loggedLedger{l.cluster.Reading(how), l.book}
 }
 
-// write calls submit unless the write must be refused, for example because the node is unfit or
-// stopping, the book is full, or the caller has been revoked. It logs one line for the call. The
-// line has no command text and no message of a refusal: the ledger has those, under the index. The
-// call waits for as much working memory as it needs.
+// write calls submit unless the write must be refused, for example because the node accepts no
+// writes, the server is stopping, the book is full, or the caller has been revoked. It first waits
+// for the working memory that the write needs.
+//
+// It logs one line for the call. The line has no command text, and no message of a command that the
+// ledger has refused: the ledger has those, under the index in the line.
 func (b *book) write(
 	ctx context.Context, sent submission, submit func(context.Context) ([]juno.Outcome, error),
 ) (outcomes []juno.Outcome, err error) {
@@ -175,12 +181,16 @@ func (b *book) write(
 	if err == nil {
 		err = b.checkSize(ctx, sent)
 	}
+	// With --write-timeout, nothing is sent while the backend is known to have no quorum. The
+	// outcome would be unknown, and the command could be executed after its caller has gone.
 	if limit := b.options.WriteTimeout; limit > 0 && err == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
 		defer cancel()
 		err = backend.AwaitWritable(ctx, b.backend)
 	}
+	// These two checks come last, because the drain may have ended, or the token may have been
+	// revoked, during the waits above.
 	if b.drain.ended.Load() {
 		err = errStopping
 	}
@@ -205,13 +215,15 @@ func (b *book) write(
 		fields = appendBatch(fields, outcomes)
 	}
 	b.options.Log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
+	// A failure of the storage names the server's paths, so the caller gets another error.
 	for i := range outcomes {
 		outcomes[i].Err = backend.PublicError(outcomes[i].Err)
 	}
 	return outcomes, backend.PublicError(err)
 }
 
-// outcomeNames are the values of the field outcome, in the order of a batch's counts.
+// outcomeNames are the values of the log field outcome for one command, in the order in which
+// appendBatch lists their counts.
 var outcomeNames = []string{"applied", "replayed", "refused", "unknown", "failed"}
 
 func outcomeName(o *juno.Outcome) string {
@@ -233,7 +245,8 @@ func appendOutcome(fields []slog.Attr, o *juno.Outcome) []slog.Attr {
 	return fields
 }
 
-// appendBatch describes several commands in one line, so that a bulk load cannot fill the queue.
+// appendBatch describes several commands in one line, so that a bulk load cannot fill the queue of
+// the server's log.
 func appendBatch(fields []slog.Attr, outcomes []juno.Outcome) []slog.Attr {
 	var first, last juno.Index
 	counts := make(map[string]int)

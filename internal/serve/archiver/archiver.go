@@ -49,7 +49,8 @@ type Options struct {
 	Store   objects.Store
 	// Repeats says that further rounds will follow, as with juno archive --follow.
 	Repeats bool
-	// AcceptLoss gives up the entries that neither the log nor the archive has.
+	// AcceptLoss accepts the regular archive as it is, even if it lacks entries of earlier rounds
+	// or was begun again. It gives up the entries that neither the log nor the archive has.
 	AcceptLoss bool
 	Output     Output
 
@@ -67,22 +68,22 @@ type Output struct {
 // Archiver archives one ledger to one location. Its rounds must not overlap.
 type Archiver struct {
 	output  Output
-	o       *archive.Options
-	store   objects.Store // o.To is its view of one timeline
+	o       *archive.Options // passed to package archive; it keeps state between rounds
+	store   objects.Store    // the whole archive; a round may narrow o.To to one timeline of it
 	to      destination
 	ledger  *embedded.Ledger
 	guard   *takeover.Guard
-	repeats bool
-	record  func(last juno.Index)
+	repeats bool                  // Options.Repeats
+	record  func(last juno.Index) // records a successful round for monitoring
 	// shown is the archive's last entry after the newest successful update, or 0 before the first.
 	shown juno.Index
 	// warned says that the warning about an archive that is not the regular one has been printed.
 	warned bool
 
-	inService bool
+	inService bool // Options.inService
 
-	tracker *coverage.Tracker // nil unless it is the regular archive
-	accept  bool
+	tracker *coverage.Tracker // nil until a round has found that this is the regular archive
+	accept  bool              // Options.AcceptLoss
 	// warning is the tracker's last warning, which is not printed again.
 	warning string
 }
@@ -149,10 +150,13 @@ func (a *Archiver) Round(ctx context.Context) error {
 		fmt.Fprintf(a.output.Results, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)
 	}
 	_, tip := a.guard.Committed()
+	// Only entries with a certificate can be archived. If no further round follows, the operator
+	// learns which committed entries still lack one.
 	if err == nil && uncertified == nil && !a.repeats && tip > last {
 		a.output.Note("not archived until the node writes a certificate: " +
 			salvage.Entries(last+1, tip))
 	}
+	// conclude may clear the error of the update, but such a round is not recorded as successful.
 	updated := err == nil
 	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
 	// The record of a round feeds the monitoring. A one-off copy to another destination must not
@@ -165,7 +169,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	return err
 }
 
-// update adds the new entries to the archive, and returns its last entry.
+// update adds the new entries to the archive, and returns the archive's last entry.
 func (a *Archiver) update(ctx context.Context) (juno.Index, error) {
 	if a.guard.Alone() {
 		return a.updateTimeline(ctx)
@@ -191,7 +195,9 @@ func (a *Archiver) isAheadByPeer(ctx context.Context) bool {
 	return c.Err == nil && c.Fork == 0 && c.Proven >= c.Tip
 }
 
-// noteSnapshotStart says where the first entries of a ledger are, unless its own files have them.
+// noteSnapshotStart says where the first entries of the history are, unless the archive has them
+// among the ledger's own files. They may be in the folder of a predecessor, from which the ledger
+// was recovered, or be missing because the archive begins with a snapshot.
 func (a *Archiver) noteSnapshotStart(ctx context.Context) {
 	at, g := a.o.To, a.guard.Genesis
 	switch origin, err := archivefile.Origin(ctx, at, g); {

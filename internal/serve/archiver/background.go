@@ -16,7 +16,8 @@ import (
 	"juno/vfs"
 )
 
-// FinalRoundMax bounds the round after a signal. systemd kills a service 90 seconds after it.
+// FinalRoundMax bounds the final round, which runs after the signal to stop. The systemd units kill
+// a service 90 seconds after that signal.
 const FinalRoundMax = time.Minute
 
 // Start runs rounds beside an open ledger, the first one at once. A failed round is only a warning
@@ -82,7 +83,9 @@ func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	}
 	committed, hasNode := lastCommitted(a.ledger), !a.ledger.ReadOnly()
 	errClose := closeLedger()
-	if hasNode { // only a node's status can change, and be read after the close
+	// A running node may have committed more until it was closed, and its status can still be read.
+	// The status of a read-only ledger does not change, and cannot be read after the close.
+	if hasNode {
 		committed = lastCommitted(a.ledger)
 	}
 	if (err != nil || a.shown < committed) && ctx.Err() == nil {
@@ -101,8 +104,8 @@ func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	return errClose
 }
 
-// lastCommitted returns an entry that no acknowledged one comes after. A node publishes the two
-// positions separately, so either can be the newer one.
+// lastCommitted returns an index that is at least as high as every acknowledged entry. A node
+// publishes its committed and applied positions separately, so either can be the newer one.
 func lastCommitted(ledger *embedded.Ledger) juno.Index {
 	status := ledger.Status()
 	return max(status.Committed.Index, status.Applied.Index)
@@ -116,6 +119,7 @@ func (a *Archiver) roundFromClosedLog(ctx context.Context, o backend.Options) (e
 		return err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
+	// The directory is no longer locked, so another one may have been moved to its path.
 	if log.Directory().Genesis.ID() != a.o.ID || backend.IsCopy(path) {
 		return fmt.Errorf("%s was replaced by another directory", path)
 	}
@@ -124,7 +128,8 @@ func (a *Archiver) roundFromClosedLog(ctx context.Context, o backend.Options) (e
 }
 
 // RoundWhenUnlocked runs a round, and repeats it while another process is writing to the archive's
-// folder, as the other nodes of a cluster may be. No later round would make up for a final one.
+// folder, as the other nodes of a cluster may be. It is for a round that no other follows, such as
+// the final round of a service.
 func (a *Archiver) RoundWhenUnlocked(ctx context.Context) error {
 	const pause = 50 * time.Millisecond
 	for {

@@ -20,8 +20,9 @@ import (
 // may lead to an empty mount point, to another bucket, or to an older copy. So a round first looks
 // for the entry with which the previous round has ended, and writes nothing if that is missing.
 //
-// This applies to a directory from the first time that a service archives it. For other
-// directories, juno archive begins an emptied archive again, as scripts expect of it.
+// This check is called continuity. It applies to the archive that a directory's settings name, from
+// the first time that a service (a gateway or a node) archives that directory. In other cases, juno
+// archive begins an emptied archive again, as scripts expect of it.
 
 // needsContinuity reports whether the destination must have the files of the earlier rounds. The
 // tracker's Reached is the last entry of the previous such round, or 0 if there was none.
@@ -49,8 +50,9 @@ func (a *Archiver) expectedEntry() juno.Index {
 	return expected
 }
 
-// checkContinuity fails if the destination lacks an entry that an earlier round has left there,
-// unless the round has a takeover to complete or to report.
+// checkContinuity fails if the destination lacks the expected entry, which an earlier round has
+// left there, unless the round has a takeover to complete or to report. The tracker records the
+// result.
 func (a *Archiver) checkContinuity(ctx context.Context, expected juno.Index) error {
 	if expected == 0 {
 		return nil
@@ -118,8 +120,10 @@ func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
 	return a.explainLacking(ctx, expected)
 }
 
-// confirmContinuity ends a round that has archived the entries up to last. It checks again, because
-// the archive may have been unmounted during the round.
+// confirmContinuity ends a round that has archived the entries up to last, and records last as the
+// entry that the next round expects. It fails if the archive was found empty and begun again. If
+// the round has added entries, it looks for the expected entry once more, because the archive may
+// have been unmounted during the round.
 func (a *Archiver) confirmContinuity(ctx context.Context, expected, last juno.Index) error {
 	if !a.needsContinuity() {
 		return nil

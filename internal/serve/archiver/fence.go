@@ -32,7 +32,8 @@ func (a *Archiver) updateTimeline(ctx context.Context) (last juno.Index, _ error
 		}
 	}
 	round.Store = view
-	// Archiving needs no key, so a failure is only a warning.
+	// NoteRound may sign a fence file with the node's key. An archiver need not be able to read
+	// that key, so a failure is only a warning.
 	if err := a.guard.NoteRound(ctx, round, last); err != nil {
 		a.output.Warn(fmt.Sprintf("no fence file was stored, so only the archived entries fence "+
 			"other directories: %v", err))
@@ -46,8 +47,10 @@ func (a *Archiver) timelineRound() takeover.Round {
 	}
 }
 
-// checkFenceable fails before the first round after a takeover if the original's archive is empty.
-// That may be its mount point, where the original never sees the new entries.
+// checkFenceable checks the archive in the first round after a confirmed takeover. An empty
+// location may be the mount point of the original's archive, where the original never sees the new
+// entries and so is not fenced. That is an error if the archive is known to have had files, and
+// otherwise a warning.
 func (a *Archiver) checkFenceable(ctx context.Context) error {
 	if a.tracker == nil {
 		return nil

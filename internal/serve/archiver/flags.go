@@ -44,7 +44,7 @@ func AddFlags(set *flag.FlagSet) *Flags {
 // Enabled reports whether --archive names an archive.
 func (f *Flags) Enabled() bool { return f != nil && f.address != "" }
 
-// Check refuses values that cannot be meant, and opens the archive.
+// Check refuses invalid values and combinations of the flags, and opens the archive.
 func (f *Flags) Check() (err error) {
 	if f == nil {
 		return nil
@@ -65,9 +65,9 @@ func (f *Flags) Check() (err error) {
 	return err
 }
 
-// Prepare refuses a directory that must not be archived to --archive, and otherwise makes that its
-// setting archive. It must come before the ledger is opened, because a node reads its settings only
-// then, and learns of a takeover only from the archive that they name.
+// Prepare refuses a directory that must not be archived to --archive. Otherwise it writes that
+// address into the directory's setting archive. It must come before the ledger is opened, because a
+// node reads that setting only then, and learns of a takeover only from the archive that it names.
 func (f *Flags) Prepare(ctx context.Context, o backend.Options, path string) error {
 	if !f.Enabled() {
 		return nil
@@ -93,7 +93,8 @@ func (f *Flags) Prepare(ctx context.Context, o backend.Options, path string) err
 }
 
 // refuseCopy fails for a copy that no operator has made the primary. A test machine that is started
-// with production's flags would otherwise put its entries into production's archive.
+// with production's flags would otherwise put its entries into production's archive. configured
+// says that the directory's setting archive already names --archive.
 func (f *Flags) refuseCopy(
 	ctx context.Context, o backend.Options, dir *datadir.Directory, configured bool,
 ) error {
@@ -134,7 +135,8 @@ func isClusterNode(dir *datadir.Directory) bool {
 	return err == nil && len(members.Newest().Config().Voters) > 1
 }
 
-// hasArchivedTakeover reports whether the archive has the first entry of the directory's writer.
+// hasArchivedTakeover reports whether the archive has the first entry of w, which is the newest
+// takeover of the directory.
 func (f *Flags) hasArchivedTakeover(
 	ctx context.Context, o backend.Options, dir *datadir.Directory, w lineage.Writer,
 	configured bool,

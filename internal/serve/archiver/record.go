@@ -24,8 +24,10 @@ func roundRecorder(dir string, warn func(string)) func(last juno.Index) {
 	}
 }
 
-// InheritRound gives a node of a recovered ledger the archive metrics if its source shows that the
-// predecessor was archived, so that an archiver that nobody restarts raises the alert.
+// InheritRound records a round without entries in a node of a recovered ledger, if the predecessor
+// was archived. That is so if source, from which the node was seeded, is an archive or has the
+// record of a round. The node then reports the age of its archive, so an alert fires if nobody
+// starts an archiver for the recovered ledger.
 func InheritRound(dir *datadir.Directory, source string, warn func(string)) {
 	if salvage.KindOf(source) == salvage.Archive ||
 		health.Archive.Last(vfs.OS{}, source).Time != 0 {

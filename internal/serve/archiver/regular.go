@@ -17,15 +17,16 @@ import (
 
 // Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.
 // The regular archive is the one that the settings name. Without that setting, it is the first one
-// that has let the node drop entries.
+// that has let the node drop entries. If the node has no such setting and drops no entries either,
+// every destination counts as regular.
 
 // otherDestinationsMax limits how many destinations besides the regular archive are remembered.
 const otherDestinationsMax = 100
 
 // destination is where one archiver writes.
 type destination struct {
-	address  string // a directory's is absolute
-	dir      *datadir.Directory
+	address  string             // a bucket, or the absolute path of a folder
+	dir      *datadir.Directory // of the ledger
 	settings *datadir.Settings
 
 	// stored is the content of the directory's file of destinations, and known is the same with the
@@ -61,14 +62,18 @@ func (d *destination) identify(ctx context.Context, o *archive.Options) error {
 		d.known.Regular = d.address
 		return nil
 	}
+	// The oldest destinations are forgotten, so that the new one fits within the limit.
 	kept := d.known.Others[max(len(d.known.Others)-otherDestinationsMax+1, 0):]
 	d.known.Others = append(kept, d.address)
-	_ = d.save() // a copy needs no write permission, and without that it permits nothing either
+	// Making a copy must not need permission to write to the ledger's directory. An archiver that
+	// lacks the permission cannot let the node drop entries either.
+	_ = d.save()
 	return nil
 }
 
-// takesOver reports whether a new address is the regular archive: the first archive, one that an
-// earlier release has written, or the regular archive's directory after a move.
+// takesOver reports whether a new address becomes the regular archive. That is so for the first
+// archive, for one that an earlier release has written, and for the regular archive's folder after
+// a move. This has nothing to do with the takeover of a copy.
 func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, error) {
 	permitted, _ := d.dir.Archived() // a damaged file permits nothing
 	named := d.known.Regular
@@ -118,4 +123,5 @@ func (d *destination) objection(to string) string {
 		dropsNothing, d.address, filepath.Join(d.dir.Path, "juno.conf"))
 }
 
+// is reports whether an address leads to this destination. It is false for an empty address.
 func (d *destination) is(address string) bool { return archivefile.Same(address, d.address) }

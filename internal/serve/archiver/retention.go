@@ -14,7 +14,8 @@ import (
 	"juno/vfs"
 )
 
-// checkRegular reports whether the destination is the regular archive, and tracks it if so.
+// checkRegular reports whether the destination counts as the regular archive. If it does,
+// checkRegular creates the tracker on the first call. Otherwise it warns, but only once.
 func (a *Archiver) checkRegular() bool {
 	objection := a.to.objection(a.o.To.String())
 	if objection != "" && !a.warned {
@@ -52,12 +53,15 @@ func (a *Archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
 }
 
 // conclude returns the outcome of a round, given the error of its update, which may be nil. If the
-// node drops archived entries, it first reads the archive back.
+// node drops archived entries, it first reads the archive back. For the regular archive it also
+// prints the tracker's warning, and fails while entries are lost and not given up.
 func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error {
 	if a.to.drops() {
 		noted := a.readBack(ctx, regular)
 		if noted == nil && errors.Is(err, archive.ErrAhead) {
-			err = nil // another node archives there, too, and all that is here was read back
+			// Another node archives there too, and all certified entries of this node were read
+			// back.
+			err = nil
 		}
 		err = errors.Join(err, noted)
 	}
@@ -76,7 +80,8 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 }
 
 // readBack reads the archived entries back, and fails if the archive does not return all certified
-// ones. For the regular archive it also lets the node drop the entries that were read.
+// ones. For the regular archive it also lets the node drop the entries that were read, unless the
+// tracker distrusts that archive, for example because it has lost entries.
 func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 	o, dir := a.o, a.to.dir
 	after, to, err := archive.Held(ctx, o)

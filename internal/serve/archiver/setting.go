@@ -11,8 +11,9 @@ import (
 	"juno/internal/text/redact"
 )
 
-// CheckSetting reports whether the setting archive of a directory names an address. It returns
-// false if the setting is absent, and an error if it names another archive.
+// CheckSetting reports whether the setting archive of a directory names the given address. It
+// returns false if the setting is absent. It fails if the setting names another archive, or if
+// JUNO_ARCHIVE is set to anything else, even to an empty value.
 func CheckSetting(dir *datadir.Directory, address string) (configured bool, _ error) {
 	settings, err := dir.Settings(os.LookupEnv)
 	if err != nil || archivefile.Same(settings.Archive, address) {

@@ -24,8 +24,9 @@ func (a *Archiver) certifyTail(ctx context.Context) error {
 	ledger, dir := a.ledger.Internal(inside.Key{}), a.to.dir
 	certified, err := a.ledger.Certified(ctx)
 	last := ledger.Acknowledged()
+	// Nothing is to be done if every acknowledged entry has a certificate. If the directory is in
+	// use, a running node is about to write the certificate itself.
 	if err != nil || last <= certified || isInUse(dir) {
-		// A running node is about to write the certificate itself.
 		return err
 	}
 	if !a.guard.NeedsCertificate(ctx, a.to.address, last) {
@@ -36,7 +37,8 @@ func (a *Archiver) certifyTail(ctx context.Context) error {
 	case err != nil:
 		return err
 	case signed || backend.IsCopy(dir.Path):
-		// A copy without the key has acknowledged nothing: its source is responsible for that.
+		// A missing key is no error in a copy. Its source has acknowledged the entries, and is
+		// responsible for archiving them.
 		return nil
 	}
 	return fmt.Errorf("%s may have been acknowledged, and cannot be archived without a "+

@@ -48,7 +48,8 @@ type Book struct {
 	// Tokens is the content of the token file. Closed says that there is no such file.
 	Tokens []byte
 	Closed bool
-	// Problem is why the book cannot be served under its name; nil if it can.
+	// Problem is why the book cannot be served under its name, or nil. Being closed is not a
+	// problem.
 	Problem error
 }
 
@@ -63,7 +64,8 @@ func Check(root string) error {
 	return nil
 }
 
-// IsRoot reports whether a directory is no ledger, and has books or the names of books.
+// IsRoot reports whether a directory looks like a root. It must not be a ledger itself. It must
+// have the folder of stored names, or a subdirectory with both a ledger and a token file.
 func IsRoot(path string) bool {
 	if Check(path) != nil {
 		return false
@@ -78,9 +80,11 @@ func IsRoot(path string) bool {
 	})
 }
 
-// List returns the books of a root in the order of their names, and changes nothing. A book that
-// was served and whose directory is gone is listed with a problem. A closed copy of another book,
-// such as north-damaged beside north, is left out, and warn is told.
+// List returns the books of a root in the order of their names, and changes nothing. It fails if
+// there are none.
+//
+// A book that was served and whose directory is gone is listed with a problem. A closed copy of
+// another book, such as north-damaged beside north, is left out with a call of warn.
 func List(root string, warn func(string)) ([]Book, error) {
 	if err := Check(root); err != nil {
 		return nil, err
@@ -108,11 +112,12 @@ func List(root string, warn func(string)) ([]Book, error) {
 	return books, nil
 }
 
-// read returns the book in a subdirectory, if that has a ledger or a token file.
+// read returns the book in a subdirectory. isBook is false unless the subdirectory has a genesis
+// file or a token file. read does not check the stored names.
 func read(root, name string) (b Book, isBook bool) {
 	b = Book{Name: name, Path: filepath.Join(root, name)}
 	info, err := os.Stat(b.Path)
-	// A file system keeps lost+found for root alone, so it would look like an unreadable book.
+	// Only the superuser can read lost+found, so it would look like an unreadable book.
 	if err != nil || !info.IsDir() || strings.HasPrefix(name, ".") || name == "lost+found" {
 		return b, false
 	}
@@ -149,6 +154,7 @@ func readRegular(path string) ([]byte, error) {
 func checkNames(
 	root string, found []Book, names map[juno.ClusterID]string, warn func(string),
 ) (books []Book) {
+	// holders lists, for each ledger, the subdirectories that have it.
 	holders := map[juno.ClusterID][]Book{}
 	for _, b := range found {
 		if b.Genesis != nil {
@@ -162,7 +168,8 @@ func checkNames(
 		}
 		id := b.Genesis.ID()
 		name, served := names[id]
-		// The rival has the better right to the ledger: the stored name, or else a token file.
+		// The rival is another subdirectory with the same ledger and a claim to it. If the ledger
+		// has a stored name, it is the one with that name. Otherwise it is one with a token file.
 		rival := slices.IndexFunc(holders[id], func(other Book) bool {
 			if served {
 				return other.Name != b.Name && other.Name == name

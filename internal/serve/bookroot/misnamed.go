@@ -21,7 +21,9 @@ func split(path string) (root, name string) {
 	return filepath.Dir(path), filepath.Base(path)
 }
 
-// IsServed reports whether a directory is a book that a gateway would have open.
+// IsServed reports whether a directory looks like a book that a gateway serves: it has a ledger and
+// a token file, and the directory above has stored its name for that ledger. IsServed does not
+// check the tokens, or whether a gateway is running.
 func IsServed(path string) bool {
 	root, name := split(path)
 	b, _ := read(root, name)
@@ -50,6 +52,7 @@ func CheckName(root string, b Book) error {
 	if name, stored := names[id]; stored && name != b.Name {
 		return otherNameError(root, id, name, b.Path)
 	}
+	// A recovered ledger has a new hash, and may keep the name of its predecessor.
 	for g := b.Genesis; g != nil; g = g.Predecessor() {
 		if names[g.ID()] == b.Name {
 			return nil

@@ -11,7 +11,8 @@ import (
 	"juno/vfs"
 )
 
-// namesFolder has a file for each ledger, with the name under which it is served.
+// namesFolder is a folder in the root. It has a file for each ledger that has a name. The file is
+// named by the ledger's hash, and contains the name of the book.
 const namesFolder = ".served"
 
 // Names gives each ledger of a root one permanent name. A copy such as north.old, or a link, has
@@ -21,7 +22,7 @@ type Names struct {
 	root string
 
 	mu       sync.Mutex
-	unstored map[juno.ClusterID]string
+	unstored map[juno.ClusterID]string // the names that Claim could not write to namesFolder
 }
 
 // NewNames returns the names of a root.
@@ -53,8 +54,9 @@ func (n *Names) Claim(id juno.ClusterID, name string, warn func(string)) error {
 	return nil
 }
 
-// CopyNames stores in another root the names of a root's books, including the books that were never
-// served. A backup begins with it, so that a restore can tell which books the backup lacks.
+// CopyNames copies the stored names from one root to another. It adds the names of the given books
+// that have no problem, even if they were never served. A backup begins with it, so that a restore
+// can tell which books the backup lacks.
 func CopyNames(from string, books []Book, to string) error {
 	names, err := readNames(from)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// readerKey is the context key of the session's juno.KeyID.
+// readerKey is the context key under which AsReader stores the juno.KeyID of the session's key.
 type readerKey struct{}
 
 // listedQuery runs a query, and lists it as a session in the node's activity registry (the source

@@ -27,6 +27,7 @@ func Replaced(dir *datadir.Directory) (former juno.Member, replaced bool) {
 	if err != nil || !member || now.Public == key || now.Public == next {
 		return former, false
 	}
+	// The earlier memberships are searched from the newest to the oldest that the directory has.
 	for epoch := newest.Epoch; epoch > 0 && memberships.Of(epoch-1) != nil; epoch-- {
 		if m, _, _ := memberships.Of(epoch - 1).Config().Member(id); m.Public == key {
 			return m, true

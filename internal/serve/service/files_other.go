@@ -4,5 +4,5 @@ package service
 
 import "math"
 
-// dataBytesMax returns how much memory this process may allocate.
+// dataBytesMax returns how many bytes this process may allocate: there is no limit here.
 func dataBytesMax() uint64 { return math.MaxUint64 }

@@ -7,7 +7,8 @@ import (
 	"syscall"
 )
 
-// dataBytesMax returns how much memory this process may allocate.
+// dataBytesMax returns how many bytes this process may allocate (ulimit -d). A limit that cannot be
+// read is treated as no limit.
 func dataBytesMax() uint64 {
 	var limit syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_DATA, &limit); err != nil {

@@ -90,10 +90,11 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 		return err
 	}
 	defer func() {
-		// Closing the directory's socket waits for its requests, as does the shutdown of the ports,
-		// so the two run concurrently. The deferred call above waits for this one.
+		// In a cluster, closing the directory's socket waits for its requests, as does the shutdown
+		// of the ports. So the two run concurrently. The deferred call of unshare above waits for
+		// this one.
 		go unshare()
-		// A client whose request fails tries elsewhere.
+		// The error is ignored: a client whose request fails tries another node.
 		_ = ports.ShutdownUntilInterrupt()
 	}()
 	ports.Announce(out, node.NodeID().String())

@@ -14,8 +14,8 @@ import (
 	"juno"
 )
 
-// askPassphrase asks on the controlling terminal, so that standard input and output stay free for
-// data. A new passphrase is asked for twice.
+// askPassphrase asks for the passphrase of the key file at path. It uses the controlling terminal,
+// so that standard input and output stay free for data. A new passphrase is asked for twice.
 func askPassphrase(path string, isNew bool) (string, error) {
 	name, out := "/dev/tty", os.Stderr
 	if runtime.GOOS == "windows" {

@@ -17,7 +17,8 @@ type supervisor struct {
 	every time.Duration
 }
 
-// newSupervisor reads the environment.
+// newSupervisor returns the service manager that the environment names. A watchdog that is meant
+// for another process (WATCHDOG_PID) is ignored.
 func newSupervisor() *supervisor {
 	s := &supervisor{socket: os.Getenv("NOTIFY_SOCKET")}
 	micros, err := strconv.ParseInt(os.Getenv("WATCHDOG_USEC"), 10, 64)

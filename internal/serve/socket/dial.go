@@ -14,7 +14,8 @@ type Conn struct {
 	out   *queue
 }
 
-// Dial connects to the socket of a directory. One goroutine calls receive with each frame.
+// Dial connects to the socket of a directory, as the client with the given key. One goroutine calls
+// receive with each frame that arrives.
 func Dial(dir string, key juno.PublicKey, receive func([]byte)) (*Conn, error) {
 	c := &Conn{Ended: make(chan struct{}), out: newQueue()}
 	err := withAddress(dir, func(address string) (err error) {

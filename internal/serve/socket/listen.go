@@ -17,7 +17,8 @@ import (
 // retryPause is the time between two attempts to accept.
 const retryPause = 50 * time.Millisecond
 
-// Handler takes a frame of a client, as rpc.Server.Serve does.
+// Handler handles one frame of a client, as rpc.Server.Serve does. reply queues a frame for that
+// client. It does not block, and drops the frame if it is too large or the queue is full.
 type Handler func(client juno.PublicKey, frame []byte, reply func([]byte))
 
 // Listen serves the socket of a directory until stop is called. The caller holds the directory's

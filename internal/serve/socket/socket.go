@@ -26,11 +26,11 @@ const queueBytesMax = 64 << 20
 
 // queue holds frames, so that a sender never waits for the other process.
 type queue struct {
-	ready chan struct{} // capacity 1
+	ready chan struct{} // wakes the writer after a put; its capacity is 1
 
 	mu     sync.Mutex
-	frames net.Buffers
-	bytes  int
+	frames net.Buffers // the length prefix and the content of each frame
+	bytes  int         // the size of the frames, without their prefixes
 }
 
 func newQueue() *queue { return &queue{ready: make(chan struct{}, 1)} }
@@ -75,7 +75,9 @@ func exchange(c net.Conn, out *queue, receive func([]byte)) error {
 			}
 			frames := out.take()
 			if _, err := frames.WriteTo(c); err != nil {
-				return // reading fails too, after what has arrived
+				// The connection is not closed here. The reader still receives the frames that have
+				// arrived, and then fails too.
+				return
 			}
 		}
 	})

@@ -34,10 +34,14 @@ var (
 
 // Metrics is the prometheus.Collector of one standby. It is safe for concurrent use.
 type Metrics struct {
-	mu        sync.Mutex
-	current   time.Time  // when the newest successful update began; before it, when the process did
-	last      juno.Index // zero before the first successful update
-	committed time.Time  // of the entry last
+	mu sync.Mutex
+	// current is when the newest successful update began. Before the first, it is when NewMetrics
+	// was called.
+	current time.Time
+	// last is the standby's newest entry after that update, or 0 before the first.
+	last juno.Index
+	// committed is when that entry was committed.
+	committed time.Time
 }
 
 // NewMetrics returns the metrics of a standby whose lag begins now.
