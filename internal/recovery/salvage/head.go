@@ -143,7 +143,21 @@ func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, 
 	for _, damage := range lost {
 		h.warnf("no source has %s", Entries(damage.First, damage.Last))
 	}
-	// Try the spans from the newest to the oldest. Only the oldest one, after the loop, warns.
+	x, err := h.proveNewestSpan(ctx, d, lost, trustState)
+	// Damage after the span that is used has cost entries, and all later ones are given up too.
+	if err == nil && len(lost) > 0 && lost[len(lost)-1].Last > x.Held {
+		x.Damaged = d.LastIndex()
+		h.warnf("its entries %d to %d are not used, and may have been acknowledged: look for "+
+			"another source", x.Pos.Index+1, x.Damaged)
+	}
+	return x, err
+}
+
+// proveNewestSpan tries the spans between the lost entries, from the newest to the oldest. Only the
+// oldest one, after the loop, warns.
+func (h *History) proveNewestSpan(
+	ctx context.Context, d *directory, lost []wal.Damage, trustState bool,
+) (Extent, error) {
 	log := d.span
 	for _, damage := range slices.Backward(lost) {
 		h.after = damage.Last
@@ -154,13 +168,7 @@ func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, 
 		log.last = damage.First - 1
 	}
 	h.after = log.after
-	x, err := d.prove(ctx, log, trustState, h.warn)
-	if err == nil && len(lost) > 0 {
-		x.Damaged = d.LastIndex()
-		h.warnf("its entries %d to %d are not used, and may have been acknowledged: look for "+
-			"another source", x.Pos.Index+1, x.Damaged)
-	}
-	return x, err
+	return d.prove(ctx, log, trustState, h.warn)
 }
 
 // prove returns the extent of one span of the log, and narrows the directory to it. A span that

@@ -144,3 +144,38 @@ func (w *world) fillFrom(node string, paths ...string) {
 	w.check(log.Close())
 	must(wal.Verify(wal.VerifyOptions{FS: vfs.OS{}, Dir: dir.LogPath()}))
 }
+
+// Two damaged entries divide a log into three spans. Only the middle one has a snapshot, so it is
+// used, and the source must say that it gives up the entries after it.
+func TestEntriesAfterTheUsedSpanAreReportedAsDamaged(t *testing.T) {
+	testenv.Slow(t)
+	testcluster.Run(t, func(t *testing.T) {
+		w := newWorld(t, 32, "")
+		w.StartAll()
+		w.submit(w.home, "CreateAccount cash")
+		early := w.pay(1)
+		w.pay(32)
+		w.Settle()
+		w.StopAll() // A node that stops completes its snapshot.
+		w.StartAll()
+		late := w.pay(1)
+		last := w.pay(2)
+		w.Settle()
+		w.StopAll()
+
+		log := must(salvage.OpenLog(must(datadir.Open(w.Paths[0]))))
+		hit := []juno.Entry{must(log.Entry(early)), must(log.Entry(late))}
+		w.check(log.Close())
+		for _, e := range hit {
+			w.flipEntry(w.Paths[0], e)
+		}
+
+		s, warnings := w.combined(w.Paths[0])
+		if s.Start <= early || s.Pos.Index >= late {
+			t.Fatalf("it uses the entries after %d up to %v, with %q", s.Start, s.Pos, warnings)
+		}
+		if s.Damaged < last || !strings.Contains(warnings, "may have been acknowledged") {
+			t.Errorf("damaged up to entry %d, want %d, with %q", s.Damaged, last, warnings)
+		}
+	})
+}
