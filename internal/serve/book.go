@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -59,16 +58,13 @@ type book struct {
 func newBook(name string, ledger backend.Backend, o Options) *book {
 	b := &book{name: name, backend: ledger, options: o, budget: o.buffers.Book(name, o.Log)}
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
-	// Only a Local backend gets a size limit, and lists the queries of the client protocol in the
-	// book's registry.
+	// Only a Local backend lists the queries of the client protocol in the book's registry.
 	if node, ok := ledger.(*backend.Local); ok {
 		node.Internal(inside.Key{}).Registry().Store(&b.registry)
-		b.size.bytesMax = node.Internal(inside.Key{}).Settings().SizeBytesMax
-		b.size.written = b.size.bytesMax
-		b.size.settings = func() (datadir.Settings, error) {
-			return node.Directory().Settings(os.LookupEnv)
-		}
-		b.size.disk = node
+	}
+	if disk, ok := ledger.(backend.Disk); ok {
+		b.size.disk = disk
+		b.size.readSetting()
 	}
 	if name != "" {
 		b.share = budget.NewClient()

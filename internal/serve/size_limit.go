@@ -3,13 +3,13 @@ package serve
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
@@ -39,10 +39,8 @@ var duplicateCodes = []juno.Code{
 // the ledger appends itself, for example at deadlines, do not pass through it. The zero value has
 // no limit.
 type sizeLimit struct {
-	// disk measures the book's files. It is nil unless the backend is a backend.Local.
+	// disk measures the book's files. It is nil if the ledger is remote.
 	disk backend.Disk
-	// settings reads the book's settings as they are now.
-	settings func() (datadir.Settings, error)
 
 	mu sync.Mutex
 	// bytesMax is the limit in force, in bytes, or 0 for none. written is the setting as it was
@@ -55,6 +53,15 @@ type sizeLimit struct {
 	// retriesUntil is the state of the rate limit for retries. It is the time by which the retries
 	// that were admitted so far would have been sent at retryBytesPerSecond.
 	retriesUntil time.Time
+}
+
+// readSetting takes the limit from the book's settings as they are now. While the file is invalid,
+// the last limit stays.
+func (s *sizeLimit) readSetting() {
+	now, err := s.disk.Directory().Settings(os.LookupEnv)
+	if err == nil && now.SizeBytesMax != s.written {
+		s.bytesMax, s.written = now.SizeBytesMax, now.SizeBytesMax
+	}
 }
 
 // checkSize refuses a write if the book is full, unless the write repeats an earlier one and
@@ -85,7 +92,7 @@ func (b *book) checkSize(ctx context.Context, sent submission) error {
 	}
 	refusal := &budget.Refusal{
 		Limit: budget.Size,
-		Hint:  "Nothing was sent. Ask the operator to raise the limit.",
+		Hint:  "Nothing was sent. Ask whoever runs the gateway to raise the limit.",
 		Message: fmt.Sprintf("%s has reached its size limit of %d MiB (size_bytes_max)", subject,
 			bytesMax>>20),
 	}
@@ -108,10 +115,8 @@ func (b *book) isFull() (bytesMax int64, full bool) {
 		return s.bytesMax, s.full
 	}
 	// A change of the setting applies without a restart, because juno status also uses the value in
-	// the file to report a book as full. While the file is invalid, the last limit stays.
-	if now, err := s.settings(); err == nil && now.SizeBytesMax != s.written {
-		s.bytesMax, s.written = now.SizeBytesMax, now.SizeBytesMax
-	}
+	// the file to report a book as full.
+	s.readSetting()
 	bytes, full := backend.IsFull(s.disk, s.bytesMax)
 	wasFull := s.full
 	s.measured, s.full = time.Now(), full

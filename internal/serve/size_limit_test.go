@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"juno"
+	"juno/internal/serve/backend"
 	"juno/internal/test/testenv"
 )
 
@@ -84,7 +86,7 @@ func TestSizeBoundary(t *testing.T) {
 	for bytes, want := range map[int64]int{1 << 30: 200, 1<<30 + 1: 429} {
 		w.size.mu.Lock()
 		w.size.bytesMax, w.size.measured = 1<<30, time.Time{}
-		w.size.disk = diskOf(bytes)
+		w.size.disk = diskOf{w.ledger, bytes}
 		w.size.mu.Unlock()
 		w.wantHTTP("web", "(now)", want)
 	}
@@ -136,6 +138,33 @@ func TestRetryBoundary(t *testing.T) {
 }
 
 // diskOf is a ledger whose log has this size.
-type diskOf int64
+type diskOf struct {
+	backend.Disk
+	bytes int64
+}
 
-func (d diskOf) DiskBytes() (log, state, snapshots int64) { return int64(d), 0, 0 }
+func (d diskOf) DiskBytes() (log, state, snapshots int64) { return d.bytes, 0, 0 }
+
+// A backup is served by another backend than a primary, even after it has taken over.
+func TestServedBackupHasItsSizeLimit(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	h := newHosted(t, "north")
+	run := func(words ...string) {
+		out, err := exec.Command(testenv.Juno(t), words...).CombinedOutput()
+		h.want(fmt.Sprint(err, string(out)), "<nil>")
+	}
+	run("shell", h.path("north"), "-c", "CreateAccount first")
+	original := filepath.Join(t.TempDir(), "north")
+	h.must(os.Rename(h.path("north"), original))
+	run("backup", original, h.path("north"))
+	h.must(os.Rename(filepath.Join(original, "tokens"), h.path("north", "tokens")))
+	h.must(os.WriteFile(h.path("north", "juno.conf"), []byte("size_bytes_max = 16777216\n"), 0o600))
+	h.start()
+	h.awaitLog("served passively")
+	north := h.furnish("north")
+
+	h.must(os.MkdirAll(h.path("north", "snapshots"), 0o700))
+	h.must(os.WriteFile(h.path("north", "snapshots", "filler"), make([]byte, 17<<20), 0o600))
+	h.await("53400", func() string { return h.sql(north, "CALL (now)") })
+}
