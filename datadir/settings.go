@@ -137,8 +137,8 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 # ports refuse new writes. 0 stands for no limit.
 # size_bytes_max = 0
 
-# Log retention. "all" keeps every entry. "certified" drops those before the second-newest snapshot
-# that a quorum has signed. "archived" drops them only once they are in an archive.
+# Log retention. "all" keeps every entry. "certified" drops those before the second-newest
+# checkpoint that a quorum has signed. "archived" drops them only once they are in an archive.
 # log_kept = all
 
 # The directory or s3://BUCKET/PREFIX from which the node reads entries that its log does not have.
