@@ -17,7 +17,8 @@
 //     ledger's log. The number of that entry, its index, is also called a position here.
 //   - The mode is the setting juno.transactions. In the mode strict, a transaction's writes are
 //     buffered and applied atomically. The mode atomic, the default, is the same, except that some
-//     writes with RETURNING are sent at once. The mode immediate sends every write at once.
+//     writes with RETURNING are sent at once, and that below rules version 4 a statement outside a
+//     block is normally sent row by row. The mode immediate sends every write at once.
 //   - A request number identifies a command, which is executed at most once under it. A client
 //     chooses one with SET juno.request, so that it can retry a write safely. A repeated command is
 //     replayed: it gets its first result again.
@@ -59,8 +60,9 @@
 // isolation level allows, and its own writes. SET juno.as_of makes all following statements read at
 // an earlier entry or time; it also works as an option of the connection.
 //
-// A result that is fetched in parts continues where it stopped, however long the client takes. The
-// query is closed meanwhile, and run again at the same entry (answer.go).
+// A result that is fetched in parts continues where it stopped, however long the client takes. If
+// the client pauses for long, the query is closed, and later run again at the same entry
+// (answer.go).
 //
 // # What is written
 //

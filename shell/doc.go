@@ -1,6 +1,6 @@
 // Package shell implements the command line of a ledger, for terminals and scripts: one prompt for
 // ledger commands, SQL and the shell's own commands. It reaches the ledger only through the
-// interface [Ledger].
+// interface [Ledger] and its optional extensions, such as [Cluster].
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -34,15 +34,16 @@
 //
 //   - A backslash begins a shell command; \? lists them. A dot begins a command of sqlite3.
 //   - A text that Text.Detect recognizes as a ledger command is sent to the ledger. It takes one
-//     line, or more while a program has open brackets. A semicolon at its end is dropped, since
-//     people type it out of habit. A semicolon in the middle of a one-line command without a
-//     program is refused, so that it does not become part of a name. Keywords in any case, single
-//     quotes and bare names are respelled before the command is signed.
+//     line, or more while a program has open brackets or a journal command continues. A semicolon
+//     at its end is dropped, since people type it out of habit. A semicolon in the middle of a
+//     one-line command without a program is refused, so that it does not become part of a name.
+//     Keywords in any case, single quotes and bare names are respelled before the command is
+//     signed.
 //   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
 //     for each command. They send the prototype's one-dollar transfer, or the command that follows
 //     N.
-//   - A text that begins like SQL continues to its semicolon. Anything else is an error, which ends
-//     with its line.
+//   - A text that begins like SQL continues to its semicolon. The word help, and MySQL's SHOW
+//     TABLES and DESCRIBE, run shell commands. Anything else is an error, which ends with its line.
 //
 // SQL parameters get their values from \bind and, in scripts, from Options.Args (--arg). A value is
 // text, whatever it looks like, unless its kind is given: who=alice, at:index=12. Values stay until
@@ -63,7 +64,7 @@
 //	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
 //	          and ends in …; a number never is. If that is not enough the least important
 //	          columns are left out, and a line below says so; one row or two are printed as
-//	          vertical.
+//	          vertical, and so is a result of which not even three columns fit.
 //	vertical  one line per value, nothing is cut
 //	csv       RFC 4180 with a header; lines end with LF. NULL is an empty field, an empty text ""
 //	json      per statement one array of objects, a row per line. Integers are numbers, exact

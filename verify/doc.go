@@ -1,6 +1,7 @@
 // Package verify decides what signed evidence proves about a ledger. Its rules validate receipts,
 // directories, exports, snapshots, imports, transferred states and the reads of a client. Outside
-// of cluster/consensus, nothing else decides which voters a certificate needs.
+// of the consensus engines (cluster/consensus and engines/cometbft), nothing else decides which
+// voters a certificate needs.
 //
 // This package is for applications (docs/CLIENTS.md#go-packages).
 //
@@ -29,8 +30,8 @@
 // cosign. A witness is a third party that cosigns only a history that extends the one it saw
 // before.
 //
-// Each kind of proven fact has a type of its own, with no exported field and no encoding. Only the
-// rule that proves the fact can construct it:
+// Each of the following proven facts has a type of its own, with no exported field and no encoding.
+// Only the rule that proves the fact can construct it:
 //
 //   - [Memberships]: who votes in each epoch. The genesis gives the membership of epoch 0. The
 //     membership of epoch e+1 is proven from epoch e alone: by the Config entry, enough approvals
@@ -49,7 +50,9 @@
 // the ledger's identity, so administrators can never use it to extend a ledger that someone has
 // pinned. It is proven by a certificate for the last entry that it inherits, and by the approvals
 // of the administrators at that entry. That entry is the recovery's head, and the recovery itself
-// is the next entry. The ledger before a recovery is the predecessor, and the one after it the
+// is the next entry. The certificate is not needed if the recovery inherits no entry of the last
+// epoch. A ledger without administrators can only be rewound (Recovery.Rewound), which all its
+// voters must approve. The ledger before a recovery is the predecessor, and the one after it the
 // successor. A sandbox is a copy of a ledger for tests, made by a recovery that needs no approvals.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.

@@ -43,10 +43,10 @@
 // # Writing
 //
 // Only one goroutine may call [Log.Append], [Log.Sync], [Log.AppendSync], [Log.MarkDurable],
-// [Log.Drop] and [Log.Close]. Appended entries can be read at once; they are durable when Sync has
-// returned. A truncate is a record like any other: after a crash it is there with its whole batch,
-// or not at all. A log is never truncated below the floor ([Log.SetFloor]), the index up to which
-// the caller knows the entries to be committed.
+// [Log.Drop], [Log.Fence] and [Log.Close]. Appended entries can be read at once; they are durable
+// when Sync has returned. A truncate is a record like any other: after a crash it is there with its
+// whole batch, or not at all. A log is never truncated below the floor ([Log.SetFloor]), the index
+// up to which the caller knows the entries to be committed.
 //
 // A sync fails if the segment is no longer at its path, see [Log.CheckPath].
 //
@@ -66,15 +66,16 @@
 //
 // # Recovery
 //
-// A torn tail is what a crash leaves of batches that were not synced. Open removes a torn tail and
-// nothing else. Damage to anything that was synced is never removed, because what cannot be read
-// may have been acknowledged: it is a [CorruptError] with file and offset, or the [Damage] of a
-// Tolerant log. If a batch cannot be read, each of the following proves that it was synced, so that
-// it is damaged and not torn:
+// A torn tail is what a crash leaves of batches that were not synced. Open removes a torn tail.
+// Apart from that it removes only leftovers: temporary files, an unfinished footer, and the
+// segments of an interrupted [Log.Drop]. Damage to anything that was synced is never removed,
+// because what cannot be read may have been acknowledged: it is a [CorruptError] with file and
+// offset, or the [Damage] of a Tolerant log. If a batch cannot be read, each of the following
+// proves that it was synced, so that it is damaged and not torn:
 //
 //   - The batch is in a segment that is not the last, or is the first batch of its segment. Both
 //     are synced before the next file, or the file itself, gets its name.
-//   - A later batch exists. Every batch header holds the offset up to which the file was durable
+//   - A later batch says so. Every batch header holds the offset up to which the file was durable
 //     when the batch was written. Open searches for an intact header anywhere after the damage.
 //   - The file DURABLE says so. After each sync the position reached is written there, without
 //     waiting. If the process is killed the kernel still writes it; Close and MarkDurable sync it.
@@ -178,7 +179,7 @@
 // alone tells the state.
 //
 // A segment that is full, or long when the log is closed, is sealed by an index and a summary after
-// the last batch, and ends there:
+// the last batch, and ends there. [Log.Drop] and [Log.Fence] can seal a segment too:
 //
 //	index   0 1 0xEA
 //	        1 4 length of the body

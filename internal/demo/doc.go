@@ -1,7 +1,9 @@
 // Package demo implements juno demo. It creates a ledger, puts it under load, kills and restarts
 // its processes, compares the states of the nodes, audits the past, restarts from a signed
 // snapshot, and verifies everything offline. A step that does not find what it expects ends the
-// demo with an error. Otherwise the demo ends with a summary. Read demo.go first, then cluster.go.
+// demo with an error. Otherwise the demo prints a summary, and then opens the shell if it has a
+// terminal and --batch is not set. With --audit it only creates a ledger with sample books. Read
+// demo.go first, then cluster.go.
 //
 // By default the ledger is a cluster of four processes of juno server on this machine, with one
 // client in this process. With --alone it is one directory without a server, and the process that

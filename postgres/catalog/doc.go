@@ -11,7 +11,7 @@
 // have names of the form module.table.
 //
 // The relations are kept in memory. A separate instance of the ledger's SQL engine reads them as
-// virtual tables, so a statement has the same meaning for both.
+// tables, so a statement has the same meaning for both.
 //
 // A Catalog is built once for a schema and shared between sessions. It cannot be written to. The
 // time and memory of a query, and the number of rows, are limited.

@@ -17,6 +17,6 @@
 // form that SQLite accepts, and then into the dialect juno (sqlite_forms.go).
 //
 // Unsupported SQL gives an [Error] with a SQLSTATE, a position in the text and, where there is one,
-// another way to write it. The package is pure: the same text gives the same result. It executes
-// nothing.
+// another way to write it. The package is pure: the same text gives the same result, given the same
+// tables of contracts and the same rules version. It executes nothing.
 package dialect

@@ -11,8 +11,9 @@
 // whatever else is checked or skipped.
 //
 // The base is the state from which the log is replayed. It is the genesis if the log begins with
-// entry 1, and otherwise the oldest snapshot whose state is proven. The entries before that
-// snapshot are checked only against the chain and the certificates.
+// entry 1, and otherwise the oldest snapshot that the log continues and whose state is proven. If
+// no such snapshot is proven, the base is the oldest one that is only claimed, and the verdict says
+// so. The entries before that snapshot are checked only against the chain and the certificates.
 //
 // A snapshot stores a state as elements, each a key with a value. Its manifest is signed by one
 // node, and names the position and the state hash. That state is only a claim until it is proven,
@@ -32,8 +33,8 @@
 //
 // The verified files are neither written nor locked. A ledger may be open in another process, and
 // then its newest writes are left out. Entries are executed as in a node, on a state in the
-// directory for temporary files, so memory does not grow with the history. If that directory cannot
-// be used, the state is kept in memory instead.
+// directory for temporary files, so memory holds only a cache and the elements that admit commands,
+// such as the clients' keys. If that directory cannot be used, the state is kept in memory instead.
 //
 // # What it does not do
 //

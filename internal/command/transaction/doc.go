@@ -44,9 +44,9 @@
 // The writes of a block are buffered. Each is normally tried first, after the writes before it. A
 // payment needs only their net changes of its own accounts (summary.go). For other commands in a
 // long block, the nodes keep the earlier writes in memory between trials (rules5.go). Queries read
-// a snapshot plus the buffered writes (package query). COMMIT sends them as one command, a Group,
-// if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are not
-// buffered.
+// a snapshot plus the buffered writes (package query). COMMIT normally sends them as one command, a
+// Group, if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are
+// not buffered.
 //
 // The rules version of the ledger decides the protocol for these steps (rules.go). Version 3
 // (juno.RulesJournal) has groups, and uses groupProtocol. Version 4 (juno.RulesAtomic) adds atomic
@@ -56,18 +56,20 @@
 // # Isolation
 //
 // A trial reports the keys (package statekey) that a command reads and writes, and package reach
-// finds the keys that a query reads. The ledger enforces every level by preconditions on keys, so
-// the levels hold among any number of servers:
+// finds the keys that a query reads. The ledger enforces every level by preconditions, so the
+// levels hold among any number of servers. This list describes keyProtocol; rules3.go and rules4.go
+// say how the earlier protocols differ:
 //
-//   - A command applies only if it moves the money that its trial moved.
+//   - A command that has had a trial applies only if it moves the money that its trial moved.
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
 //     as in its snapshot. Such keys are called guarded.
 //   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
 //     again at the newest entry, and fails if a result differs. Otherwise it expects their keys to
-//     be as they are at that entry, or the whole ledger if package reach cannot name them. If
-//     another command gets in between, the check is repeated.
+//     be as they are at that entry, or the whole ledger if package reach cannot name them or they
+//     are too many. If another command gets in between, the check is normally repeated (see
+//     sendChecked).
 //
 // A [Coordinator] only helps the sessions of one server to make progress. It holds their locks on
-// keys, and holds back their writes while a commit expects the whole ledger to be unchanged. Such a
-// commit is called exclusive.
+// keys, and holds back their writes while a commit expects the whole ledger to be unchanged, for at
+// most holdMax. Such a commit is called exclusive.
 package transaction

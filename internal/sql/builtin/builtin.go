@@ -5,9 +5,10 @@
 // unless its field Only names one. A codec converts one type from and to text and orders its
 // values, and a signature is one overload of a function or operator.
 //
-// The resolver refuses whatever is not listed here. The list is built when it is first used, and
-// never changes afterwards, so all its functions are safe for concurrent use and their results must
-// not be modified.
+// The resolver refuses a function that is not listed here, apart from the forms that it builds
+// itself, such as coalesce and the comparisons. The list is built when it is first used, and never
+// changes afterwards, so all its functions are safe for concurrent use and their results must not
+// be modified.
 package builtin
 
 import (

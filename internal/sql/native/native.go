@@ -1,14 +1,15 @@
 // Package native lists the functions of the Juno dialect, and those that the executor implements.
 //
-// The executor is SQLite, which runs a statement after it has been resolved. A profile holds the
-// rules of one dialect: types.Juno or types.Postgres. A signature is one overload of a function or
-// operator. A family is a package's list of signatures, casts and types.
+// The executor (package db/internal/execute) runs a statement after it has been resolved. It uses
+// SQLite only as a library of functions. A profile holds the rules of one dialect: types.Juno or
+// types.Postgres. A signature is one overload of a function or operator. A family is a package's
+// list of signatures, casts and types.
 //
 // A function that PostgreSQL lacks, such as balance or strftime, is in both profiles. Where the two
 // disagree, the meaning that Juno has from SQLite is marked Only for types.Juno. In that profile, a
 // marked signature hides all unmarked ones with its name and number of arguments. list.keep copies
 // those that must stay available. A Native name is one of SQLite's functions or operators, or one
-// that db/sql adds.
+// that the executor or db/sql implements in Go.
 //
 // Loose typing converts a value implicitly where PostgreSQL would refuse the statement, for example
 // a text to a number. Only the Juno profile has it. Dynamic is the type of a value whose storage

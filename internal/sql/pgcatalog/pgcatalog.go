@@ -1,11 +1,11 @@
 // Package pgcatalog implements the SQL functions and types that read PostgreSQL's system catalog,
 // such as pg_describe_object and regclass. Read pgcatalog.go first.
 //
-// The functions find the catalog's relations (its tables, such as pg_class) and the state of the
-// connection in a [Session], which only the statements of package postgres/catalog have. Their
-// signatures have the flag ReadsCatalog. The relations are in memory, and the executor scans the
-// same relations as tables. The names of PostgreSQL's built-in types and procedures can be resolved
-// without a session.
+// Most of the functions find the catalog's relations (its tables, such as pg_class) and the state
+// of the connection in a [Session], which only the statements of package postgres/catalog have.
+// Their signatures have the flag ReadsCatalog. Others, such as pg_typeof, need no session. The
+// relations are in memory, and the executor scans the same relations as tables. The names of
+// PostgreSQL's built-in types and procedures can be resolved without a session.
 //
 // An oid is the number of an object in the catalog. A value of an object identifier type, such as
 // regclass or regtype, is an oid whose text form is the object's name. A codec converts a type from

@@ -3,9 +3,10 @@
 // and which a later release may have to verify with another plan.
 //
 // Rows are tied if the top-level ORDER BY does not tell them apart; without one, all are. Tied rows
-// may come in any order, and a top-level LIMIT or OFFSET may keep any of them. Their values must be
-// equal byte for byte. The candidates of a query are its rows without that LIMIT and OFFSET, among
-// which the recorded rows are sought.
+// may come in any order, and a top-level LIMIT or OFFSET may keep any of them. The exception is a
+// query whose LIMIT or OFFSET applies to the order of a subquery (see inheritsOrder). The values of
+// the rows must be equal byte for byte. The candidates of a query are its rows without that LIMIT
+// and OFFSET, among which the recorded rows are sought.
 //
 // If the rows differ, but the order of rows could explain that elsewhere in the statement, the
 // comparison is undecided and returns [ErrOrder]. The package needs only the statement and a ledger

@@ -1,9 +1,10 @@
 // Package tree defines a resolved query: what it means, apart from how it was written.
 //
 // Every name is bound, every expression has a type, every conversion is explicit, and every call
-// names its signature. The differences between the dialects are decided, so that a consumer need
-// not test the dialect. Package resolve builds the tree, and package execute runs it. Expressions
-// may be shared, and a consumer does not change them.
+// names its signature. Most differences between the dialects are decided. The executor still reads
+// the flags ExactNumbers and NullsFirst of the types.Profile. Package resolve builds the tree, and
+// package execute runs it. Expressions may be shared. execute.Prepare rewrites a tree in place, so
+// its caller must not use the tree afterwards.
 //
 // The executor is package execute. The catalog is PostgreSQL's system catalog. A log index is the
 // number of an entry in the ledger's log, and AS OF reads a table as it was at such an index. The

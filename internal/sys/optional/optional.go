@@ -2,8 +2,9 @@
 // released interface cannot get new methods.
 //
 // A caller finds these methods by a type assertion, which a wrapper defeats silently. So each is
-// declared only here, and every type of Juno that should have one has a compile-time check. The
-// optional methods of rows and views are in package query.
+// declared only here, and a type of Juno that should have one needs a compile-time check. The
+// optional methods of rows and views are in package query. Some other packages, such as vfs and
+// shell, have optional methods of their own.
 //
 // The comment of each interface names the released interface that it extends. The comments use
 // these terms, which docs/GLOSSARY.md explains in full:
