@@ -28,8 +28,9 @@
 // therefore identifies a whole history.
 //
 // A ledger begins with a [Genesis], which lists its first members and clients. The hash of the
-// genesis is the [ClusterID]. It is h_0, and it is part of everything that is signed, so a
-// signature made for one ledger is invalid in every other.
+// genesis is h_0. It is also the [ClusterID], until a [Recovery] gives the ledger a new one. The
+// ClusterID is part of what is signed, so a signature made for one ledger is invalid in every
+// other. The exception is the proof in a [KeyRequest], which names no ledger.
 //
 // Every voter keeps the log. An [EpochConfig] is the membership of one epoch. Of its n voters, f =
 // floor((n-1)/3) may be Byzantine, that is, behave arbitrarily. q = ceil((n+f+1)/2) voters are a
@@ -86,12 +87,12 @@
 //
 // # Bytes
 //
-// Every type has exactly one encoding, written by hand. Numbers are big-endian of fixed size, or
-// unsigned LEB128 in its shortest form (uvarint). A text or list begins with its length (uvarint).
-// A [Decoder] refuses everything that the encoder would not have written: longer forms, other
-// versions, numbers and lengths beyond their limits, trailing bytes, booleans other than 0 and 1,
-// and text that is not UTF-8. Lengths are checked before memory is allocated. Bytes that are the
-// payload of an entry, or are signed, begin with a version; docs/FORMATS.md lists the versions.
+// Every type has exactly one binary encoding, written by hand. Numbers are big-endian of fixed
+// size, or unsigned LEB128 in its shortest form (uvarint). A text or list begins with its length
+// (uvarint). A [Decoder] refuses everything that the encoder would not have written: longer forms,
+// other versions, numbers and lengths beyond their limits, trailing bytes, booleans other than 0
+// and 1, and text that is not UTF-8. Lengths are checked before memory is allocated. Bytes that are
+// the payload of an entry, or are signed, begin with a version; docs/FORMATS.md lists the versions.
 //
 //	what          layout at          payload of, or read by
 //	Entry         AppendEntry        Decoder.Entry
@@ -133,7 +134,8 @@
 //
 // Equal inputs give equal bytes, on every machine and in every run. The package uses no clock,
 // goroutine, entropy or I/O, computes no amount in floating point, and no result depends on the
-// order of a map. What a decoder accepts, its encoder writes back byte for byte. No input from
+// order of a map. What a binary decoder accepts, its encoder writes back byte for byte. A receipt
+// is JSON, and [ParseReceipt] also accepts other spellings of the same values. No input from
 // outside causes a panic, or an allocation larger than a small multiple of the input; a panic is a
 // mistake of the caller.
 //

@@ -20,13 +20,15 @@
 // of entries that the log has dropped.
 //
 // A [Ledger] is an open directory. [Open] locks the directory and starts its node, which orders and
-// commits commands. [OpenReader] returns a reader, which has no node and takes no lock. A [Client]
-// signs and submits the commands of one client. The head is the newest executed entry.
+// commits commands. With Options.ReadOnly it starts no node. [OpenReader] returns a reader, which
+// has no node and takes no lock. A [Client] signs and submits the commands of one client. The head
+// is the newest executed entry.
 //
 // The genesis is the file with which a ledger begins, and the ledger hash, which identifies the
-// ledger, is its hash. A position is the index of an entry together with its chain hash, which
-// covers that entry and all earlier ones. The members of a ledger are its nodes: voters, whose
-// votes commit entries, and observers, which only replicate them.
+// ledger, is its hash until a recovery gives the ledger a new one. A position is the index of an
+// entry together with its chain hash, which covers that entry and all earlier ones. The members of
+// a ledger are its nodes: voters, whose votes commit entries, and observers, which only replicate
+// them.
 //
 // The state is a set of keys with values, which are called elements. A snapshot is a file with all
 // elements at one entry, and a signed manifest, which has the position and the hash of that state.

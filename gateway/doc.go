@@ -10,7 +10,8 @@
 //
 // # Terms
 //
-//   - The genesis is the record with which a ledger begins. Its hash is the ledger's id.
+//   - The genesis is the record with which a ledger begins. Its hash is the ledger's id, until a
+//     recovery gives the ledger a new one.
 //   - A node stores the ledger. A gateway serves either one node, or a cluster as its client. The
 //     voters are the nodes whose signatures commit entries. An epoch is a period with one fixed
 //     membership. A node's report is its own account of its status, which no other node confirms.
@@ -55,8 +56,9 @@
 // cannot change or forge them. It signs commands itself only if an operator has given it the key of
 // a client (Options.Sign), and then it reports that client in its status.
 //
-// Without Options.Tokens every caller may read and submit commands, but pages of other sites may
-// not. With tokens, a caller's role and scope decide.
+// Without Options.Tokens every caller may read and submit commands. With tokens, a caller's role
+// and scope decide. In both cases a page of another site can only link to some routes, and read the
+// routes that need no token (site.go).
 //
 // # Responses
 //

@@ -121,11 +121,12 @@
 // # Meaningless results
 //
 // SQLite shows a column beside an aggregate although it differs within the group, and adds up
-// amounts in different currencies. The resolver refuses the first, except that the default dialect
-// allows it with *, min or max, and in HAVING and ORDER BY. The resolver passes the currency of the
-// amounts to sums and additions, so that they refuse the second. An account statement whose
-// movements do not lead from its opening to its closing balance is an error, too
-// (tables_reports.go).
+// amounts in different currencies. The resolver refuses the first. But in a query without grouping
+// sets, the default dialect allows it with *, min or max, and in HAVING, ORDER BY, subqueries and
+// windows. The resolver passes the currency of the amounts to sums and additions, so that they
+// refuse the second. Where the result is not certain to be wrong, as in a comparison, the statement
+// only gets a warning. An account statement whose movements do not lead from its opening to its
+// closing balance is an error, too (books.MismatchError).
 //
 // # Writing
 //
@@ -149,11 +150,13 @@
 // that client's share of the cores (lane.go).
 //
 // An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
-// of the engine, within quotas (temporary.go). Without a Disk, or if it has no free space, the rows
-// take the rest of the memory, and a statement that needs more is refused.
+// of the engine, within quotas (temporary.go). It spills earlier while all operators together have
+// more than half. Without a Disk, or if it has no free space, the rows take the rest of the memory,
+// and a statement that needs more is refused.
 //
 // # What it does not do
 //
-// There are no views defined by users, and no way to change a row. Transactions are kept by the
-// shell and the PostgreSQL server.
+// The engine keeps no views defined by users; the shell replaces its temporary views by WITH
+// queries (package expand). There is no way to change a row. Transactions are kept by the shell and
+// the PostgreSQL server.
 package sql

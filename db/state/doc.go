@@ -19,9 +19,9 @@
 // state, so it can run ahead of execution, and can be rolled back when a leader is replaced.
 //
 // A [Statement] is the parsed text of a built-in command, also called a verb. [juno.DetectLanguage]
-// returns the language of a text, [Parse] parses it, and [Operations] returns the movements of
-// money that follow from it. With Operations the tables of transfers and postings are derived from
-// the log and the results, without executing anything again.
+// returns the language of such a text, and [Parse] parses it. [Operations] returns the movements of
+// money that follow from any command and its result. With Operations the tables of transfers and
+// postings are derived from the log and the results, without executing anything again.
 //
 // The comments use these further terms:
 //
@@ -57,8 +57,8 @@
 //     Juno's prototype. A module is a deployed contract, and a vault is an account for its money.
 //   - A limited client has a scope: the accounts that it may see and debit. The results of its
 //     commands must reveal nothing about other accounts (scope.go).
-//   - The terms of an account are its kind, status, limits and tags. Its floor is the lowest
-//     balance that a payment may leave, and its ceiling is the highest.
+//   - The terms of an account are its kind, status, currencies, limits and tags. Its floor is the
+//     lowest balance that a payment may leave, and its ceiling is the highest.
 //   - A claim records who has the right to a name (claims.go). The skeleton of a name is what it
 //     shares with all names that look like it. A reserved name belongs to the system: to one of its
 //     own accounts ("sys:…"), to a vault ("v:…"), or to the account that a key owns by itself.
@@ -159,6 +159,7 @@
 //	CreateCurrency CODE 0…18 | any                operators
 //	AdjustAccount NAME AMOUNT                     operators; issues or redeems money
 //	ObserveAccount NAME, ObserveAccounts          answer lines: account TAB currency TAB balance
+//	EnableContracts                               operators; raises rules version 0 to 1
 //	transfer(A->B->C, AMOUNT)                     every hop moves the whole amount
 //	DATA##CODEtransfer(…)                         the same, with a memo
 //	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
@@ -169,10 +170,10 @@
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a payment
 // names it, anyone may debit it without limit, and anyone may adjust balances and create
-// currencies. In all other ledgers an account belongs to the client that created it. By default
-// only that client may debit it, and not below zero; operators adjust balances and create
-// currencies. With client protection (Mode.Protected) they cannot debit the accounts of others; see
-// protect.go.
+// currencies. In all other ledgers an account belongs to the client that created it, unless its
+// Open names another owner. By default only the owner may debit it, and not below zero; operators
+// adjust balances and create currencies. With client protection (Mode.Protected) an operator alone
+// cannot debit the accounts of others; see protect.go.
 //
 // # What holds after every entry
 //
@@ -186,8 +187,8 @@
 //
 // # What it does not do
 //
-// The package does not verify the signatures of senders, except on demand in [Prefix.Verify]. It
-// knows nothing of consensus terms and leaders. It finds elements only by their keys. A command
-// that a rules version has refused stays refused for ever: a later version begins at the entry that
-// raises the rules, because otherwise replay would change history.
+// The package does not verify the signature of a command's sender, except on demand in
+// [Prefix.Verify]. It knows nothing of consensus terms and leaders. It finds elements only by a key
+// or a prefix of keys. A command that a rules version has refused stays refused for ever: a later
+// version begins at the entry that raises the rules, because otherwise replay would change history.
 package state

@@ -12,10 +12,11 @@
 // [Engine] replaces the consensus below package embedded. Everything above stays as it is: the log,
 // the state machine with its contracts, SQL, snapshots, and the client protocol.
 //
-// A *transaction* is a command, a whole batch of a client, or a change of keys, membership or mode.
-// The *mode* says whether the ledger is halted, and which version of its *rules* is in force. The
-// bytes of a transaction are version (1), number of entries (uvarint), and for each entry its type
-// (1) and payload (length-prefixed). Numbers in parentheses are lengths in bytes.
+// A *transaction* is a command, a whole batch of a client, a change of keys, membership or mode, or
+// the steps of a block (see below). The *mode* says whether the ledger is halted, and which version
+// of its *rules* is in force. The bytes of a transaction are version (1), number of entries
+// (uvarint), and for each entry its type (1) and payload (length-prefixed). Numbers in parentheses
+// are lengths in bytes.
 //
 // A *block* appends the entries of its transactions to the log, in their order. They get the
 // block's time, and a term that consists of the epoch and the block's height. An *epoch* is the
@@ -40,7 +41,7 @@
 // without blocks installs one by CometBFT's state sync, together with a *bootstrap*, which proves
 // it. A new node also fetches the entries before it, as an export. Peers of CometBFT are members of
 // the ledger: each shows in the handshake an *introduction*, signed by a key that the membership
-// names.
+// names. A node that is behind also admits the peers that config.toml names (admission.go).
 //
 // A command travels from the client to one node, which sends it to the others. A block is held back
 // briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
@@ -81,9 +82,10 @@
 //
 // Two nodes that have executed the same blocks have the same log and the same state, as Juno's own
 // consensus would have given for the same commands. Clients are answered when this node and a
-// quorum of voters have stored the certificate. After a crash at any point, the blocks that
-// CometBFT holds and the log lacks are executed, and none twice. A state that others send is
-// installed only if a quorum has signed it.
+// quorum of voters have stored the certificate. A legacy voter does not report that, and counts as
+// having stored it. After a crash at any point, the blocks that CometBFT holds and the log lacks
+// are executed, and none twice. A state that others send is installed only if a quorum has signed
+// it.
 //
 // # What it does not do
 //

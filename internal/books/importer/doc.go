@@ -38,7 +38,8 @@
 // A candidate is an entry of the ledger that has one of the references which a row could have. It
 // is free until a row claims it. Its digest is the ledger's hash of its content, including the
 // reference. An entry is standing if it is not reversed. An imported entry that a person has
-// reversed is cancelled: its row still counts as known (reversed.go).
+// reversed is cancelled: its row still counts as known (reversed.go), unless Options.Repost is set,
+// a decision posts the row again, or the row is renewed (renewed.go).
 //
 // In a statement, a row's first posting is to the statement's own account, and the user's rules
 // choose the other account, the row's category. A row that no rule fits goes by default to the
@@ -72,19 +73,20 @@
 // row is an entry which was in the books already. A plan file lists the verdicts, and the user's
 // edits of it are decisions.
 //
-// A run is an earlier import. Each of its atomic batches begins with a record, which names the file
-// and has the days and balances of its statements. A trial runs a command in the ledger without
-// keeping its effects. A flow is the effect of the missing entries on one balance (flows.go). The
-// ledger stores a balance as credits less debits, while items and the postings of a file count
-// debits as positive. A client's scope limits the accounts that it can see and use. Concurrent
-// imports are serialized by numbered turns (turns.go), or under older rules by a lease (lease.go).
+// A run is an earlier import. Each of its atomic batches begins with a record, which names the
+// file. The first record also has the days and balances of its statements. A trial runs a command
+// in the ledger without keeping its effects. A flow is the effect of the missing entries on one
+// balance (flows.go). The ledger stores a balance as credits less debits, while items and the
+// postings of a file count debits as positive. A client's scope limits the accounts that it can see
+// and use. Concurrent imports are serialized by numbered turns (turns.go), or under older rules by
+// a lease (lease.go).
 //
 // A ledger's rules version says which features it has. Atomic batches, records, links and payment
 // ids need version 4, juno.RulesAtomic. Version 5, juno.RulesHold, came with release 0.5.0.
 //
 // The ledger may hold entries that an earlier release has imported, and importing their file again
 // must add nothing. Several searches therefore look for a row as an earlier release would have
-// posted it. The comments call release 0.3.0 by its commit, eb8a9c4.
+// posted it. Some comments call release 0.3.0 by its commit, eb8a9c4.
 //
 // A ledger that was restored from a snapshot lacks the log before it. The entries that its log has
 // are held, and the earlier ones are lost. Its state still stores the lost entries that have a
@@ -96,7 +98,8 @@
 //
 //   - Reference: the row's text, id or check number has the entry's reference, ignoring case and
 //     punctuation. The reference needs three characters, including a digit. A short number, such as
-//     101, counts only for a near entry. Beyond 183 days the link gets a note.
+//     101, counts only for a near entry. The link gets a note beyond 183 days or, in a file without
+//     a balance, beyond --match-days.
 //   - Cheque number: the row's check number, or the number in a text such as "CHEQUE 1042", ends
 //     the entry's reference, such as chq-1042.
 //   - Text: the entry is near or earlier, and one text has all words of the other, or both have a
@@ -110,8 +113,8 @@
 //   - Interim report: a camt.054 or MT942 file and a statement of the same bank account have the
 //     amount on the same day.
 //
-// A link by text gets a note, unless the texts share a number, or are equal and near. Two cases
-// need more evidence:
+// A link by text gets a note, unless the texts share a number, or are equal and near. It also gets
+// one if only the entry is a cheque. Two cases need more evidence:
 //
 //   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. --strict
 //     refuses the file until you choose link or post.
@@ -167,11 +170,12 @@
 //   - The texts conflict: they begin with the same word, share no second one, and each has its own
 //     name or its own number. Example: "Dues Berg" and "Dues Dorn"; but not "Timber Yard, February"
 //     and "TIMBER YARD LEEDS". Words such as "Ltd" and "payment" do not count.
+//   - The row is a cheque, and the entry's reference is another number.
 //   - The texts share no word, and other parties pay that amount too. Example: Members pay 30 each.
 //     The row "Tom Berg" has the entry "Dues Tom Berg", so the row "Sam Cole" is probably not "Dues
 //     Eva Roth".
 //
-// Without --strict the row is linked with a note. In the first three cases it is posted instead if
+// Without --strict the row is linked with a note. In the first four cases it is posted instead if
 // another item is open.
 //
 // Among near rows of one amount, an entry is paired with the row that shares the most words with
@@ -180,7 +184,8 @@
 //
 // # Search limits
 //
-// The searches for a match are limited as follows:
+// The searches for a match are limited as follows. A --match-days above 21 takes the place of the
+// 21 days.
 //
 //   - An entry that is dated after its row: 21 days; 62 if the row has its reference or text.
 //   - An entry before the first statement that no balance shows to be open: 21 days; 62 if the row

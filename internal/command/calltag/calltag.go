@@ -13,9 +13,9 @@
 //	5 * 2^48 + time      with cosigners, the deadline of a deal; compared as a chosen number is
 //	any other value      no tag; compared as a chosen number is
 //
-// The session is the low 51 bits of the id. Nodes send the result of a tagged command only to that
-// session, because a result names the number and the text but not the tag. Everyone else learns it
-// by sending the command again.
+// The session is the low 51 bits of the id. Nodes send the result of a command whose tag has a
+// session only to that session, because a result names the number and the text but not the tag.
+// Everyone else learns it by sending the command again.
 //
 // Sessions affect only how nodes answer. The state machine sees an expiry that never comes, so they
 // work under every rules version. The package is pure.

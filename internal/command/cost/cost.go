@@ -3,10 +3,11 @@
 //
 // One unit is one unit of gas, which measures the work of programs, or other work that takes about
 // as long. A batch is several commands under one signature. The state machine measures what each
-// command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
-// cannot measure before it executes, so it schedules by [Estimate]: what one client has in the log
-// and not yet executed stays close to the same budget. Together they bound how long one client can
-// delay another. Clients use the estimates to cut batches that the ledger will not refuse.
+// command of a batch costs, and refuses the rest of a batch that has used up [Budget]. An atomic
+// batch has [AtomicBudget] instead, and is refused as a whole. A node cannot measure before it
+// executes, so it schedules by [Estimate]: what one client has in the log and not yet executed
+// stays close to the same budget. Together they bound how long one client can delay another.
+// Clients use the estimates to cut batches that the ledger will not refuse.
 //
 // A guard is the condition that the signers of a command must meet to debit an account. A cosigner
 // is a signer other than the sender. A journal command consists of statements such as Post, and its

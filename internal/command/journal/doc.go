@@ -63,7 +63,10 @@
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
 // is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A
 // command may end with a semicolon. The TEXT of Do is a command of another language, and the only
-// one that may have a zero byte. A group without an expect or a ref has at least one member.
+// one that may have a zero byte. A group without an expect or a ref has at least one member. The
+// parser also refuses some combinations that this grammar allows. For example, "pending" must
+// precede the other clauses of a hold, and only Post, Reverse and Capture take a header with "id",
+// "date" or "tag".
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
 // "id", "batch", "expect moves", "state", groups with an expect and no members, holds, parts,

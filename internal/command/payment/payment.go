@@ -9,7 +9,8 @@
 //  4. the authority to debit a payer
 //
 // The remaining checks are made by package db/state alone, again for the payer and then the payee:
-// the account's status, the funds of a payer, its floor and its ceiling.
+// the account's status, the funds of a payer, the currencies that the account takes, and its floor
+// or its ceiling.
 //
 // A scope is the set of accounts to which a client is restricted, and such a client is limited. A
 // guard is the condition that the signers of a command must meet to debit an account. A module is

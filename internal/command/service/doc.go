@@ -14,6 +14,7 @@
 // of a deal.
 //
 // The package keeps no state. A batch is checked whole before any of it is sent, and all pages of a
-// list are read at one log index. Numbering and resending are left to the [Sender]. Read write.go
-// first.
+// list are read at one log index. Numbering and resending are left to the [Sender], except that
+// this package signs a cosigned command again if its number proves unusable (cosign.go). Read
+// write.go first.
 package service
