@@ -69,10 +69,10 @@
 //
 // # Commands
 //
-// A command first goes to the leader of the term that the nodes report. If its answer is late, it
-// goes to all voters, repeatedly and with growing pauses. Every copy has the same bytes, so the
-// command is executed once however often it arrives. All nodes answer the commands that they
-// execute, and the client waits for the fastest f+1.
+// A command first goes to the leader of the term that the nodes report, or to all voters if that
+// leader is unreachable. If its answer is late, it goes to all voters, repeatedly and with growing
+// pauses. Every copy has the same bytes, so the command is executed once however often it arrives.
+// All nodes answer the commands that they execute, and the client waits for the fastest f+1.
 //
 // Each command has a request number. A node remembers individually which of a client's newest 4096
 // numbers are used, and refuses all older numbers. The client therefore keeps the numbers of its
@@ -92,15 +92,18 @@
 //
 // The client's first request number is above the highest that any of a quorum of voters has in its
 // log. That is safe, because every acknowledged command is in the log of a correct voter of any
-// quorum. A program that must keep count across a crash takes its numbers from [Client.Reserve],
-// stores them, and uses them with SubmitAt.
+// quorum. So that a Byzantine voter cannot use up the numbers, a report counts only up to
+// requestsAhead beyond the number that f+1 voters have reached. A program that must keep count
+// across a crash takes its numbers from [Client.Reserve], stores them, and uses them with SubmitAt.
 //
 // Any number of programs can act for one client. Programs that share a directory take their numbers
-// from its file keys/NAME.requests, and never get the same one. Programs with different directories
-// may pick the same number. Each command of Submit carries a tag of its Client, so the ledger can
-// distinguish it from the other program's command. Once f+1 voters report that the number is taken
-// or too old, the command is signed again under a new number. SubmitAt identifies a command by its
-// number and text alone, whoever sent it first.
+// from its file keys/NAME.requests, and never get the same one. They may pick the same number if
+// their directories are different or read-only, or if they pass their key in Options.Key. Each
+// command of Submit carries a tag of its Client, so the ledger can distinguish it from the other
+// program's command. Once f+1 voters report that the number is taken or too old, the command is
+// signed again under a new number, up to submit.RenumberMax times. That does not happen after the
+// deprecated SetNext. SubmitAt identifies a command by its number and text alone, whoever sent it
+// first.
 //
 // # What it does not do
 //

@@ -79,9 +79,10 @@
 // to all voters, which pass them on to the leader only. A ticket ends when its entries are executed
 // on this node, whichever leader put them into the log.
 //
-// A node that needs entries which its peers have dropped fetches the state of a certified
-// checkpoint from them instead (transfer.go). A node that has no key of the membership is an
-// observer. It begins to vote when a membership names one of its keys.
+// A node that needs entries which its peers have dropped first tries to read them from its archive,
+// if it has one (fetch_archive.go). Otherwise it fetches the state of a certified checkpoint from
+// the peers instead (transfer.go). A node that has no key of the membership is an observer. It
+// begins to vote when a membership names one of its keys.
 //
 // Entries and records that a damaged log has lost are fetched from the peers too (repair.go). This
 // happens while the node runs, or before it starts if the start needs them.

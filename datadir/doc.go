@@ -47,8 +47,8 @@
 //
 // To draw a key is to generate it. A key that is to replace another is called the next key. It is
 // written to its own file, NAME-next.key, and synced before it is sent anywhere. It is adopted,
-// which means renamed to NAME.key, when it is known to be in the log. So a crash at any moment
-// loses no key that may be the only valid one.
+// which means renamed to NAME.key, when it is known to be in the log. An administrator's files end
+// in .admin instead of .key. So a crash at any moment loses no key that may be the only valid one.
 //
 // The replaced key of a client or administrator is kept, with .KEYID.old appended to its name,
 // because it is valid again in a ledger that is recovered from before the change.

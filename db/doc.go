@@ -9,8 +9,9 @@
 //
 // # Concepts
 //
-// Everything that this package stores is computed from the log. If its directory is lost, it is
-// rebuilt by replaying the log.
+// Everything that this package stores is computed from the log and from the state at which the log
+// begins: the genesis, or a snapshot. If its directory is lost, it is rebuilt by replaying the log,
+// without the history of entries that the log no longer has.
 //
 // The state is a set of elements, which are keys with values (package state). Applying an entry
 // changes some of them. The store keeps the value that each entry gave to an element as a version
@@ -60,12 +61,13 @@
 // apply (tentative.go). Views have their own cache of balances.
 //
 // A sync point ([Point]) is an index whose whole state is durable. To make one, the projector
-// writes the session elements and the lanes of the state hash, saves the history of balances, syncs
-// every file of badger, and then writes a record that names the point. Open begins at the newest
-// sync point, and [Ledger.Replay] applies the log from there, through the same code as Apply.
+// writes the session elements and the lanes of the state hash, saves the history of balances and
+// the sorted files, syncs every file of badger, and then writes a record that names the point. Open
+// begins at the newest sync point, and [Ledger.Replay] applies the log from there, through the same
+// code as Apply.
 //
-// An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
-// a SQL transaction read through one; nothing of it is written or cached.
+// An overlay is the writes of uncommitted entries in memory, on top of the state at an index.
+// Statements inside a SQL transaction read through one; nothing of it is written or cached.
 //
 // # Further terms
 //

@@ -15,8 +15,10 @@
 // connection, and the protocol never depends on a frame arriving.
 //
 // A session is the state that a node keeps for one running client. It is identified by the client's
-// key and a random number that the client chooses. Any request opens the session or keeps it open.
-// After SessionLease without a request, the node closes it and cancels its requests.
+// key and a random number that the client chooses. Any well-formed request opens the session or
+// keeps it open, unless the node is stopping or answers CodeBusy because it has too many sessions
+// or waiting frames. After SessionLease without a request, the node closes it and cancels its
+// requests.
 //
 // The client numbers its requests, and a response carries the number of its request. A response
 // that was not requested carries 0. These numbers are unrelated to the request ids inside commands
@@ -65,9 +67,10 @@
 // LEB128, and texts and byte strings are prefixed with their length. The comment of each message
 // type describes its body. Parsers accept exactly what the encoders emit.
 //
-// An existing message is never changed, but new kinds may be added. A node answers a kind of
-// request that it does not know with CodeMalformed. The client then sends an older request instead,
-// if there is one that serves.
+// An existing message is not changed, but new kinds may be added. The exceptions are answer sheets
+// and receipts, which a legacy session gets in their older forms. A node answers a kind of request
+// that it does not know with CodeMalformed. The client then sends an older request instead, if
+// there is one that serves.
 //
 // A request that is longer than FrameBytesMax travels in several frames; see Part.
 //

@@ -106,9 +106,14 @@
 //
 // After each step of a correct node, the oracle checks the invariants I1 to I21 of
 // docs/SPECIFICATION.md §4.1 against the messages that the node signs and the entries that it
-// commits and executes. It also checks these:
+// commits and executes. The simulator also checks these:
 //
 //	alarm no correct node raises an alarm that the injected faults do not explain
+//	D1    a disaster recovery succeeds with the sources that have survived
+//	disk  the real log detects a flipped bit, and loses its end only by an injected fault
+//	E2    a node enters a term only if a quorum can have asked for it
+//	H1    a node whose whole log is committed has obeyed the newest mode change in it
+//	H2    a node whose state is wrong is quarantined
 //	H4    false state hashes quarantine no correct node
 //	live  after healing, every correct node commits more, and every earlier command is answered
 //	panic no correct core panics

@@ -1,9 +1,9 @@
 // Package wire holds the logic that all transports share, between the nodes of a cluster and
 // between clients and nodes: send queues, connection limits, the hello, authorization and status.
-// It opens no socket and does not interpret frames. Package cluster/stream opens the connections
-// and moves the frames, and packages cluster/zmq and cluster/tls encrypt them. Package wiretest has
-// the tests that every transport must pass. Applications use these packages through the packages
-// server and client.
+// It does not interpret the callers' frames, and opens no socket except for the probe of
+// [CheckTransport]. Package cluster/stream opens the connections and moves the frames, and packages
+// cluster/zmq and cluster/tls encrypt them. Package wiretest has the tests that every transport
+// must pass. Applications use these packages through the packages server and client.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

@@ -25,7 +25,8 @@
 // [Options] asks for:
 //
 //   - chain: every entry hashes, with the one before it, to the hash that the log has for it, and
-//     the chain contains the positions that the caller knows from elsewhere.
+//     the chain contains the positions that the caller knows from elsewhere, as far as the given
+//     entries reach. Terms and times must not go back.
 //   - signatures: every entry was valid at its place in the log (state.Prefix), and every client
 //     signature verifies, for a batch over all its commands. Signatures are verified by the
 //     thousand, on all cores. A key counts for the entries at which it was valid.
@@ -50,5 +51,6 @@
 //
 // The package reads no files. It cannot tell that the log is complete: entries may have been cut
 // off at its end, with or without the last certificate, and only a position known from elsewhere
-// shows that.
+// shows that. The caller must then set Options.To beyond that position, because Options.Known alone
+// reports no missing entry.
 package audit

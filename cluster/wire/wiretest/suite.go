@@ -8,7 +8,8 @@
 // frames, restart, and change their peers and keys. Clients are served and refused. Hostile callers
 // use unknown or wrong keys, flood the endpoint, abandon handshakes, send frames that are too long,
 // read slowly, or run two processes with one key. Close must leave no descriptor and no goroutine
-// behind. The tests wait for events, and never for a fixed time.
+// behind. The tests wait for events, and not for a fixed time. Only the relay that imitates a slow
+// link is paced by a clock.
 //
 // A frame is one message, and a lane is a send queue with a priority. After the handshake, the
 // connecting side sends a hello, which the node accepts or refuses in an answer. A newcomer is an

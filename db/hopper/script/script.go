@@ -2,7 +2,7 @@
 // who signs, what time it is, and what has to come out.
 //
 //	(as $alice $bob)              who signs from here on: the client alice, with a key of its own
-//	(at @2026-02-01)              the time; it begins with 2026-01-01
+//	(at @2026-02-01)              the time; it begins with Runner.Time, or else 2026-01-01
 //	(gas-limit 500000)
 //	(expect e v)                  e gives v
 //	(expect-error E-FUNDS e…)     e… ends with that error and changes nothing
@@ -18,7 +18,8 @@
 // the form that check-signed expects.
 //
 // Unless Runner.Base is set, a file begins on a ledger that has a guard named "ops", which $ops
-// satisfies, and whatever the prelude creates. [Runner] in script.go is the entry point.
+// satisfies. In either case the prelude runs before the file. [Runner] in script.go is the entry
+// point.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

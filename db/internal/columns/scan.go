@@ -20,9 +20,10 @@
 // A node may drop the oldest entries of its log, so the log can begin at any entry. The chain hash
 // of a log entry covers all entries up to it, and so ties a block to one log.
 //
-// Package db fills blocks and implements [Source]; package db/sql evaluates queries over a [Scan].
-// A [Store] keeps the full blocks in files (docs/FORMATS.md). The rows after the last full block
-// are the open block, which is in memory in a [Builder]; sealing writes it to a file.
+// Packages db and views fill blocks, and views implements [Source]. Packages execute and vector
+// evaluate queries over a [Scan]. A [Store] keeps the full blocks in files (docs/FORMATS.md). The
+// rows after the last full block are the open block, which is in memory in a [Builder]; sealing
+// writes it to a file.
 //
 // A scan never answers from bytes with a wrong checksum, or from blocks of another log: it reads
 // the log instead. It does trust valid checksums; [Store.Verify] does not.

@@ -60,7 +60,9 @@
 // and of package state. Elements are stored under their own keys, which begin with a lower-case
 // letter:
 //
-//	a… c… e g h… j… k… m r… x…   the element, version of the entry that changed it
+//	a… c… e g h… j… k… m r… s… x…   the element, version of the entry that changed it
+//	l… n… o…         likewise the books, references and pending entries, but in sorted files;
+//	                 only older stores have them in badger (migrate.go)
 //	p w…             session elements, at sync points
 //	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day add
 //	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
@@ -111,11 +113,11 @@
 // # Guarantees
 //
 // A failed sync, a damaged table, or an error that badger logs (log.go has the exceptions) fails
-// the store for good, and the next [Open] returns ErrDamaged. Every read verifies the parts of
-// tables that decide its result (damage.go). No read returns what it saw while a compaction had
-// lost records (audit.go). A table that is not the one that was written counts as damage too
-// (fingerprints.go). The package changes none of badger's global variables, because the application
-// may use badger too.
+// the store for good. The next [Open] returns ErrDamaged if the file that marks the failure could
+// be written (sync.go). Every read verifies the parts of tables that decide its result (damage.go).
+// No read returns what it saw while a compaction had lost records (audit.go). A table that is not
+// the one that was written counts as damage too (fingerprints.go). The package changes none of
+// badger's global variables, because the application may use badger too.
 //
 // # What it does not do
 //
