@@ -334,7 +334,8 @@ func (r *writtenRow) command() (string, error) {
 	return text, err
 }
 
-// text returns the field that holds a text column, or nil for any other column.
+// text returns the field that holds a text column. It returns nil for journalColumns, which clause
+// stores, and for any other column.
 func (r *writtenRow) text(column string) *string {
 	switch column {
 	case "source":

@@ -30,8 +30,9 @@ type listing struct {
 	timeline *archivefile.Timeline
 	// listed is when the whole archive was last listed.
 	listed time.Time
-	// The next listing begins with the part that has entry number from, or lists everything if from
-	// is 0. It is expected to reach entry number end, as the last one did.
+	// The next listing begins with the part that has entry number from. It lists everything if from
+	// is 0, or if listed is not today. It is expected to reach entry number end, as the last one
+	// did.
 	from, end juno.Index
 	// held is the entry up to which Held has read the archive back. It returns to 0 with every
 	// complete listing.

@@ -406,7 +406,7 @@ func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.In
 		return
 	}
 	switch verdict.Code(x) {
-	// Back off. The pause doubles with each such verdict.
+	// Back off. The pause doubles with each such verdict, up to busyShiftMax times.
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
 		u.next = now.Add(busyPause << u.busy)

@@ -49,7 +49,8 @@
 //     disaster recovery is halted permanently, or superseded.
 //   - A node is idle after a second without new entries. It then rests, that is, wakes up less
 //     often, unless proposals are under way.
-//   - A node is quarantined, and stops voting, if other voters contradict its state or history.
+//   - A node is quarantined, and stops voting, if other voters contradict its history. If they
+//     contradict its state, it stops voting only if a rebuild is impossible or has not helped.
 //   - An alarm is a message for operators, which the node's status lists.
 //
 // # Goroutines

@@ -80,7 +80,7 @@ FROM accounts_history a WHERE a.log_index >= ?1 AND a.log_index < ?2 AND (a.curr
 }
 
 // released returns the rows that release 0.2.0 wrote into a file. It returns nil if the table has
-// not changed since, or if the ledger had a rules version that this release could not run.
+// not changed since, or if the ledger had a rules version that release 0.2.0 could not run.
 func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	q := f.query()
 	if q.Text = releasedQueries[f.Table]; q.Text == "" {
@@ -110,7 +110,7 @@ const transfersWithoutIDs = `SELECT transfer_id, log_index, op, source, target, 
 FROM transfers WHERE log_index >= ? AND log_index < ?`
 
 // fewerColumns returns the rows of a file with the columns of release 0.3.0. It returns nil if the
-// table has gained no column since, or if the ledger had a rules version that this release could
+// table has gained no column since, or if the ledger had a rules version that release 0.3.0 could
 // not run.
 func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (juno.Rows, error) {
 	q := f.query()

@@ -33,7 +33,7 @@ type memory struct {
 	holder *budget.Holder
 	// message is for the message that is being answered, its answer, and the data of a COPY.
 	message budget.Holding
-	// kept is for prepared statements, portals and settings.
+	// kept is for prepared statements, portals, settings and savepoints.
 	kept budget.Holding
 	// parser is for the syntax tree of a statement, which is released before the statement runs.
 	parser budget.Holding
@@ -90,7 +90,7 @@ func (s *session) settleMemory() {
 	}
 }
 
-// keptMemory estimates the memory of the prepared statements, portals and settings.
+// keptMemory estimates the memory of the prepared statements, portals, settings and savepoints.
 func (s *session) keptMemory() int {
 	n := s.memory.statements + counted("", s.settings.memory+s.block.memory())
 	for name, p := range s.portals { // order: a sum

@@ -93,7 +93,9 @@ func (l *Log) begin(oldest uint64) error {
 	sealed, err := readSealed(l.options.FS, last.path)
 	if l.options.Tolerant && l.unrecovered == nil && (err != nil || sealed.header != last.header) {
 		// The sealed file does not read back as it was written. Take its summary from the encoder
-		// instead, so that writing can continue. A scrub will find the damage.
+		// instead, so that writing can continue. A scrub will find the damage. This does not apply
+		// while Mend recovers the log, during which l.unrecovered is still set. A failure to read
+		// the file then fails Mend.
 		sealed, err = last.sealedBy(&l.encoder), nil
 	}
 	if err != nil {
@@ -172,8 +174,9 @@ func (l *Log) openForWriting(s *segment, e encoder, allocated int64) error {
 	return err
 }
 
-// Drop removes the segments that hold only entries below before, with the history records in them.
-// The log then starts at the position before its oldest remaining entry, which may be below before.
+// Drop removes the oldest segments that hold only entries below before, with the history records in
+// them. It keeps the segment that is being written, and drops a damaged region only as a whole. The
+// log then starts at the position before its oldest remaining entry, which may be below before.
 // Only committed entries can be dropped: before must not exceed the floor plus one.
 func (l *Log) Drop(before juno.Index) error {
 	l.writing.Lock()
@@ -244,7 +247,8 @@ func (v *view) oldestFor(before juno.Index) uint64 {
 
 // Close syncs the log and DURABLE, frees the preallocated space, and unlocks the directory. From
 // then on, a read that needs a file gets ErrClosed. If the log has failed, Close writes nothing and
-// returns that failure. It also writes nothing to a log that was only read.
+// returns that failure. It also writes nothing to a log from OpenReadOnly, or to one from
+// OpenUnmended that Mend has not recovered.
 func (l *Log) Close() error {
 	l.repairing.Lock()
 	defer l.repairing.Unlock()

@@ -32,8 +32,8 @@
 // may sign a tag into a command, which names its session. The other sessions of the key are then
 // left out; see audienceOf. A result travels in a juno.AnswerSheet, a signed list of results for
 // one key. A session that submits a command again gets the original result, which is called a
-// replay, even if another key signed the command. A command that the node does not accept gets a
-// Verdict instead.
+// replay, even if another key signed the command. A client with a scope may submit only commands of
+// its own keys. A command that the node does not accept gets a Verdict instead.
 //
 // # Other terms
 //

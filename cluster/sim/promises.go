@@ -104,7 +104,7 @@ func (o *oracle) voted(n *node, v *consensus.Vote) {
 	o.count(id, v.Term, prepared, true)
 }
 
-// led checks that a correct leader signs one chain only (F8), in terms that it has not left.
+// led checks that a correct leader signs one chain only (I3), in terms that it has not left (I5).
 func (o *oracle) led(id juno.NodeID, ae *consensus.Append) {
 	if ae.Leader != id {
 		return // relayed

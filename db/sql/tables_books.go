@@ -147,7 +147,7 @@ func accountStatementTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("entry", kindInteger, pushNone, "place of its journal entry in the command",
 			func(o *result, r *row) {
-				// An opening or a closing line belongs to no entry.
+				// An opening line, a closing line and a sum of lost postings belong to no entry.
 				if r.LogIndex == 0 {
 					o.null()
 				} else {

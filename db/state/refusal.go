@@ -7,8 +7,7 @@ import (
 	"juno"
 )
 
-// These are the codes of refusals that package juno does not define, because only this package
-// gives them.
+// These are the codes of this package's refusals that package juno does not define.
 const (
 	CodeUsed   juno.Code = "E-USED" // the request id was used before, or has left the window
 	CodeDivide juno.Code = "E-DIV0" // (% n 0) as an argument of #transfer

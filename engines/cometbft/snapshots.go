@@ -206,7 +206,7 @@ func (n *Node) holds(height int64) (*held, error) {
 		at := n.chain.heightOf(s.Manifest.Term)
 		// The manifest of a state that this node has installed has no term from which to compute
 		// the height, but its bootstrap has the height.
-		if l.received.isOf(s.Manifest.Pos) { // its manifest does not say it, see embedded
+		if l.received.isOf(s.Manifest.Pos) {
 			at = l.received.last.Height
 		}
 		// A snapshot from before the move belongs to no block.

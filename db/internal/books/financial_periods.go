@@ -20,7 +20,8 @@ func (r *Reader) Divide(p Period, unit string) ([]Column, error) {
 }
 
 // ByPeriods returns the balance sheet at the end of each column if sheet is set, and otherwise the
-// income statement of each column. There must be at least one column. rates may be nil.
+// income statement of each column. A column is one period of the report. There must be at least
+// one column. rates may be nil.
 func (r *Reader) ByPeriods(
 	columns []Column, sheet bool, rates *Rates,
 ) (_ Cursor[PeriodLine], err error) {
@@ -89,6 +90,7 @@ func (c *periodLines) compute() error {
 	return nil
 }
 
+// lines returns the statement of one period. A balance sheet is taken at the end of the period.
 func (c *periodLines) lines(p Period) ([]Line, error) {
 	if c.sheet {
 		return c.reporter.BalanceSheet(YearTo(p.To))

@@ -317,8 +317,8 @@ func ofStored[T integer](d *decoder, dst *[]T, s section) []T {
 	return list(d, dst, d.section(s), d.block.storedPostings)
 }
 
-// column decodes one column into d.batch. A column that the table does not have is left unfilled,
-// unless it is one that all rows of a statement share.
+// column decodes one column into d.batch. The columns of the first six cases are filled for every
+// table. Any other column that the table does not have is left unfilled.
 func (d *decoder) column(c Column) {
 	ints, codes := &d.batch.Ints[c], &d.batch.Codes[c]
 	switch c {

@@ -119,6 +119,8 @@ func (c *compiler) call(e *tree.Expr) eval {
 	if e.Func.Name == types.WatchedAmount {
 		apply = c.watchOnce(args, apply)
 	}
+	// A shortcut computes common operations on short numbers directly. It returns NULL if it cannot,
+	// and the general implementation then runs.
 	quick := c.shortcutOf(e)
 	return func() value {
 		fill(args, operands)

@@ -160,7 +160,8 @@
 // If you set --match-days, balances confirm no single entry beyond it.
 //
 // Every such link is reported, also under --strict and if a plan has proposed it. The import names
-// the ten with the fewest common words, and counts the others.
+// ten of the links that may be wrong, and counts the others. The links that --strict would refuse
+// come first, and then the links with the fewest common words.
 //
 // The option --strict refuses such a link if something speaks against it:
 //

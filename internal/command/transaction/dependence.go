@@ -57,7 +57,8 @@ func (s *Session) dependence(b *buffer, items []*item) *dependence {
 
 // check verifies a dependence at the newest entry. It returns that entry, and the preconditions
 // which ensure that the check still holds when the commit applies. Checking first keeps most lost
-// races out of the log.
+// races out of the log. If the reads were too many to keep, check uses the entry of the first read
+// instead of the newest one; see validate.
 func (s *Session) check(
 	ctx context.Context, d *dependence,
 ) (expect []journal.Expectation, at juno.Index, err error) {

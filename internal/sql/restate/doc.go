@@ -17,7 +17,7 @@
 // known only as far as its form shows it, and the type 0 means unknown.
 //
 // A template is SQL text of the dialect juno in which $1, $2 … stand for translated operands; fill
-// puts them in. The templates use these functions of that dialect, besides SQLite's own: exact(x)
+// puts them in. Besides SQLite's functions, the templates mainly use these of that dialect: exact(x)
 // converts to an exact number, approx(x) to a float, to_integer(x) to an integer, and instant(x) to
 // a time. Profile.SQLiteTokens and Profile.LooseTypes are set in the dialect juno and clear in the
 // dialect postgres.

@@ -102,6 +102,7 @@ func (g *Guard) newOrder(
 	// The record of an earlier attempt can still arrive, and must not fence the directory.
 	last, _ := lineage.LastOrder(g.FS, g.Dir) // a damaged order is replaced
 	o := lineage.Order{Writer: w, Replaces: append(last.Replaces, last.Writer), Promoted: promoted}
+	// remembered is the newest promotion record that the directory has seen in the archive, or nil.
 	remembered := g.remembered(g.Archive)
 	if !promoted {
 		// A resume does not end a promotion whose record is still to be stored.
