@@ -88,7 +88,7 @@ func (c *Client) skip(ctx context.Context, failed juno.RequestID) {
 	}
 }
 
-// take takes n numbers, which no other program of the directory gets.
+// take takes n numbers, which no other program of the directory gets afterwards.
 func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 	return c.takeBy(ctx, n, c.numbers.Take)
 }

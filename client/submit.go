@@ -27,7 +27,7 @@ const (
 	// bytesUnderWayMax bounds the bytes of commands under way.
 	bytesUnderWayMax = 8 << 20
 	// requestsAhead bounds how far a single voter can move the first number of a client: correct
-	// voters are never that far apart.
+	// voters are not that far apart, unless a caller has chosen a number that far ahead.
 	requestsAhead = 1 << 32
 )
 

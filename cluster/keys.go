@@ -63,8 +63,8 @@ func (n *Node) findKey(config *juno.EpochConfig) {
 }
 
 // Secret returns the key with which the node signs, which is the key that the membership in force
-// names. A node that lacks that key can only send sync requests. For those, Secret returns the
-// newest key, which a later membership may name.
+// names. A node that lacks that key cannot vote, but still signs sync requests. For those, Secret
+// returns the newest key, which a later membership may name.
 func (n *Node) Secret() juno.PrivateKey {
 	if m, _, ok := n.admission.config.Load().Member(n.cfg.ID); ok {
 		if key, ok := n.keys.secret(m.Public); ok {

@@ -44,11 +44,12 @@ func (n *Node) Flush(ctx context.Context) error {
 	}
 }
 
-// Stamp returns the index of the newest entry of the log, committed or not. If this node leads,
-// every later entry has a time at or after the time of the call, by this node's clock.
+// Stamp returns the index of the newest entry of the log, committed or not. While this node leads,
+// every later entry has a time at or after the time of the call, by this node's clock, unless that
+// clock is set back.
 func (n *Node) Stamp() (last juno.Index, err error) {
 	err = n.call(func() error {
-		// Propose gives the core the present time, which later entries cannot fall below.
+		// Propose gives the core the present time, which it uses for later entries.
 		n.core.Propose(n.cfg.Clock())
 		last = n.core.Status().Last.Index
 		return nil

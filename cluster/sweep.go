@@ -21,7 +21,7 @@ const (
 //
 //   - the log has used the request number, perhaps for another command that the client signed;
 //   - the client's key is no longer valid;
-//   - the ledger is halted; or
+//   - the ledger is halted, and the proposal is a command or a batch; or
 //   - the validator refuses the proposal, so that no correct leader would propose it.
 //
 // The loop calls it every Limits.ForwardTicks, and each call looks at the oldest proposals only.

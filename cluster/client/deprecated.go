@@ -101,7 +101,7 @@ type Config struct {
 	Nodes    []Node
 	Key      juno.PrivateKey
 	Dial     Dial
-	// Detect is ignored: [juno.DetectLanguage] decides the language of every command.
+	// Detect is ignored: [juno.CommandLanguage] decides the language of every command.
 	Detect     func(text string) juno.Language
 	OnEvidence func(Evidence)
 	Timeout    time.Duration

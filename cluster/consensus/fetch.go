@@ -72,8 +72,8 @@ func (o throttle) due(id juno.NodeID, now, ticks uint64) bool {
 // throttleMax bounds the number of nodes in a throttle. A full throttle is emptied.
 const throttleMax = 4096
 
-// peerRequest is the state of this node's newest sync request to one peer. Only one request to a
-// peer is outstanding at a time (F15).
+// peerRequest is the state of this node's newest sync request to one peer. The function ask has
+// only one request to a peer outstanding at a time (F15).
 type peerRequest struct {
 	// nonce identifies the outstanding request, and is 0 once that is answered. A repetition keeps
 	// the nonce, so that a reply counts however late it comes.
@@ -439,7 +439,7 @@ func (c *Core) checkLag() {
 	hinted := s.hinted
 	s.hinted = false
 	switch {
-	// The node has a source, and asks nobody else.
+	// The node has a source, so no other peer is chosen here.
 	case c.checkSource():
 		s.stuck = 0
 		return
@@ -472,8 +472,9 @@ func (c *Core) checkLag() {
 	}
 }
 
-// awaitsAnswer reports whether a request to a peer is outstanding and not yet lost. Until then no
-// other peer is asked, because a second reply would cost both sides the same work again.
+// awaitsAnswer reports whether a request to a peer is outstanding and not yet lost. Until then a
+// lack of progress does not make the node choose another peer, because a second reply would cost
+// both sides the same work again.
 func (c *Core) awaitsAnswer(peer juno.NodeID) bool {
 	i := c.peer(peer)
 	if i < 0 {

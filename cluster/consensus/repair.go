@@ -61,7 +61,8 @@ const (
 	repairCertificatesMax = 64
 )
 
-// errRepairing refuses everything but sync requests in a core that only repairs.
+// errRepairing refuses everything but sync requests and the replies to repair requests in a core
+// that only repairs.
 var errRepairing = errors.New("this node waits for the repair of its log")
 
 // stepRepair processes the requests and answers of repairs; done is false for other messages.

@@ -23,7 +23,8 @@ func (s *Server) asReader(ctx context.Context, c *session) (context.Context, err
 // the scope in h.unlimited, with which send looks the scope up again.
 func (h *requestHandler) limit(r Request) (err error) {
 	switch r.(type) {
-	// These requests reveal only positions, the membership and the client's own results.
+	// These requests reveal only positions, the genesis, the membership and the client's own
+	// results.
 	case *Hello, *Position, *Admin, *Ask:
 		return nil
 	}

@@ -80,7 +80,7 @@ func mixBytes(h uint64, b []byte) uint64 {
 // keyBook knows the public keys of a run, and makes and checks signatures.
 //
 // A fast signature is a keyed hash. It is not secure, but no code tries to forge one, and the
-// adversary is given only the secret keys of its own nodes. If real is set, the signatures are
+// adversary uses no secret key of this ledger's correct nodes. If real is set, the signatures are
 // ed25519.
 type keyBook struct {
 	cluster juno.ClusterID

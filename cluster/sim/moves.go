@@ -63,8 +63,8 @@ func (a *adversary) react(v *consensus.Vote) {
 	}
 }
 
-// echo supports a random recent vote of a correct node. Over time the adversary thus votes for
-// every chain that any correct node votes for.
+// echo supports a random recent vote of a correct node. The adversary may thus vote for any chain
+// that any correct node votes for.
 func (a *adversary) echo() {
 	if c, ok := pick(a.rng, a.votes); ok {
 		a.echoOf(&c)

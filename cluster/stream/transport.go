@@ -10,7 +10,7 @@ import (
 )
 
 // Listen returns an endpoint that listens and has begun to connect to its peers. It admits only
-// peers until SetClients.
+// peers until SetClients or SetAdmins.
 func Listen(p *Protocol, cfg wire.Config) (*wire.Endpoint, error) {
 	admission, err := wire.NewListener(cfg, p.Identify)
 	if err != nil {

@@ -27,7 +27,7 @@ const (
 var protocol = &stream.Protocol{Name: juno.TransportTLS, Identify: identify, Own: own}
 
 // Listen returns an endpoint that listens and has begun to connect to its peers. It admits only
-// peers until SetClients.
+// peers until SetClients or SetAdmins.
 func Listen(cfg wire.Config) (*wire.Endpoint, error) { return stream.Listen(protocol, cfg) }
 
 // Dial begins to connect to a node and returns at once. Conn.Err returns the state.

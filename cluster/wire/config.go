@@ -118,7 +118,7 @@ func withDefaults(frame int, lanes [LaneCount]int) (int, [LaneCount]int) {
 	if frame == 0 {
 		frame = FrameBytesDefault
 	}
-	// A hello must fit under every limit.
+	// A hello must fit under the limit for a frame.
 	frame = max(frame, HelloBytesMax)
 	for i := range lanes {
 		if lanes[i] == 0 {

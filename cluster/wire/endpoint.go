@@ -36,8 +36,8 @@ type Endpoint struct {
 }
 
 // NewEndpoint returns an endpoint that has begun to connect to its peers. The transport t must
-// already listen on address for the listener l. The endpoint admits only peers until SetClients is
-// called. After an error the transport is closed.
+// already listen on address for the listener l. The endpoint admits only peers until SetClients or
+// SetAdmins is called. After an error the transport is closed.
 func NewEndpoint(l *Listener, address string, t Transport) (*Endpoint, error) {
 	n := &Endpoint{listener: l, transport: t, address: address}
 	n.peers.Store(&map[juno.NodeID]*peer{})
