@@ -89,7 +89,7 @@ func (d *Directory) DefaultClient() (string, error) {
 
 // Signer returns the client that signs if the user has named none: the only client whose key is in
 // the directory. If there are several, it returns [ErrManyClientKeys] instead of choosing, because
-// the first one is an operator, who may do more than the others.
+// the first one may be an operator, who may do more than the others.
 func (d *Directory) Signer() (string, error) {
 	names, err := d.ClientNames()
 	if err != nil {
@@ -196,7 +196,7 @@ func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 // DrawKey returns the next key of a client. If there is none, it generates one, syncs its file, and
 // sets fresh. So a key change that is retried uses the same key. It does not matter which attempt
 // gets into the log, and no key is lost that may be the only valid one. The caller holds the
-// directory's lock.
+// directory's lock, or the lock on keys/ if another process has the ledger open.
 //
 // A new key is protected like the client's current one, with the same passphrase. A key in an agent
 // can be replaced only through [Directory.StageKey].

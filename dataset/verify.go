@@ -73,7 +73,7 @@ func (r *Report) Summary() string {
 		r.Signer
 }
 
-// Record is the JSON form of a Report. Every text in it is juno.Clean.
+// Record is the JSON form of a Report. Every text in it except Signer is juno.Clean.
 type Record struct {
 	Verified bool                 `json:"verified"`
 	Ledger   string               `json:"ledger"`

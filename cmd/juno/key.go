@@ -116,7 +116,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// showKeys lists the public keys of a directory's clients. It reads only key files, so it does not
+// showKeys lists the public keys of a directory's clients. It only reads files, so it does not
 // need the directory's lock.
 func showKeys(c cli.Console, path string) error {
 	dir, err := datadir.Open(path)

@@ -78,7 +78,7 @@ func setupKeyOp(
 }
 
 // approved reports whether the command line asks for approvals, with --by, --sign-only or --with.
-// The keys of administrators are never used otherwise.
+// The keys of administrators never sign the change otherwise.
 func (k *keyOpCall) approved() bool { return *k.s.by+*k.s.signOnly+*k.s.with != "" }
 
 // request reads and checks the key request in the file k.word.

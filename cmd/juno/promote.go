@@ -121,7 +121,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// checkDirectory refuses a directory that can never be the primary.
+// checkDirectory refuses a directory that cannot be the primary as it is.
 func (p *promotion) checkDirectory() error {
 	if err := takeover.CheckRetired(vfs.OS{}, p.path); err != nil {
 		return err

@@ -159,7 +159,7 @@ func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error)
 
 // continuesLine reports whether the token file may lack its final line end, as some editors leave
 // it. The new line would then become a part of the last one. A file that cannot be read counts as
-// such a file, since an empty line does no harm.
+// such a file if standard output is a file that is not empty, since an empty line does no harm.
 func (t *tokenFlags) continuesLine(out io.Writer) bool {
 	path := cmp.Or(t.file, redirection(out))
 	if path == "" {

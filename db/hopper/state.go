@@ -100,8 +100,8 @@ type entry struct {
 // entryBytes is the memory that is counted for an entry in addition to its value.
 const entryBytes = 200
 
-// itemNameBytesMax exceeds the length of every valid name. An item with a longer name cannot exist,
-// so the state is not asked for it.
+// itemNameBytesMax is at least the length of every valid name. An item with a longer name cannot
+// exist, so the state is not asked for it.
 const itemNameBytesMax = 256
 
 // entry returns the entry of an item, and whether this is the first access by the command, which

@@ -174,7 +174,7 @@ func (s *Store) compactionEnded(compactor int) {
 	c := a.running
 	if c == nil || c.compactor != compactor {
 		a.mu.Unlock()
-		// The compactor has announced no table. A store never removes a record, so a regular
+		// The compactor has announced no table. Only DropPrefixes removes records, so a regular
 		// compaction always has something to write, unless it could not read its inputs.
 		if compactor != dropCompactor && s.log.err() == nil {
 			_ = s.FailDamaged(errors.New("a compaction has found no record in its inputs"))

@@ -18,9 +18,10 @@ import (
 // tables. It needs neither a lock nor write permission, and the store's writer does not know of it.
 //
 // Sorted files and column blocks are kept open, so that they stay readable if the writer removes
-// them. That does not work for tables, which badger truncates before it removes them. But a store
-// never removes a version, so its later tables have all records of its earlier ones. A read that
-// fails therefore continues in the later tables, and ignores the records above the sync point.
+// them. That does not work for tables, which badger truncates before it removes them. But only a
+// migration removes versions, so a store's later tables have all records of its earlier ones. A
+// read that fails therefore continues in the later tables, and ignores the records above the sync
+// point.
 type Loan struct {
 	dir string
 	// registry is a file that badger creates once, and so distinguishes the store from a rebuilt
