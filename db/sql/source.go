@@ -89,7 +89,7 @@ type View interface {
 	// Settings returns the settings in byte order of name.
 	Settings() (Cursor[SettingRow], error)
 
-	// Modules returns every version of every module, in order of name and version.
+	// Modules returns every stored version of every module, in order of name and version.
 	Modules() (Cursor[ModuleRow], error)
 	// Functions returns the functions of the language, then the public ones of each module.
 	Functions() (Cursor[FunctionRow], error)

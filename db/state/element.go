@@ -58,8 +58,9 @@ func (k Kind) Admits() bool {
 }
 
 // Session reports whether elements of the kind change with every entry or every command. They are
-// part of the state and of its hash like all others, but nobody reads them as of a past index. A
-// store keeps their newest values in memory, and writes them only when it makes its state durable.
+// part of the state and of its hash like all others, but nobody needs them as of every past index.
+// A store keeps their newest values in memory, and writes them only when it makes its state
+// durable.
 func (k Kind) Session() bool { return k == KindProgress || k == KindWindow }
 
 // KindOf returns the kind of an element from its key, 0 for an empty key.

@@ -224,7 +224,7 @@ type run struct {
 	// anonymous is true if the run is a function call by a reader that is not a client.
 	anonymous bool
 	// trying is true in a trial or a rehearsal. Nothing remains of the run then, and progress has
-	// only the rules version.
+	// little besides the rules version.
 	trying bool
 	// rehearsal is the rehearsal that the run is part of, or nil.
 	rehearsal *Rehearsal

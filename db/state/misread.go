@@ -96,7 +96,7 @@ func misread(text string) (why, write []string) {
 	return why, suggestions(sign, numbers, code)
 }
 
-// amountForms shows every way to write an amount.
+// amountForms shows how to write an amount.
 const amountForms = "write it as 12.50 USD, or without a currency as a ratio, 25%2"
 
 // quoted puts a text in quotes as it was written, and escapes only invisible characters. It

@@ -8,8 +8,8 @@ import (
 )
 
 // parseHoplite parses the two forms of Hoplite that are built-in commands: transfer(…), and a
-// single #transfer whose arguments are all literals. It refuses every other text, which the caller
-// may then run as a program.
+// single #transfer whose arguments are all literals. It also parses an AdjustAccount after a memo.
+// It refuses every other text, which the caller may then run as a program.
 func (st *Statement) parseHoplite(text string) *Refusal {
 	s := scanner{rest: text}
 	// A text that begins with "transfer(" has no memo. In any other text, the part before ##CODE is

@@ -46,7 +46,7 @@ func expected(balance juno.Amount, held *journal.Held) juno.Amount {
 }
 
 // beyond returns a+b. If that sum is too large for an amount, it returns the term with the larger
-// magnitude, which is beyond every limit too.
+// magnitude, which has the sign of the sum.
 func beyond(a, b juno.Amount) juno.Amount {
 	sum, err := a.Add(b)
 	switch {

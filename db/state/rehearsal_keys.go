@@ -9,8 +9,8 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// bookkeeping lists the prefixes of the elements that have no state key (package statekey). Each of
-// them changes only together with an element that has one, or with every command.
+// bookkeeping lists the prefixes of the elements that have no state key (package statekey). They
+// usually change together with an element that has one, or with every command.
 var bookkeeping = []string{
 	string(KindProgress), string(KindWindow), string(kindClaim), journal.QuotaPrefix,
 	journal.LatestKey, journal.FuturePrefix, journal.DailyPrefix, journal.DailySincePrefix,

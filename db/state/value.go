@@ -17,8 +17,8 @@ const valueVersion = 1
 
 // Account is the value of an account's element.
 type Account struct {
-	// Owner is the client that the account belongs to. Only that client may debit it, unless Public
-	// or Guard is set.
+	// Owner is the client that the account belongs to. Only that client may pay from it, unless
+	// Public or Guard is set.
 	Owner string
 	// Floor is true if the balance may not fall below zero in any currency, unless the account's
 	// terms set another limit.

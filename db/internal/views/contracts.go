@@ -124,7 +124,7 @@ func elementRows[Row any](
 	return &cursor[Row]{ctx: v.ctx, next: next, end: func() { w.Close(); held.Release() }}
 }
 
-// Modules returns every version of every module.
+// Modules returns every stored version of every module.
 func (v *View) Modules() (sql.Cursor[sql.ModuleRow], error) {
 	type deployment struct {
 		key     []byte
