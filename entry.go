@@ -250,7 +250,7 @@ func ParseMillis(s string) (Millis, error) {
 	return 0, fmt.Errorf("time %.40q: want milliseconds in UTC, as in 2026-03-31T23:59:59.000Z", s)
 }
 
-// HashBytes is the length of every hash in Juno: SHA-256.
+// HashBytes is the length of a Hash.
 const HashBytes = 32
 
 // Hash is a SHA-256 value. The zero Hash means "none".
@@ -283,9 +283,9 @@ func parseHex(b []byte, s string) error {
 
 func upperCase(r rune) bool { return 'A' <= r && r <= 'F' }
 
-// ClusterID is the hash of the genesis configuration. It is h_0 of the chain and part of every
-// signature, so nothing that was signed for one cluster is valid in another. A recovery gives a
-// ledger a new ClusterID; see [Genesis.ID].
+// ClusterID is the hash of the genesis configuration. It is h_0 of the chain and part of the
+// signatures of commands and votes, so those of one cluster are not valid in another. A recovery
+// gives a ledger a new ClusterID; see [Genesis.ID].
 type ClusterID = Hash
 
 // Pos is a position in one history: the index of an entry and the chain hash at it. If two

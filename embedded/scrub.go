@@ -19,7 +19,7 @@ const (
 
 // StartScrub begins to reread the log, the state and the snapshots at full speed, and to repair any
 // damage. The pass is complete when Storage.Scrubs in the Report has reached the returned number.
-// Even without a call, the ledger makes a slow pass in every scrub_period.
+// Even without a call, the ledger makes a slow pass in every scrub_period, unless that is 0.
 func (l *Ledger) StartScrub(ctx context.Context) (uint64, error) {
 	if err := scope.Refuse(ctx, "a scrub"); err != nil {
 		return 0, err

@@ -146,7 +146,7 @@ func (c *stateCheck) setQuarantine(cause *error) {
 	}
 }
 
-// refusal returns the error for every request during a quarantine, or nil.
+// refusal returns the error for the requests that need the state during a quarantine, or nil.
 func (c *stateCheck) refusal() error {
 	if c.quarantine.Load() != nil {
 		return health.ErrQuarantined

@@ -19,7 +19,7 @@ import (
 // live is GET /livez[?verbose=1], which shows only that the process responds. A stricter check
 // would make a supervisor restart a node that is merely waiting for the others. The verbose form
 // tells a client whose request is waiting whether it should try another server. The plain form does
-// not touch the ledger.
+// not check the ledger's health.
 func (g *Gateway) live(w http.ResponseWriter, r *http.Request) error {
 	answer := struct {
 		Live  bool   `json:"live"`

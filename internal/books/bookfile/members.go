@@ -109,7 +109,7 @@ func (s *members) addArchive(archive *zip.Reader, prefix string) error {
 			base == "thumbs.db" || base == "desktop.ini" {
 			continue
 		}
-		// The name is only for messages, so it is shortened and made safe to print.
+		// The name appears in messages, so it is shortened and made safe to print.
 		name := prefix + strings.Map(func(r rune) rune {
 			if !unicode.IsGraphic(r) {
 				return '?'

@@ -78,7 +78,7 @@ func (o *Options) addMatch(value string) error {
 }
 
 // addSkip adds a pattern for the rows to leave out. It refuses a pattern that matches the empty
-// text, and so every row.
+// text, because most such patterns match every row.
 func (o *Options) addSkip(value string) error {
 	pattern, err := compilePattern(value)
 	switch {

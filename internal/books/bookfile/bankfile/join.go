@@ -137,7 +137,7 @@ func (f *File) dropSuperseded(all []*statement) []*statement {
 	return all
 }
 
-// payment identifies a row, or the batch that it is part of, in every file that lists it.
+// payment identifies a row, or the batch that it is part of, across the files that list it.
 type payment struct {
 	date, amount, currency, name string // name is the id, or else the texts
 	pending                      bool
