@@ -200,7 +200,8 @@ func (d *clusterRun) restart(ctx context.Context) error {
 }
 
 // caughtUp waits until a node has executed what the cluster has by now. The load continues, so this
-// may take long on a busy machine. It fails only if the node stops making progress.
+// may take long on a busy machine. It fails only if the node stops making progress, or if ctx
+// ends.
 func (d *clusterRun) caughtUp(ctx context.Context, id juno.NodeID, since time.Time) error {
 	target, has := d.ledger.Head().Index, juno.Index(0)
 	for has < target {

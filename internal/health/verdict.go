@@ -57,7 +57,8 @@ type Conditions struct {
 	// StateFailed is true if the state can neither be read nor be rebuilt, as on a full disk.
 	StateFailed bool
 	// Fenced is the error for writes if the archive proves that another history has replaced
-	// this one, as after the promotion of a standby. It is nil otherwise.
+	// this one, as after the promotion of a standby, or if a cluster's node lacks entries that
+	// its archive has. It is nil otherwise.
 	Fenced error
 	// Outage is the result of Outage.Duration.
 	Outage time.Duration

@@ -73,7 +73,8 @@ type workbook struct {
 }
 
 // chooseSheet returns the sheet that the option names, or else the only visible sheet with a known
-// header. If none has such a header, it returns the only visible sheet that is not empty.
+// header. If none has such a header, or if the workbook is read in SQL, it returns the only visible
+// sheet that is not empty.
 func (f *File) chooseSheet(w workbook) (string, error) {
 	all := w.GetSheetList()
 	if len(all) > sheetsMax {

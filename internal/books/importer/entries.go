@@ -42,7 +42,7 @@ type entry struct {
 	// undated says that it is a reversal whose date is lost, and that has the date of its original
 	// instead.
 	undated bool
-	// reversedBy is the log index of the entry's reversal, or 0; only eachStored sets it. reversed
+	// reversedBy is the log index of the entry's reversal, or 0; only readStored sets it. reversed
 	// is set by eachEntry, both for a wholly reversed entry and for its reversals, and is the index
 	// of that entry.
 	reversedBy, reversed int64

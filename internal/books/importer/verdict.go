@@ -48,7 +48,7 @@ const (
 	verdictPost   verdict = "post"
 	verdictReport verdict = "post and report"
 	verdictRefuse verdict = "refuse"
-	// Only plans and decisions have these two.
+	// The table verdicts gives neither of these two.
 	verdictSkip   verdict = "skip"
 	verdictReview verdict = "review"
 )

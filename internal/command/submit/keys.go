@@ -18,8 +18,8 @@ type Records interface {
 	// Record returns what the log says of a key; nil if the key is not in it.
 	Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error)
 	// Complete reports whether a key without a record can never get into the log once the caller
-	// has stopped waiting for its submission. That is true if the ledger has never had another
-	// node.
+	// has stopped waiting for its submission. That is true if the ledger has one voter, and a
+	// membership that cannot change.
 	Complete() bool
 }
 

@@ -42,7 +42,7 @@ func mayLock(q juno.Query) bool {
 // text.
 //
 // rows.Without(nil) is the user's query without SKIP LOCKED, which the nodes do not take.
-// leftUnlocked is set only for a valid query, since an invalid one gets an error instead of a
+// leftUnlocked matters only for a valid query, since an invalid one gets an error instead of a
 // warning.
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,

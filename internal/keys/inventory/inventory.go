@@ -22,7 +22,8 @@ import (
 
 // Compare returns one sentence for each key file in the directory keys that cannot sign at the
 // end of the log in the directory ledger. The two may be the same. after is as in [Read].
-// Without a readable log, Compare finds only damaged and missing files.
+// Without a readable log, or for a holder without a valid key, Compare finds only damaged and
+// missing files.
 func Compare(
 	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
 ) (problems []string) {
