@@ -9,10 +9,11 @@ import (
 	"juno/postgres"
 )
 
-// A serializable commit on the PostgreSQL port succeeds only if no other write comes between its
-// check and its entry. So the writes of the HTTP port must wait for such a commit, too. Both ports
-// therefore use the book's transaction.Coordinator. A PostgreSQL session calls it itself. For the
-// HTTP port, admittedSigner and loggedLedger call it.
+// A serializable commit on the PostgreSQL port may expect the whole ledger to be unchanged. It then
+// succeeds only if no other write comes between its check and its entry. So the writes of the HTTP
+// port must wait for such a commit, too. Both ports therefore use the book's
+// transaction.Coordinator. A PostgreSQL session calls it itself. For the HTTP port, admittedSigner
+// and loggedLedger call it.
 
 // coordinatedSigner gives the PostgreSQL port the coordinator of the book.
 type coordinatedSigner struct {

@@ -11,10 +11,11 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// directory is the ledger of a session that opens it on demand. It is only read until the first
-// command, so that queries add nothing to the ledger, block nobody, and need only read access. The
-// first command starts the node, which holds the directory's lock until ReleaseLock or Close.
-// If another process has the lock, the ledger stays a reader, and commands go to that process.
+// directory is the ledger of a session that opens it on demand. It is normally only read until the
+// first command, so that queries add nothing to the ledger, block nobody, and need only read
+// access. The first command starts the node, which holds the directory's lock until ReleaseLock or
+// Close. If another process has the lock, the ledger stays a reader, and commands go to that
+// process.
 type directory struct {
 	options Options
 	path    string

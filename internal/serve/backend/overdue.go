@@ -15,7 +15,7 @@ import (
 	"juno/vfs"
 )
 
-// Deadlines pass while no process has a ledger open, and a read never appends the entries that
+// Deadlines pass while no process has a ledger open, and a reader never appends the entries that
 // record them. This file decides what a reader of the directory shows instead.
 
 // overdueQuery is the query that WarnOverdue suggests for listing the pending entries whose

@@ -10,7 +10,8 @@ func wordSet(words string) map[string]bool {
 	return set
 }
 
-// reserved words cannot be names of columns without quotes, except after AS.
+// reserved words cannot be names of columns without quotes, except after a dot or as the label of a
+// result.
 var reserved = wordSet(`all analyse analyze and any array as asc asymmetric both case cast
 	collate column constraint create current_catalog current_date current_role current_time
 	current_timestamp current_user default deferrable desc distinct do else end except false fetch

@@ -20,7 +20,8 @@ import (
 // release. It then gets SQL's ordinary meaning, or SQL's ordinary error.
 
 // rejectPointless ends the attempt to resolve the statement with the columns of one release. Users
-// never see this error: no name ignores a column in the newest release, whose outcome is reported.
+// normally do not see this error: no column is too new for the newest release, whose outcome is
+// reported.
 func (r *resolver) rejectPointless(at int) {
 	r.fail(stateAmbiguousColumn, at, "", "a name is ambiguous between releases")
 }
@@ -131,9 +132,9 @@ func (n *names) visit(e *parse.Expr) bool {
 	return !n.incomplete
 }
 
-// filteredValues returns x for sum(x) FILTER (WHERE …) and for sum(CASE WHEN … THEN x END), and nil
-// for any other expression. Their conditions only choose rows, as WHERE does, so the value of such
-// an aggregate still comes from x alone.
+// filteredValues returns x for sum(x) FILTER (WHERE …) and for sum(CASE WHEN … THEN x END), and
+// likewise for avg, min and max. It returns nil for any other expression. The conditions only
+// choose rows, as WHERE does, so the value of such an aggregate still comes from x alone.
 func (r *resolver) filteredValues(e *parse.Expr) []*parse.Expr {
 	if e.Op != parse.OpCall || e.Call.Over != nil || len(e.Args) != 1 ||
 		!slices.Contains([]string{"sum", "avg", "min", "max"}, r.folded(e.Call.Name.Text)) {

@@ -38,8 +38,8 @@ type facts struct {
 }
 
 // collation decides which characters have an upper and lower case and belong to classes such as
-// letters. The order of texts is always by their bytes. Of the operands of an expression, the
-// greatest collation wins.
+// letters. It does not affect the order of texts. Of the operands of an expression, the greatest
+// collation wins.
 type collation uint8
 
 const (

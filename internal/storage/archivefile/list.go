@@ -64,7 +64,7 @@ func ListWhile(
 	if v.pinned != nil {
 		return v.pinned.list(ctx, v.Store, from, wanted)
 	}
-	// Most archives have one timeline, and then this listing is the only request.
+	// Most archives have one timeline, and then this is normally the only listing of their parts.
 	l, err := (&Timeline{ledger: ledger}).list(ctx, v.Store, from, wanted)
 	c := &chooser{at: v.Store, ledger: ledger, shared: l.Markers}
 	// The markers sort after the parts, so a listing that was cut has not reached them.
