@@ -28,7 +28,7 @@ const (
 	jsonbVersion = 1
 )
 
-// The types that only columns of the catalog have.
+// These are types of columns of the catalog.
 const (
 	xidOID      = 28
 	cidOID      = 29

@@ -55,10 +55,10 @@ type tableCell struct {
 //	-------+---------
 //	 alice |    12.5
 //
-// If the columns do not fit, text columns are truncated, the widest first. Numbers never are, since
-// a truncated number is a different number. If that is not enough, a result of one or two rows is
-// printed vertically. A longer one loses its least important columns, and … ends each row. If not
-// even columnsKeptMin columns fit, it is printed vertically too.
+// If the columns do not fit, text columns are truncated, the widest first. The values of a numeric
+// column never are, since a truncated number is a different number. If that is not enough, a result
+// of one or two rows is printed vertically. A longer one loses its least important columns, and …
+// ends each row. If not even columnsKeptMin columns fit, it is printed vertically too.
 type tablePrinter struct {
 	w    io.Writer
 	look look

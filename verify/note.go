@@ -167,9 +167,8 @@ type TreeHead struct {
 	Root   juno.Hash
 }
 
-// OriginOf returns a ledger's name in checkpoints. Everything else that nodes sign begins with
-// "juno1", and this name does not, so a signature over a checkpoint is never valid for anything
-// else.
+// OriginOf returns a ledger's name in checkpoints. Nothing else that nodes sign begins with
+// "juno/", so a signature over a checkpoint is never valid for anything else.
 func OriginOf(ledger juno.ClusterID) string { return "juno/" + ledger.String() }
 
 // String returns the three lines that are signed.

@@ -361,8 +361,8 @@ func pathParts(name string) []string {
 	return strings.Split(name, "/")
 }
 
-// sameDir refuses a rename from one directory to another: no crash-safe file system promises
-// that such a rename is never half done.
+// sameDir refuses a rename from one directory to another: POSIX does not promise that a crash
+// never leaves such a rename half done.
 func sameDir(oldName, newName string) error {
 	if filepath.Dir(oldName) != filepath.Dir(newName) {
 		return &os.LinkError{Op: "rename", Old: oldName, New: newName, Err: syscall.EXDEV}

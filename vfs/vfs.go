@@ -66,7 +66,7 @@ type FS interface {
 	// the lock.
 	OpenLocked(name string) (File, error)
 	// Rename gives a file or directory another name in the same directory, atomically, replacing
-	// a file that has it. Across directories it is refused: no crash-safe rename exists there.
+	// a file that has it. Across directories it is refused.
 	Rename(oldName, newName string) error
 	// Remove removes a file, or a directory that is empty.
 	Remove(name string) error

@@ -135,8 +135,8 @@ var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOpt
 // must survive in keep: an earlier Offer is not enough, because Repair may itself find the damage
 // that has destroyed the record.
 //
-// Any goroutine may call it. The writer waits only while files are renamed. After an error that is
-// not ErrFailed the log goes on, and Repair can be called again.
+// Any goroutine may call it. The writer goes on while segments are rewritten. After an error that
+// is not ErrFailed the log goes on, and Repair can be called again.
 func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 	if l.lock == nil {
 		return nil, ErrReadOnly

@@ -56,7 +56,7 @@ var relationsText string
 //go:embed types.txt
 var typesText string
 
-// The lists are read once, and only by a program that speaks PostgreSQL's protocol.
+// The lists are read once, when they are first needed.
 var (
 	relations = sync.OnceValue(readRelations)
 	types     = sync.OnceValue(readTypes)

@@ -33,8 +33,8 @@ type Options struct {
 	// log, and the state hashes. The chain, the certificates and every membership change are always
 	// checked. The verdict names what was skipped.
 	SkipSignatures, SkipReplay bool
-	// HashOnly implies both, and uses all cores. It checks only the chain, the memberships, and a
-	// certificate of the head.
+	// HashOnly implies both. Directory then uses all cores, and checks the chain, the
+	// memberships, and a certificate of the head.
 	HashOnly bool
 	// From and To limit the report to the entries [From, To); 0 means no limit.
 	From, To juno.Index

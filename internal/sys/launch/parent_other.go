@@ -4,5 +4,5 @@ package launch
 
 import "os/exec"
 
-// endWithParent does nothing: only Linux can end a child whose parent was killed.
+// endWithParent does nothing: it is implemented only for Linux.
 func endWithParent(*exec.Cmd) {}

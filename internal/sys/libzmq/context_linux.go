@@ -45,7 +45,8 @@ var Start = sync.OnceValue(func() (err error) {
 	return nil
 })
 
-// servers has the Proven channel of every server socket, by its ZAP domain.
+// servers has the Proven channel of each server socket that awaits its client's key, by its ZAP
+// domain.
 var servers sync.Map
 
 // reportKeys answers libzmq's authentication requests (ZAP, ZeroMQ RFC 27), because only they
