@@ -91,8 +91,8 @@
 // # The adversary
 //
 // Up to f nodes belong to one adversary. It immediately sees every message that a correct node
-// sends, and signs only with the keys of its own nodes. Each of its nodes has a style, such as
-// silent, selective or twins; styles.go lists them.
+// sends, and never signs with the key of a correct node of this ledger. Each of its nodes has a
+// style, such as silent, selective or twins; styles.go lists them.
 //
 // The adversary also makes moves (moves.go). It leads a term with several elections at a time,
 // votes for every fork, and sends stale certificates or lower ones than it has. It makes up
