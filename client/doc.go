@@ -76,7 +76,8 @@
 //
 // Each command has a request number. A node remembers individually which of a client's newest 4096
 // numbers are used, and refuses all older numbers. The client therefore keeps the numbers of its
-// commands in flight within that window, and pipelines a long submission.
+// commands in flight within that window, and pipelines a long submission. Only an atomic batch may
+// be longer than the window.
 //
 // While administrators have halted the ledger, a command is refused once a quorum reports the halt
 // and every copy that was sent has been rejected. The command is not in the log then. A Byzantine
@@ -97,8 +98,9 @@
 // across a crash takes its numbers from [Client.Reserve], stores them, and uses them with SubmitAt.
 //
 // Any number of programs can act for one client. Programs that share a directory take their numbers
-// from its file keys/NAME.requests, and never get the same one. They may pick the same number if
-// their directories are different or read-only, or if they pass their key in Options.Key. Each
+// from its file keys/NAME.requests, and so get different ones. They may pick the same number if
+// their directories are different or read-only, or if they pass their key in Options.Key. They may
+// also do so in a long atomic batch, which picks its numbers far ahead without reserving them. Each
 // command of Submit carries a tag of its Client, so the ledger can distinguish it from the other
 // program's command. Once f+1 voters report that the number is taken or too old, the command is
 // signed again under a new number, up to submit.RenumberMax times. That does not happen after the

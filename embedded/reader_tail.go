@@ -39,7 +39,8 @@ func (i internals) CertifyTail() (signed bool, _ error) {
 	return c != nil, err
 }
 
-// tailProof returns the certificate of CertifyTail while the log has no newer one, and else nil.
+// tailProof returns the certificate of CertifyTail while it is newer than every certificate in the
+// log, and else nil.
 func (l *Ledger) tailProof() *juno.QuorumCertificate {
 	if l.reader == nil {
 		return nil

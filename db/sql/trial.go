@@ -52,7 +52,8 @@ type trialRow struct {
 	line             int64
 }
 
-// trialRows adds to each row the command and the signers of the conditions, and a line number.
+// trialRows adds to each row a line number, and the command and the signers that the query's WHERE
+// names.
 type trialRows struct {
 	cursor Cursor[TrialRow]
 	trialRow

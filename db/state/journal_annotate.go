@@ -38,7 +38,8 @@ func (r *run) annotationsKey(n journal.Name) []byte {
 	return journal.AppendPairKey(r.m.key[:0], journal.AnnotationsPrefix, n.Reference, n.Client)
 }
 
-// annotations returns the tags that Tag has set on an entry, and the value of their element.
+// annotations returns the tags that Tag has set or removed on an entry, and the value of their
+// element.
 func (r *run) annotations(n journal.Name) ([]journal.Annotation, []byte, error) {
 	value, err := r.view.Get(r.annotationsKey(n))
 	if err == nil {

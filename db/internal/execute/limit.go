@@ -56,7 +56,8 @@ func (l *limit) run(input step) bool {
 	l.left = rowCount(l.count, "LIMIT", "2201W", unitsMax)
 	l.skip = rowCount(l.offset, "OFFSET", "2201X", 0)
 	l.wanted, l.more = l.left+l.skip, true
-	// WITH TIES may need any number of further rows. A huge limit is treated as none.
+	// WITH TIES may need any number of further rows, so the input gets no bound. Nor does it get
+	// one if LIMIT plus OFFSET is huge.
 	if l.wanted > math.MaxInt32 || l.ties != nil {
 		l.wanted = 0
 	}

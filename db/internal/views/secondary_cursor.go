@@ -9,7 +9,8 @@ import (
 	"juno/db/internal/store"
 )
 
-// stepsPerSeek is the number of unwanted records that a cursor steps over before it seeks instead.
+// stepsPerSeek says how often a cursor seeks while it passes unwanted records: one of so many moves
+// is a seek.
 const stepsPerSeek = 8
 
 // indexCursor reads the records of a secondary index for a range of entries, in ascending order.

@@ -6,7 +6,7 @@ import (
 )
 
 // DealNeedsReference explains the refusal of a deal that has no reference. A deal is a command that
-// several clients sign (package deal). Their signatures cover no request number, so without a
+// several clients sign (package deal). The cosignatures cover no request number, so without a
 // reference the sender could have it executed more than once.
 const DealNeedsReference = `a deal needs a reference: write Post ref "NAME" …, or ` +
 	`Group ref "NAME" { … } around other commands`

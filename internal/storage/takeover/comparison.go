@@ -144,7 +144,8 @@ func (c *Comparison) fenced() bool {
 	return w.First > 0 && !c.knows(w) && since <= w.First
 }
 
-// Problem says why the ledger is not healthy, or returns "" if it is.
+// Problem describes how the directory has forked from the archive or has been replaced. It returns
+// "" if the comparison shows neither.
 func (c *Comparison) Problem() string {
 	if !c.differs() {
 		return ""
