@@ -25,8 +25,8 @@ const compareCacheBytes = 32 << 20
 // blocks. It works on copies in scratch, an empty directory, so the store may be open elsewhere.
 //
 // open is called after the store was copied, so that the log is not behind the copy. It must return
-// options with Genesis, Log, Base and FreeBytes. The replay continues up to the entry head, or as
-// far as the store reaches.
+// options with Genesis, Log, Base and FreeBytes. The replay continues to the entry head or to the
+// store's last entry, whichever is later, as far as the log reaches.
 //
 // The store may have versions whose entries the log no longer has. They cannot be compared, and the
 // finding's range then begins later than entry 1. If the finding is OK, its Detail names anything
