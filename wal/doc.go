@@ -7,23 +7,24 @@
 // # Concepts
 //
 // A [Log] is a directory of append-only segment files. They hold the entries of one cluster's log
-// and the records that consensus must not lose. What was synced is never changed in place: a repair
-// replaces a whole segment.
+// and the records that consensus must not lose. A batch that was synced is never changed in place:
+// a repair replaces a whole segment.
 //
 // A [Batch] holds what one step of the consensus core writes: a truncation, entries, and records,
-// each of them optional. A batch takes effect as a whole or not at all, and costs one write and one
-// sync.
+// each of them optional. A batch takes effect as a whole or not at all, and normally costs one
+// write and one sync of a segment.
 //
-// An entry is a [juno.Entry]. The log checks that it continues the hash chain. A [juno.Record] has
-// a kind, the index of an entry that it concerns, and bytes that the log does not interpret.
-// Records of a kind below [juno.RecordHistoryMin] are state records: the newest of a kind replaces
-// the older ones. Records of the other kinds are history records: all are kept, and can be found by
-// their index. A proof record is the history record that holds a commit certificate.
+// An entry is a [juno.Entry]. The log checks that it has the next index, and extends the hash chain
+// with it. A [juno.Record] has a kind, the index of an entry that it concerns, and bytes that the
+// log does not interpret. Records of a kind below [juno.RecordHistoryMin] are state records: the
+// newest of a kind replaces the older ones. Records of the other kinds are history records: none
+// replaces another, and they can be found by their index. A proof record is the history record that
+// holds a commit certificate.
 //
 // The chain hash at an entry covers that entry, its index and all earlier entries. The tip is the
 // position (index and chain hash) of the newest entry. The start is the position before the first
 // entry. For a log that begins with entry 1, it has index 0 and the hash [Options.Origin], which is
-// usually the cluster id. It is later for an imported ledger, and after [Log.Drop].
+// usually the cluster id. It is later for a log that begins at a snapshot, and after [Log.Drop].
 //
 // A truncate, also called a cut, discards the uncommitted entries after some index. It is written
 // as a record and erases nothing, so a segment may contain dead entries, which a later truncate has
@@ -48,75 +49,85 @@
 // whole batch, or not at all. A log is never truncated below the floor ([Log.SetFloor]), the index
 // up to which the caller knows the entries to be committed.
 //
-// A sync fails if the segment is no longer at its path, see [Log.CheckPath].
+// A sync of new batches fails if the segment is no longer at its path, see [Log.CheckPath].
 //
 // After a failed write or sync the contents of the file are unknown. From then on every writing
 // call returns that first error, wrapped in [ErrFailed]. The process must stop; the next Open finds
 // out what the file holds. A full disk is reported as [vfs.ErrNoSpace], also wrapped in ErrFailed.
-// A batch that is refused because of a mistake of the caller ([ErrBatch], [ErrFloor]) writes
-// nothing and changes nothing.
+// Failures that put no batch at risk can be exempt, such as those in the temporary files of a
+// repair. A batch that is refused because of a mistake of the caller ([ErrBatch], [ErrFloor])
+// writes nothing and changes nothing.
 //
 // # Reading
 //
 // Any number of goroutines may read while one writes. A reader sees the log as it was, up to the
-// tip, at the moment of the call. [Log.Entry] and [Log.Pos] cost one pread, usually of a few
-// kilobytes, and one more if the index of the segment is not in memory. The checksum of a record is
-// verified whenever the record is read. Open verifies the hash chain of the segments that it is not
-// told to trust; [Log.Check] and [Verify] verify all of it.
+// tip, at the moment of the call, but it can get [ErrOutOfRange] for entries that are dropped or
+// truncated meanwhile. In an undamaged log, [Log.Entry] and [Log.Pos] cost at most one pread,
+// usually of a few kilobytes, and one more if the index of the segment is not in memory. The
+// checksum of a record is verified whenever the record is read. Open verifies the hash chain of the
+// segments that it is not told to trust; [Log.Check] and [Verify] verify all of it.
 //
 // # Recovery
 //
 // A torn tail is what a crash leaves of batches that were not synced. Open removes a torn tail.
 // Apart from that it removes only leftovers: temporary files, an unfinished footer, and the
-// segments of an interrupted [Log.Drop]. Damage to anything that was synced is never removed,
-// because what cannot be read may have been acknowledged: it is a [CorruptError] with file and
-// offset, or the [Damage] of a Tolerant log. If a batch cannot be read, each of the following
+// segments of an interrupted [Log.Drop]. Damage to anything that is known to be synced is never
+// removed, because what cannot be read may have been acknowledged: it is a [CorruptError] with file
+// and offset, or the [Damage] of a Tolerant log. If a batch cannot be read, each of the following
 // proves that it was synced, so that it is damaged and not torn:
 //
 //   - The batch is in a segment that is not the last, or is the first batch of its segment. Both
 //     are synced before the next file, or the file itself, gets its name.
 //   - A later batch says so. Every batch header holds the offset up to which the file was durable
-//     when the batch was written. Open searches for an intact header anywhere after the damage.
+//     when the batch was written. Open searches for an intact header anywhere after the damaged
+//     batch.
 //   - The file DURABLE says so. After each sync the position reached is written there, without
 //     waiting. If the process is killed the kernel still writes it; Close and MarkDurable sync it.
-//     So it can be out of date only after a power failure within seconds of the batch.
-//   - The caller says so: a log that ends before [Options.Held] is refused.
+//     So it can be out of date only if the process ended between the sync and that write, or after
+//     a power failure within seconds of the batch.
+//   - The caller says so: a log that ends before [Options.Held] is refused. If a Tolerant log has
+//     lost its tail, the entries up to Held count as damaged instead.
 //   - Its shape says so. A crash leaves parts of a batch missing: sectors that were never written
 //     read as zeros, or the end was never written. A batch that has its last byte, and no empty
-//     sector where the damage is, was written as a whole and changed later.
+//     sector from the damage on, was written as a whole and changed later. A Tolerant log still
+//     removes it if a current TIP shows that it was never synced.
 //
 // Open rewrites the batches that it keeps after the offset in DURABLE before it syncs them: after
 // a failed sync the kernel serves them from its cache, and would never write them to the disk.
 //
-// Two cases cannot be decided. After a power failure the very last batch, not yet noted in DURABLE,
-// may be damaged in a way that looks like missing sectors. Such a batch is removed. Conversely, a
-// disk that leaves garbage instead of zeros where a write did not arrive makes Open report damage
-// where there is only a torn tail. Open then refuses a log that it could have opened.
+// Two cases cannot be decided. After a power failure a batch that neither DURABLE nor a later batch
+// shows to be synced may be damaged in a way that looks like missing sectors. Such a batch is
+// removed, with those after it. Conversely, a disk that leaves garbage instead of zeros where a
+// write did not arrive makes Open report damage where there is only a torn tail. Unless the log is
+// Tolerant, Open then refuses a log that it could have opened.
 //
 // # Damage and repair
 //
-// With [Options.Tolerant], a log opens even if it is damaged. [Log.Damage] lists the damage that
-// Open found, and what reads and [Log.Scrub] find later. [Log.Offer] takes replacement entries from
-// any source, and accepts them if they lead to a chain hash that the log holds: such entries are
-// proven. [Log.Repair] then rewrites the segment. Damage to framing, indexes, DURABLE or dead
-// entries needs no source. Nothing is appended to a damaged segment: the log begins the next one.
+// With [Options.Tolerant], a log opens even if it is damaged, unless too little is left to tell,
+// for example, where it begins. [Log.Damage] lists the damage that Open found, and what reads and
+// [Log.Scrub] find later. [Log.Offer] takes replacement entries from any source, and accepts them
+// if they lead to a chain hash that the log holds: such entries are proven. [Log.Repair] then
+// rewrites the segment. Damage to framing, indexes, DURABLE or dead entries normally needs no
+// source. Nothing is appended to a damaged segment: the log begins the next one.
 //
 // A record that fails its checksum is lost. A lost entry also makes the short-form entries after it
 // unreadable, at most 31, until it is offered, because they take their term and time from it. A
 // hole is a range of bytes that cannot be read. Entries carry no index, so the indexes of the
-// entries after a hole must be worked out: from the segment's index, from its summary, or by
-// finding the one index at which a batch gives its chain hash. If the summary is lost, a hole may
-// hide a truncate. The entries between the last proof record and the hole then count as damaged
-// too. This relies on the writer never truncating below a proof record, or below [Options.Held].
+// entries after a hole must be worked out, for example from the segment's index, from its summary,
+// or by finding the one index at which a batch gives its chain hash. If the summary is lost, a hole
+// may hide a truncate. The entries between the last proof record and the hole then count as damaged
+// too, unless a chain hash after the hole confirms them. This relies on the writer never truncating
+// below a proof record, or below [Options.Held].
 //
 // After each sync, the file TIP gets a copy of the last segment's header and summary and of the
 // state records. TIP itself is not synced then. So a log whose last segment is destroyed still
-// knows its tip and its state, and its lost entries are a damaged range like any other. The copy is
-// certainly current if the log was closed, or if the operating system has not restarted since
-// ([Options.Boot]). After a power failure the copy may describe only a prefix of the segment. If
-// damage then reaches the last known batch, or may hide a state record written after the copy,
-// [Log.TailLost] is true. The first undecidable case above remains: batches that neither TIP nor
-// DURABLE has recorded, and that vanish without a trace, look as if they were never written.
+// knows its tip and its state, and its lost entries are a damaged range like any other. Unless
+// DURABLE is ahead of it, the copy counts as current if the log was closed, or if the operating
+// system has not restarted since ([Options.Boot]). After a power failure the copy may describe only
+// a prefix of the segment. If damage then reaches the last known batch, or may hide a state record
+// written after the copy, [Log.TailLost] is true. The first undecidable case above remains: batches
+// that neither TIP nor DURABLE has recorded, and that vanish without a trace, look as if they were
+// never written.
 //
 // # Files
 //
@@ -136,7 +147,7 @@
 //
 //	offset size field
 //	     0    7 "JUNOWAL"
-//	     7    1 version: 1, or 2 from the segment on that [Log.Fence] began
+//	     7    1 version: 1, or 2 once the log is fenced ([Log.Fence], [Options.Fenced])
 //	     8    8 number of the segment, as in its name
 //	    16    8 number of the oldest segment of the log when this one was begun
 //	    24   32 cluster id
@@ -179,7 +190,8 @@
 // alone tells the state.
 //
 // A segment that is full, or long when the log is closed, is sealed by an index and a summary after
-// the last batch, and ends there. [Log.Drop] and [Log.Fence] can seal a segment too:
+// the last batch, and ends there. [Log.Drop], [Log.Fence] and the handling of damage can seal a
+// segment too:
 //
 //	index   0 1 0xEA
 //	        1 4 length of the body
@@ -236,8 +248,8 @@
 //
 // The package does not know who signed what, or what the bytes of a record mean. It does not
 // protect against an attacker who can write to the disk and recomputes every checksum and hash;
-// commit certificates and signatures do, see [Verify]. It reads no clock and starts goroutines only
-// to verify.
+// commit certificates and signatures do, which a caller of [Verify] can check in its callbacks. It
+// reads no clock and starts goroutines only to verify.
 //
 // # Reading the source
 //

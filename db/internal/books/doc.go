@@ -5,13 +5,16 @@
 //
 // A [Reader] computes one report. It reads the ledger through a [Source], and gets its memory from
 // a [Host]. Package db/sql implements both, checks the arguments and describes the columns. Code
-// that retains a row calls keep with the length of the row's texts, which counts the row against
-// the query's memory limit. Texts from a cursor are cloned before they are retained.
+// that retains a row normally calls keep with the length of the row's texts, which counts the row
+// against the query's memory limit. Texts such as the account of a posting are cloned before they
+// are retained, so that they do not keep a buffer of the log in memory.
 //
 // An account has a kind (asset, liability, equity, income or expense), or the kind 0 for none. A
-// balance is stored as credits less debits. A report shows it with the sign of the account's kind,
-// so that money in an asset is positive. It also adds the balance to the total of every parent:
-// "assets:bank:usd" to "assets:bank" and "assets". Currencies are never added to each other.
+// balance is stored as credits less debits. A balance sheet or an income statement shows it with
+// the sign of the account's kind, so that money in an asset is positive. It also adds the balance
+// to the total of every parent: "assets:bank:usd" to "assets:bank" and "assets". A trial balance
+// instead shows debits less credits, and has no parents. Currencies are added to each other only
+// after conversion.
 //
 // The package is pure.
 //
@@ -19,16 +22,18 @@
 //   - A log entry holds one command, which may record journal entries. A group is a command with
 //     several statements. A journal entry consists of postings, each a debit or a credit of one
 //     balance, which is one account in one currency. A reference is the name that a client gave an
-//     entry or a group. A reversal is a later entry that takes back an entry or a whole group.
+//     entry or a group. A reversal is a later entry that takes back all or part of an entry, or a
+//     whole group.
 //   - An accounting date is the day for which an entry counts, and need not follow the order of the
 //     log. A journal.Date is the number YYYYMMDD, and 0 means no date. A movement is the net amount
 //     that postings of one date add to a balance.
 //   - A log entry is held if the node's log still has it. Older entries are lost: of their postings
-//     only sums by date and balance may remain. A report that needs more calls Host.Lack. The log
-//     begins at Reader.First, so First > 1 means that entries are lost.
+//     a report gets at most sums by date and balance. A report that needs more normally calls
+//     Host.Lack or fails. The log begins at Reader.First, so First > 1 means that entries are lost.
 //   - A turnover is the sum of the debits or of the credits that a balance has in a period.
 //   - Results are income and expenses. A closing entry is a journal entry with the tag "closing",
-//     which moves results to equity. Income statements leave it out.
+//     which moves results to equity. The tag counts only if its author had authority over the
+//     entry's accounts. Income statements leave out closing entries and their reversals.
 //   - A close is a CloseBooks command, which fixes the figures up to a date. A restatement is a
 //     later change that alters those figures nevertheless.
 //   - A converted report shows all amounts in one reporting currency, by the prices (exchange
@@ -36,9 +41,10 @@
 //     these prices.
 //   - An exchange of currencies is posted through conversion accounts, which are equity accounts
 //     with a name such as "equity:conversion". Other equity is called capital. An exchange has two
-//     sides, the money that leaves and the money that arrives. A side is open until the other one
-//     is posted (see exchanges.go). The margin of an exchange is its gain or loss. Revaluations
-//     and margins together are the exchange difference of a report.
+//     sides, the money that leaves and the money that arrives. A side is open until the report can
+//     pair it with the other one (see exchanges.go). The margin of an exchange is its gain or loss.
+//     Revaluations and margins together are the exchange difference of a report. In a balance
+//     sheet, that also absorbs rounding errors.
 //   - An import posts the rows of a file, such as a bank statement, and leaves records of that in
 //     the ledger.
 //   - A limited reader may see only some accounts.

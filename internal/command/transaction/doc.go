@@ -5,7 +5,7 @@
 //
 // # Terms
 //
-// The ledger has no transactions of its own. It executes signed commands, one in each entry of its
+// The ledger has no transactions of its own. It executes signed commands, each in an entry of its
 // log, and either applies or refuses each. An entry, where it is a juno.Index, is an entry of the
 // log; a journal entry is a set of postings that balance. A Group is one command with several
 // statements, and an atomic batch is several commands; both apply atomically. A group can have
@@ -41,10 +41,11 @@
 //
 // # Blocks
 //
-// The writes of a block are buffered. Each is normally tried first, after the writes before it. A
-// payment needs only their net changes of its own accounts (summary.go). For other commands in a
-// long block, the nodes keep the earlier writes in memory between trials (rules5.go). Queries read
-// a snapshot plus the buffered writes (package query). COMMIT normally sends them as one command, a
+// The writes of a block are normally buffered. Each is normally tried first, after the writes
+// before it. From rules version 4 on, a plain payment needs only their net changes of its own
+// accounts, as long as they are plain too (summary.go). From version 5 on, the nodes keep the
+// earlier writes of a long block in memory for the other trials (rules5.go). Queries read a
+// snapshot plus the buffered writes (package query). COMMIT normally sends them as one command, a
 // Group, if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are
 // not buffered.
 //
@@ -57,19 +58,25 @@
 //
 // A trial reports the keys (package statekey) that a command reads and writes, and package reach
 // finds the keys that a query reads. The ledger enforces every level by preconditions, so the
-// levels hold among any number of servers. This list describes keyProtocol; rules3.go and rules4.go
-// say how the earlier protocols differ:
+// levels hold among any number of servers. A write that is sent at once may have fewer
+// preconditions (see writeAtOnce), and moves the block's snapshot forward at any level. This list
+// describes how keyProtocol commits the buffered writes after a BEGIN; rules3.go and rules4.go say
+// how the earlier protocols differ:
 //
-//   - A command that has had a trial applies only if it moves the money that its trial moved.
+//   - A command that was tried when it was buffered applies only if it moves the money that its
+//     trial moved.
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
 //     as in its snapshot. Such keys are called guarded.
-//   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
-//     again at the newest entry, and fails if a result differs. Otherwise it expects their keys to
-//     be as they are at that entry, or the whole ledger if package reach cannot name them or they
-//     are too many. If another command gets in between, the check is normally repeated (see
-//     sendChecked).
+//   - A block at SERIALIZABLE records its queries, and so does any block once it has asked for a
+//     lock. If the block has writes to send, COMMIT runs them again at the newest entry, and fails
+//     if a result differs. If none differs, it expects their keys to be as they are at that entry,
+//     or the whole ledger if package reach cannot name them or they are too many. If another
+//     command gets in between, the check is normally repeated (see sendChecked). If the queries are
+//     too many to record, COMMIT instead expects the whole ledger to be unchanged since the first
+//     of them.
 //
 // A [Coordinator] only helps the sessions of one server to make progress. It holds their locks on
-// keys, and holds back their writes while a commit expects the whole ledger to be unchanged, for at
-// most holdMax. Such a commit is called exclusive.
+// keys, and normally holds back their writes while a commit expects the whole ledger to be
+// unchanged. Such a commit is called exclusive. It waits at most holdMax for earlier ordinary
+// writes, and then holds back later ones for at most holdMax more.
 package transaction

@@ -1,6 +1,7 @@
-// Package salvage opens the copies of a ledger's history, and decides where each begins and
-// ends. juno verify uses the package too, but determines the extent of the verified copy by
-// itself, so that one mistake cannot both write and accept a wrong copy.
+// Package salvage opens the copies of a ledger's history, and decides where each begins and ends.
+// juno verify uses the package too, for example to read a predecessor's entries. But it determines
+// by itself the extent of the copy that its verdict is about, so that one mistake cannot both write
+// and accept a wrong copy.
 //
 // A [Source] is a node's directory or a backup, an export, an archive or a cluster. Any of them may
 // be damaged or forged. This package determines its kind ([KindOf]), its memberships ([Members]),
@@ -20,19 +21,21 @@
 // those ends in its log and in its file of epochs. A checkpoint certificate has the voters'
 // signatures on the hash of a state.
 //
-// A strict read shows one export or archive as it is, and fails at any damage. A tolerant read
-// shows whatever is intact. A splice joins tolerant reads of one or more sources into one
-// history. A gap is a range of entries that are known to exist, and that no source supplies. It
-// is accepted if an operator has given those entries up, which a marker in the archive records.
+// A strict read shows one export or archive as it is, and fails at any damage that it meets. A
+// tolerant read shows the intact entries of a directory. It shows an export, and each file of an
+// archive, up to its first damage. A splice joins tolerant reads of one or more sources into one
+// history. A gap is a range of entries that are known to exist, and that no source supplies intact
+// and certified. It is accepted if an operator has given those entries up, which a marker in the
+// archive records.
 //
 // A part is one file of an archive, with a range of entries and perhaps a snapshot. A timeline
 // is one branch of the history in an archive: the promotion of a standby begins a new one, and
 // abandons the former primary's later entries. A predecessor is a ledger that a recovery has
 // replaced, and whose history its successor continues.
 //
-// A writer is a directory that has taken over a ledger of one voter (package lineage). The
-// remembered position of a directory is a position up to which it has verified its log (package
-// held).
+// A writer is a directory that has begun or taken over a ledger of one voter (package lineage). The
+// remembered position of a directory is a position up to which it has verified its log, or else a
+// lost entry that is known to exist (package held).
 package salvage
 
 import (

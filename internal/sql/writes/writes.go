@@ -1,23 +1,25 @@
 // Package writes turns INSERT and CALL into commands.
 //
-// It knows only the text and its arguments. Constant rows become commands at once; for all others
-// it returns the query that computes them, in the dialect and time zone of the statement. The
-// ledger checks which accounts exist, and who may do what, when it gets the commands. Errors are
-// *juno.QueryError. Inside the package they are panics, which parse.Catch recovers.
+// It knows only the text and its arguments. A plain VALUES list of constants becomes commands at
+// once. For any other INSERT, the package returns the query that computes all the rows, in the
+// dialect and time zone of the statement. The ledger checks which accounts exist, and who may do
+// what, when it gets the commands. Errors are *juno.QueryError. Inside the package they are panics,
+// which parse.Catch recovers.
 //
 // CALL is followed by one of three things:
 //
 //   - A call of a contract's function in SQL's syntax, which becomes a program (call.go).
-//   - A command as the ledger reads it, which is passed on unchanged (call.go).
-//   - A journal command, such as Post, in which some values are SQL literals or parameters. That
-//     is a template (journal.go). The lexer returns its verb and its other text that is not SQL as
-//     tokens of the kind parse.TokenPiece.
+//   - A command as the ledger reads it, which is passed on unchanged (call.go). A few are refused
+//     here, such as a journal command with a syntax error or a key.
+//   - A journal command, such as Post, in which some values are SQL literals or parameters. That is
+//     a template (journal.go). The lexer returns its verb, and the parts that SQL would read
+//     differently, as tokens of the kind parse.TokenPiece.
 //
 // A command is the text that a client signs and the ledger executes. A journal command begins with
-// a verb such as Post, and books entries. A program is a command in Hopper, the Lisp-like language
-// of contracts, or in the older language Hoplite. A memo is free text before a program, which
-// juno.CodeMark ends. A command may also be a Group of several commands, and its key, if it has
-// one, is an idempotency key.
+// a verb such as Post, which books an entry, or Open, which opens an account. A program is a
+// command in Hopper, the Lisp-like language of contracts, or in the older language Hoplite. A memo
+// is free text before a program, which juno.CodeMark ends. A command may also be a Group of several
+// commands, and its key, if it has one, is an idempotency key.
 //
 // Profile.LooseTypes and Profile.ExactNumbers are set in the dialect juno, and clear in the dialect
 // postgres. A kind is a juno.ValueKind, the coarse type of a value, and juno.Null as a kind means
