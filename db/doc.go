@@ -55,10 +55,11 @@
 // all. The type batch is the unit in which effects are handed to the projector.
 //
 // The cache holds the values that are executed but not yet projected, and values that were read or
-// written recently (cache.go). Commands are decoded and the cache is filled ahead of execution
-// (lookahead.go, prefetch.go). A slot is a cached balance together with the properties of its
-// account that a payment checks (slots.go). An atomic batch changes the cache before it is known to
-// apply (tentative.go). Views have their own cache of balances.
+// written recently (cache.go). References and session elements are kept apart from it. Commands are
+// decoded and the cache is filled ahead of execution (lookahead.go, prefetch.go). A slot is a
+// cached balance together with the properties of its account that a payment checks (slots.go). An
+// atomic batch changes the cache before it is known to apply (tentative.go). Views have their own
+// cache of balances.
 //
 // A sync point ([Point]) is an index whose whole state is durable. To make one, the projector
 // writes the session elements and the lanes of the state hash, saves the history of balances and
@@ -78,12 +79,12 @@
 // command, in the encoding of decoded.Records. Gas is the measure of the work that a command has
 // caused.
 //
-// A pending entry is a journal entry that reserves money until its deadline, and a capture pays
-// that money. A daily sum is an element with the net change of one balance on one accounting date.
-// A limited client or reader may see only the accounts in its scope. The rules version selects the
-// behavior of the state machine, and an upgrade raises it. The mode says whether the ledger is
-// halted, protects its clients' keys, or holds the deadlines of pending entries, so that none ends
-// at its deadline.
+// A pending entry is a journal entry that reserves money until it is captured, is voided or
+// expires. A capture pays that money. A daily sum is an element with the net change of one balance
+// on one accounting date. A limited client or reader may see only the accounts in its scope. The
+// rules version selects the behavior of the state machine, and an upgrade raises it. The mode says
+// whether the ledger is halted, protects its clients' keys, or holds the deadlines of pending
+// entries, so that none ends at its deadline.
 //
 // A reader's store is the temporary store of a program that reads a directory without writing to it
 // (reader_state.go). A temporary ledger executes entries for an audit, and answers no queries
@@ -102,19 +103,22 @@
 //
 // This requires that the store is never ahead of the log, so callers apply only entries that are
 // durable in the log. Before each batch, the projector records the position at which the batch
-// ends. Open compares that position and the sync point with the log. ErrDiverged means that the
-// store or the log comes from a backup.
+// ends. Open compares that position and the sync point with the log. ErrDiverged means that they
+// disagree, for example because the store or the log comes from a backup, or because the log has
+// lost its end.
 //
 // # Guarantees
 //
-// The results, the state hash and every row are functions of the log. They do not depend on how the
-// entries were batched, on restarts, or on the size of the cache. A failure of the store stops the
-// ledger for good (ErrFailed). So does damage to the store that is found after Open, and the next
-// Open then returns ErrDamaged. A damaged column block is only rebuilt.
+// The results, the state hash and the rows of the state and its history are functions of the log.
+// They do not depend on how the entries were batched, on restarts, or on the size of the cache.
+// Rows that describe the node itself, such as those of [Tables], differ between nodes, and so may
+// the extent of the retained history. A failure of the store stops the ledger for good (ErrFailed).
+// So does damage to the store that is found after Open, and the next Open then returns ErrDamaged
+// if the file that marks the failure could be written. A damaged column block is only rebuilt.
 //
 // # What it does not do
 //
-// The package does not know what is committed, and verifies no signature unless it is asked to
-// ([Ledger.Audit]). Only [Rebuild] deletes history. A history that begins later is made by
-// importing a snapshot ([Base]).
+// The package does not know what is committed, and does not verify the signature of a command's
+// sender unless it is asked to ([Ledger.Audit]). Only [Rebuild] deletes history. A history that
+// begins later is made by importing a snapshot ([Base]).
 package db

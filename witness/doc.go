@@ -10,8 +10,8 @@
 // which is the end of its log, and sends it to the witness. The witness cosigns it, which means
 // that it adds its own signature, if that head continues the one that it cosigned before. It stores
 // the new head durably before it answers. So a reader who requires the cosignatures of enough
-// witnesses sees the same history as everybody else, even if all keys of the ledger's nodes were
-// stolen. Package verify says what cosignatures prove.
+// witnesses sees the same history as every other such reader, even if all keys of the ledger's
+// nodes were stolen. Package verify says what cosignatures prove.
 //
 // The head is sent as a checkpoint: the number of entries, and the root of the Merkle tree over
 // their chain hashes ([Tree]). The chain hash of an entry covers that entry and all earlier ones.
@@ -34,8 +34,10 @@
 // # Guarantees
 //
 // A witness that answers has the head on its disk. If its disk is rolled back, it may cosign one
-// other history from that older state on. The ledger notices that at its next request, and a reader
-// who requires more than one witness is not deceived.
+// other history from that older state on. The ledger's next request usually shows that
+// ([Answer.Alarm]), but not if the witness has meanwhile caught up through another node, or has
+// cosigned more entries than the asking node has. A reader is not deceived if it also requires a
+// witness that still remembers the first history.
 //
 // # What it does not do
 //

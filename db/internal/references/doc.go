@@ -16,8 +16,9 @@
 //
 // New records collect in a buffer in memory. At a sync point, or when it is full, the buffer
 // becomes a run: a file with the records of consecutive entries. Runs of similar size are merged in
-// the background, so their number grows with the logarithm of the records. A run is cut into
-// partitions, each with a Bloom filter that excludes most unused keys without a read.
+// the background if the disk has space for it, so their number grows with the logarithm of the
+// records. A run is cut into partitions, each with a Bloom filter that excludes most unused keys
+// without a read.
 //
 // # Format
 //
@@ -39,12 +40,13 @@
 //
 // # Guarantees
 //
-// The content of a run is a function of the base, the log entry at which the history begins, and of
-// the log up to the run's last position, which has the chain hash. The owner keeps the mark, which
-// [Set.Save] returns: the log position of the newest change. [Open] refuses runs that do not lead
-// without a gap from the beginning to that mark, so it finds a file that is missing, cut short, or
-// of another history. Every read verifies the checksums from the footer down to the bytes that
-// decide its result.
+// The records of a run's entries are a function of the base, the log entry at which the history
+// begins, and of the log up to the run's last position, which has the chain hash. The owner keeps
+// the mark, which [Set.Save] returns: the log position of the newest change. [Open] refuses runs
+// that do not lead without a gap from the beginning to that mark, so it finds a file that is
+// missing, cut short, or of another history. Checksums lead from the footer down to the bytes that
+// decide the result of a read. They are verified when the bytes come from the file, and not again
+// while a root or a filter stays in memory.
 //
 // A run gets its name when its bytes are durable, and the inputs of a merge are removed when that
 // name is durable. The log does not determine where runs end: after a crash, any gapless chain of

@@ -14,20 +14,23 @@
 // that. One table, in verdict.go, decides about each suspected duplicate. [WritePlan] lists its
 // verdicts, and [Decisions] overrule them. [Undo] takes an import back.
 //
-// A row with the role reverses is a refund, and is posted as a Reverse of its payment. refunds.go
-// checks that no payment is refunded by more than its amount.
+// A row with the role reverses is a refund, and is posted as a Reverse of its payment unless its
+// amount is zero. refunds.go checks that no payment is refunded by more than its amount.
 //
 // An import is one atomic batch, or several if it is past the limit of one. If another client
 // changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
-// the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
+// the import stops there and can be run again. If the cause is another import, or only that the
+// statement's account has changed, the file is planned again instead (replan.go). Below
+// juno.RulesAtomic each entry applies by itself.
 //
 // # Terms
 //
 // The books are the ledger's journal entries. A file has one of three shapes: a bank statement of
 // one account, a journal, or a payment list. A row is one entry of the file, identified by its
 // number n, counted from 0. It is known if the ledger has it already, and missing otherwise. A
-// known row claims the entry that accounts for it, so that no other row can. Rows are looked up and
-// submitted in chunks. A fault is an error in the file, and a note is a warning for the user.
+// known row claims the entry that accounts for it, so that no other row can, unless both are parts
+// of that entry. Rows are looked up and submitted in chunks. A fault is an error in the file, and a
+// note is a warning for the user.
 //
 // A row's reference is given by its id, or else derived from its content, in which case it begins
 // with "import:". Equal rows get the numbered references of one series (bookfile.Series). Which
@@ -39,7 +42,8 @@
 // is free until a row claims it. Its digest is the ledger's hash of its content, including the
 // reference. An entry is standing if it is not reversed. An imported entry that a person has
 // reversed is cancelled: its row still counts as known (reversed.go), unless Options.Repost is set,
-// a decision posts the row again, or the row is renewed (renewed.go).
+// a decision posts the row again, or the row is renewed (renewed.go). None of these three applies
+// to a wallet's payment (Plan.Wallets).
 //
 // In a statement, a row's first posting is to the statement's own account, and the user's rules
 // choose the other account, the row's category. A row that no rule fits goes by default to the
@@ -94,14 +98,15 @@
 //
 // # Links
 //
-// An entry is near a row if their dates are at most --match-days apart. A pair is linked by:
+// An entry is near a row if their dates are at most --match-days apart. A pair of equal amounts is
+// linked by:
 //
 //   - Reference: the row's text, id or check number has the entry's reference, ignoring case and
 //     punctuation. The reference needs three characters, including a digit. A short number, such as
 //     101, counts only for a near entry. The link gets a note beyond 183 days or, in a file without
 //     a balance, beyond --match-days.
 //   - Cheque number: the row's check number, or the number in a text such as "CHEQUE 1042", ends
-//     the entry's reference, such as chq-1042.
+//     the entry's reference, such as chq-1042. The number needs three digits.
 //   - Text: the entry is near or earlier, and one text has all words of the other, or both have a
 //     number such as 1041. "Rent" agrees with "RENT MARCH", but "Rent January" does not. Beyond 183
 //     days only a cheque is linked, because the year may be mistyped.
@@ -114,24 +119,26 @@
 //     amount on the same day.
 //
 // A link by text gets a note, unless the texts share a number, or are equal and near. It also gets
-// one if only the entry is a cheque. Two cases need more evidence:
+// one if only the entry is a cheque, or beyond 183 days. Two cases need more evidence:
 //
 //   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. --strict
 //     refuses the file until you choose link or post.
 //   - You import January and March, and book February by hand. February's "Rent" has probably
 //     cleared, so March's is posted, with a note. This applies if statements are missing for more
 //     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
-//     row. A reference, a common number or a cheque's number still links them. Under rules version
-//     5, a whole calendar month must be missing.
+//     row. It does not apply to a cheque or a transfer, and a reference or a common number still
+//     links the pair. Under rules version 5, a whole calendar month must be missing.
 //
-// Any other pair of equal amounts is a suspected duplicate. So is a row that may be:
+// Within the search limits below, any other pair of equal amounts is a suspected duplicate. So is a
+// row that may be:
 //
 //   - the sum of several entries, or with other rows of its day the parts of one;
-//   - an open item with the row's reference or document number and another amount, or with two
-//     digits exchanged;
-//   - a near open item whose amount differs by at most 5 % or by one digit, if it has a word of the
-//     row or the account of the row's rule;
-//   - an open item with the row's amount and text, up to 62 days later;
+//   - a near open item with the row's reference or document number and another amount, or with two
+//     digits exchanged. Some earlier items count too, if their text agrees with the row's;
+//   - a near open item whose amount differs by at most 5 % or by one of at least four digits, if it
+//     has a word of the row or the account of the row's rule;
+//   - an open item with the row's amount and text, up to 62 days later but not after the file's
+//     days;
 //   - a sum of one day, in which one entry has a typing error, such as one salary of a batch;
 //   - a deposit or a batch, by its text, of which near earlier entries are only a part. Book the
 //     rest, and import the file again;
@@ -167,7 +174,8 @@
 //
 //   - The row's rule names an account that the entry does not post to. Example: The rule says
 //     expenses:rent, and the entry pays a plumber.
-//   - Only the entry is a cheque. Example: "Cheque 501" and "Direct debit".
+//   - Only the entry is a cheque, and the row is no deposit. Example: "Cheque 501" and "Direct
+//     debit".
 //   - The texts conflict: they begin with the same word, share no second one, and each has its own
 //     name or its own number. Example: "Dues Berg" and "Dues Dorn"; but not "Timber Yard, February"
 //     and "TIMBER YARD LEEDS". Words such as "Ltd" and "payment" do not count.
@@ -176,12 +184,13 @@
 //     The row "Tom Berg" has the entry "Dues Tom Berg", so the row "Sam Cole" is probably not "Dues
 //     Eva Roth".
 //
-// Without --strict the row is linked with a note. In the first four cases it is posted instead if
-// another item is open.
+// The third and the fifth case apply only to one row and one entry that is no transfer. Without
+// --strict the row is linked with a note. In the first four cases it is posted instead if the
+// balances agree only without some other open items.
 //
-// Among near rows of one amount, an entry is paired with the row that shares the most words with
-// it. Ties go to a word that at most half of these rows have, then to the rows' rules, and then to
-// the date.
+// Among near rows of one amount, an entry that no reference or text links is paired with the row
+// that shares the most words with it, counting up to three. Ties go to a word that at most half of
+// these rows have, then to the rows' rules, and then to the date.
 //
 // # Search limits
 //

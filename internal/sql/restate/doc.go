@@ -6,15 +6,19 @@
 // queries of the first releases.
 //
 // [ForNode] is for nodes of earlier releases, which refuse a prefix that they do not know: it
-// writes the clock, the dialect and the types of parameters into the statement itself. For example,
-// now() becomes a literal with the caller's time. [InJuno] is the part that translates the dialect
-// postgres. The PostgreSQL server also uses it for the forms of SQLite that only the dialect juno
-// resolves. [Receipt] asks for a signed result, and adds what a human reader needs to the query.
+// writes the clock into the statement itself. For example, now() becomes a literal with the
+// caller's time. For a node that accepts no settings at all, it also translates the dialect, and
+// converts the arguments to the types of their parameters. [InJuno] is the part that translates the
+// dialect postgres. The PostgreSQL server also uses it for the forms of SQLite that only the
+// dialect juno resolves. [Receipt] asks for a signed result, and adds what a human reader needs to
+// the query.
 //
-// Only listed forms are translated, and every other one is an error: a query never gets another
-// meaning. Inside the package an error is a panic, which parse.Catch recovers. The package is pure,
-// and needs no resolver, so that network clients stay small. The type of an expression is therefore
-// known only as far as its form shows it, and the type 0 means unknown.
+// Only listed forms are translated, and every other one is an error. A translation can still differ
+// in details: for example, a cast may cut a time to milliseconds, and the precision of a numeric is
+// not checked. Inside the package an error is a panic, which parse.Catch recovers. The package is
+// pure, and needs no resolver, so that network clients stay small. The type of an expression is
+// therefore known only as far as its form shows it, and the type 0 means unknown. Whether a column
+// is a time or a date is guessed from its name.
 //
 // A template is SQL text of the dialect juno in which $1, $2 … stand for translated operands; fill
 // puts them in. Besides SQLite's functions, the templates mainly use these of that dialect: exact(x)

@@ -2,10 +2,11 @@
 // with DateStyle ISO, MDY and IntervalStyle postgres. Many of its rules exist only to give
 // PostgreSQL's result or its error.
 //
-// Finite dates lie in the years 1 to 9999, except that a result may fall into 1 BC (see encode).
-// Other years, and rare input forms, are refused with SQLSTATE 0A000 (not supported). Time zones
-// come from one embedded version of the IANA database, never from the system, so that all nodes
-// compute the same values.
+// Finite dates lie in the years 1 to 9999, except that a result may fall into 1 BC (see encode),
+// and that the dialect juno reads the year 0 as 1 BC. Other years, and rare input forms, are
+// refused, usually with SQLSTATE 0A000 (not supported). Named time zones come from one embedded
+// version of the IANA database, never from the system, so that all nodes of one release compute the
+// same values.
 //
 // A date or timestamp is stored as a text that sorts in time order, and is computed as an int64 of
 // microseconds since 1970, which the code calls an instant. instant.go converts between the two;
