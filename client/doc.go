@@ -1,6 +1,6 @@
 // Package client connects an application to a cluster. It signs, numbers and submits commands, runs
-// queries, and verifies the responses of the nodes, so that it trusts no single node. Programs that
-// use a ledger that runs elsewhere begin here:
+// queries, and verifies the responses of the nodes, so that it need not trust any single node.
+// Programs that use a ledger that runs elsewhere begin here:
 //
 //	c, err := client.Connect(ctx, "books", client.Options{})
 //	defer c.Close()
@@ -62,17 +62,19 @@
 // proof.
 //
 // It accepts the result of a command once f+1 voters of the present epoch have signed the same
-// result. If a node signs a different result, that is kept as [Evidence].
+// result. If a node signs a different result for a recent command, that is reported as [Evidence].
 //
-// How it checks the rows of a query depends on the [Consistency]. A node that lags is replaced by a
-// faster one, and later queries ask it last.
+// How it checks the rows of a query depends on the [Consistency]. A [Local] query, a query of
+// node-local data, and some calls such as [Client.Accounts] and [Client.Snapshots] rely on one
+// node. A node that lags is replaced by a faster one, and for a while later queries ask it last.
 //
 // # Commands
 //
 // A command first goes to the leader of the term that the nodes report, or to all voters if that
 // leader is unreachable. If its answer is late, it goes to all voters, repeatedly and with growing
-// pauses. Every copy has the same bytes, so the command is executed once however often it arrives.
-// All nodes answer the commands that they execute, and the client waits for the fastest f+1.
+// pauses. Every copy has the same request number, so the command is executed once however often it
+// arrives. All nodes answer the commands that they execute, and the client waits for the fastest
+// f+1.
 //
 // Each command has a request number. A node remembers individually which of a client's newest 4096
 // numbers are used, and refuses all older numbers. The client therefore keeps the numbers of its
@@ -82,7 +84,7 @@
 // While administrators have halted the ledger, a command is refused once a quorum reports the halt
 // and every copy that was sent has been rejected. The command is not in the log then. A Byzantine
 // node could still keep it and submit it after the resume, unless it has expired or its number has
-// left the window.
+// left the window. If a copy has not been rejected, the outcome is unknown instead.
 //
 // If a command has no outcome by its deadline, its outcome is unknown: it may be in the log, or get
 // there later. The outcome includes its request number. [Client.Ask] finds out later what became of

@@ -1,8 +1,8 @@
 // Package dataset writes the history of a ledger as Parquet files, which DuckDB, ClickHouse, Spark
 // and others can query in place, and verifies such files. Read update.go first, then verify.go.
 //
-//	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, To: store})
-//	report, err := dataset.Verify(ctx, store, dataset.Checks{})
+//	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, ID: id, To: store, Key: &key})
+//	report, err := dataset.Verify(ctx, store, dataset.Checks{Pinned: id})
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -10,10 +10,10 @@
 // # Concepts
 //
 // A log table is a table whose rows each belong to one entry of the log. A dataset has a directory
-// for each log table, with one file for each fixed range of entries. A state table, such as
+// for each of its log tables, with one file for each fixed range of entries. A state table, such as
 // accounts, has a single file with its rows after the last entry:
 //
-//	manifest.json                               what is here, signed
+//	manifest.json                               what is here, signed with Options.Key
 //	log/000000000001.parquet                    entries 1 to 250000
 //	transfers/000000000001.parquet              the transfers that they made
 //	transfers/000000250001.parquet              the newest file grows until it is full
@@ -21,22 +21,23 @@
 //	accounts_as_of/as_of=4711/accounts.parquet  balances at a chosen moment
 //
 // The manifest has the hash of every file, the last entry that the files cover (the head), and a
-// receipt which proves that a quorum of the ledger's voters has committed that entry.
+// receipt which proves that a quorum of the ledger's voters has committed that entry. If the entry
+// records a recovery of the ledger, the recovery proves it instead.
 //
 // # Guarantees
 //
-// A dataset ends at or before the newest entry that a certificate, the signed votes of a quorum,
-// proves. Whoever reads all files of a table finds each row once, also while Update runs and after
-// it was killed: the newest file is replaced by a longer one under the same name. Update goes on
-// where the manifest ends.
+// A dataset ends at or before the newest entry that a receipt can prove. Whoever reads all files of
+// a table finds each row once, also while Update runs and after it was killed: the newest file is
+// replaced by a longer one under the same name. Update goes on where the manifest ends.
 //
 // # What is proven
 //
 // The rows of the files in log/ are the links of the hash chain. [Verify] follows the chain to the
-// entry that the receipt proves, so nobody can have changed a link. The effects of commands are
-// computed, and are not in the chain. For them the manifest is the claim of its signer, who must be
-// a node or a client in the genesis. [Checks.Against] compares every row with a ledger that the
-// caller has verified; then a complete dataset needs no signature.
+// entry that the receipt proves, so nobody can have changed a link. Without [Checks.Pinned],
+// however, it accepts the receipt of any ledger. The effects of commands are computed, and are not
+// in the chain. For them the manifest is the claim of its signer, who must be a node or a client in
+// the genesis. [Checks.Against] compares every row with a ledger that the caller has verified; then
+// a complete dataset needs no signature.
 //
 // # Terms in the source
 //

@@ -16,15 +16,16 @@
 // differences_test.go lists with their reasons. The table in docs/POSTGRES.md is generated from the
 // results and that list.
 //
-// pg_dump's output has to restore into PostgreSQL with the same rows, and Django's inspectdb has to
-// make the same models of both servers.
+// The data that pg_dump writes has to restore into PostgreSQL with the same rows, and Django's
+// inspectdb has to make the same models of both servers. ActiveRecord and postgres_fdw write to
+// Juno alone, and have to print a fixed text (writers_test.go).
 //
 // make test-psql runs all describing commands of the newest psql against Juno alone.
 //
-// The directory "programs" has programs that write, in transactions. Each runs the scenarios of
-// transactions_test.go against PostgreSQL with testdata/shop.sql, and against Juno in the
-// transaction modes "atomic" and "strict". Balances and exceptions have to be equal, except for the
-// deviations in differences_test.go.
+// The directory "programs" has programs that write, in transactions. Each runs those scenarios of
+// transactions_test.go that its library supports: against PostgreSQL with testdata/shop.sql, and
+// against Juno in the transaction modes "atomic" and "strict". Balances and exceptions have to be
+// equal, except for the deviations in differences_test.go.
 //
 // # What it does not do
 //

@@ -21,8 +21,8 @@
 // # Format
 //
 // A frame is its length in four bytes, big-endian, followed by its bytes. The length is checked
-// before memory is allocated. The limit is 512 bytes until the hello is accepted, and the
-// configured one afterwards. Long frames are compressed if the handshake has negotiated that (see
+// before memory is allocated. The limit is 512 bytes until the hello is accepted, and afterwards at
+// most the configured one. Long frames are compressed if the handshake has negotiated that (see
 // package stream). An empty frame is a heartbeat. Each side sends one every two seconds, and closes
 // a connection on which nothing has arrived for five.
 //

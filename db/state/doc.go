@@ -15,8 +15,8 @@
 // [Effects], and package db stores them. [SetHash] is a hash of all elements that is updated by the
 // writes. [Changes] makes the update cheap for many consecutive entries.
 //
-// A [Prefix] validates entries before they are appended. It depends only on the log and not on the
-// state, so it can run ahead of execution, and can be rolled back when a leader is replaced.
+// A [Prefix] validates entries before they are appended. It does not need their results, so it can
+// run ahead of execution, and can be rolled back when a leader is replaced.
 //
 // A [Statement] is the parsed text of a built-in command, also called a verb. [juno.DetectLanguage]
 // returns the language of such a text, and [Parse] parses it. [Operations] returns the movements of
@@ -33,22 +33,24 @@
 //     as an error. An error that Apply itself returns stops the ledger.
 //   - A reference is a name that a client gives to a payment. A command that repeats an applied one
 //     under the same reference is a replay: it gets the first result, and moves no money.
-//   - An idempotency key names a whole group. Unlike a reference, it also remembers a refusal.
+//   - An idempotency key names a whole group. Unlike a reference, it can also remember a refusal.
 //   - A payment id is a name that is unique among all clients, whereas a reference is unique for
 //     one. A label is a free text on one transfer, such as the last argument of #transfer, which
-//     tables show as its reference.
+//     tables show in place of a missing reference.
 //   - The value of a command is the text that its result returns, such as an observed balance or a
 //     warning. A notice is a further message of an applied command (program_unclaimed.go).
-//   - A journal entry has an accounting date, by default the day of its commit. Once the books are
-//     closed through a day, no new entry may have that date or an earlier one. An assertion states
-//     the balance of an account at the end of a day.
+//   - A journal entry has an accounting date, by default the day of its commit. A scheduled payment
+//     that is captured late may get an earlier one (pending_due.go). Once the books are closed
+//     through a day, no new entry may have that date or an earlier one. An assertion states the
+//     balance of an account at the end of a day.
 //   - A Reverse takes back all or a part of a journal entry, and is also called a refund. A forced
 //     payment may go below the payer's floor. A Do wraps a built-in command or a program as a
 //     statement of a group.
 //   - A pending entry is a hold or a scheduled payment. It reserves money until it is captured, is
-//     voided or expires. Its holder is the client who may capture it, which means to pay it. At
-//     its deadline, a hold expires and a scheduled payment is captured. Administrators can also
-//     "hold" all deadlines, which suspends them (deadline_hold.go).
+//     voided or expires. Its holder is the client who may capture it, which means to pay it. At its
+//     deadline, a hold expires and a scheduled payment is captured, or expires if that payment is
+//     refused. Administrators can also "hold" all deadlines, which suspends them
+//     (deadline_hold.go).
 //   - The signers of a command are its sender and its cosigners. A guard is a condition on the
 //     signers, such as who may debit an account.
 //   - A deal is a command with a reference and a deadline, which other clients cosign before its
@@ -56,9 +58,10 @@
 //   - A program is a command in Hopper, the language of contracts, or in Hoplite, the language of
 //     Juno's prototype. A module is a deployed contract, and a vault is an account for its money.
 //   - A limited client has a scope: the accounts that it may see and debit. The results of its
-//     commands must reveal nothing about other accounts (scope.go).
+//     commands may show that another account exists and takes a payment, but must not reveal its
+//     balance or its terms (scope.go).
 //   - The terms of an account are its kind, status, currencies, limits and tags. Its floor is the
-//     lowest balance that a payment may leave, and its ceiling is the highest.
+//     lowest balance that an unforced payment may leave, and its ceiling is the highest.
 //   - A claim records who has the right to a name (claims.go). The skeleton of a name is what it
 //     shares with all names that look like it. A reserved name belongs to the system: to one of its
 //     own accounts ("sys:…"), to a vault ("v:…"), or to the account that a key owns by itself.
@@ -99,8 +102,8 @@
 //     it that a payment checks (decoded.go).
 //   - A run that is staged reads its own writes (staged.go). staged.put takes a key, the value that
 //     was read, and the new value.
-//   - progress.follows(v) reports whether the ledger has at least the rules version v, and
-//     progress.Journal() does so for juno.RulesJournal.
+//   - progress.follows(v) reports whether the ledger has at least the rules version v, which must
+//     be juno.RulesJournal or later. progress.Journal() does so for juno.RulesJournal.
 //   - m.key[:0] and m.value[:0] are the machine's buffers for building one key and one value.
 //   - run.currency(code, amount, false) checks that an amount fits its currency. With true, the
 //     command also issues or redeems that currency.
@@ -165,15 +168,18 @@
 //	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
 //
 // AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. Other
-// texts in Hoplite and Hopper are programs. Package internal/command/journal has the syntax of the
-// commands that juno.RulesJournal adds.
+// valid texts in Hoplite and Hopper are programs. Package internal/command/journal has the syntax
+// of the commands that juno.RulesJournal adds.
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a payment
-// names it, anyone may debit it without limit, and anyone may adjust balances and create
-// currencies. In all other ledgers an account belongs to the client that created it, unless its
-// Open names another owner. By default only the owner may debit it, and not below zero; operators
-// adjust balances and create currencies. With client protection (Mode.Protected) an operator alone
-// cannot debit the accounts of others; see protect.go.
+// names it, anyone may debit it without limit, and every client has the rights of an operator.
+// Before juno.RulesAtomic, only transfer(…) creates accounts in that way.
+//
+// In all other ledgers an account belongs to the client that created it, unless its Open names
+// another owner or a program gives it a guard. By default only the owner may debit it, and not
+// below zero; operators adjust balances and run CreateCurrency. Other clients can define a currency
+// in a program. With client protection (Mode.Protected) an operator alone cannot debit the accounts
+// of others, unless their guards allow it; see protect.go.
 //
 // # What holds after every entry
 //
@@ -183,12 +189,12 @@
 //   - The pending sums of an account are the sums of its postings in all open pending entries.
 //   - Only accounts that exist have balances, in currencies that exist, in their scale.
 //   - Two ledgers that ever differed in a result or a write have different values of
-//     Progress.Trace.
+//     Progress.Trace. The trace leaves out the messages of results, and the session elements.
 //
 // # What it does not do
 //
 // The package does not verify the signature of a command's sender, except on demand in
-// [Prefix.Verify]. It knows nothing of consensus terms and leaders. It finds elements only by a key
-// or a prefix of keys. A command that a rules version has refused stays refused for ever: a later
+// [Prefix.Verify]. It does not check consensus terms or leaders. It finds elements only by a key or
+// a prefix of keys. A command that a rules version has refused stays refused for ever: a later
 // version begins at the entry that raises the rules, because otherwise replay would change history.
 package state

@@ -5,14 +5,16 @@
 // # Concepts
 //
 // A ledger executes a log, whose entries are numbered by their index. A change is the value that
-// one log entry gave to one key. A key identifies a balance: it is an account, a zero byte and a
-// currency. Values are opaque.
+// one log entry gave to one key. A key identifies a balance: it is the byte b, an account, a zero
+// byte and a currency. Values are opaque.
 //
 // New changes collect in a buffer in memory. A buffer that is large enough is sealed: it becomes a
 // segment, which has the changes of consecutive entries in order of key and index. An image has the
 // newest change of every key at the end of a segment. A new image is written when the segments
 // since the last one have a few changes (imageChanges) for each of its keys. The state at any
-// index, the present included, is therefore one image and a bounded number of changes after it.
+// index, the present included, is therefore one image and the changes after it, whose number does
+// not grow with the length of the past. A large image is written in the background, and so may come
+// later.
 //
 // A sync point is a log entry up to which the owner, the ledger that writes the history, makes it
 // durable, by calling [History.Save]. The changes that stay in the buffer then are called unsealed.
