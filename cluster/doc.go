@@ -11,10 +11,10 @@
 //
 // # Terms
 //
-//   - A proposal is the unit that one signature covers on its way into the log: a command, a client
-//     batch, or a change of keys, membership or mode. Its ticket is the handle on which the
-//     submitter waits for the outcome.
-//   - The pool holds proposals from their admission until they are committed.
+//   - A proposal is a signed request on its way into the log: a command, a client batch, or a
+//     change of keys, membership or mode. Its ticket is the handle on which the submitter waits for
+//     the outcome.
+//   - The pool holds proposals from their admission until they are committed or dropped.
 //   - A Ready is one batch of output of the core: entries and records to write, messages to send,
 //     and committed entries to execute. See consensus.Ready.
 //   - A term is a period with one leader. An append is the message in which the leader sends new
@@ -29,7 +29,7 @@
 //     names call a committed entry final. The writer may defer a proof, that is, write it later
 //     than its entries, to save space. A prepare certificate is the votes of the phase before:
 //     it proves that nothing conflicting can be committed in its term.
-//   - A checkpoint is a log index at which every node signs the hash of its state. It is certified
+//   - A checkpoint is a log index at which the voters sign the hash of their state. It is certified
 //     once a quorum has signed the same hash.
 //   - A state is the result of executing the log, as a list of key-value elements. A node fetches
 //     one from its peers in pieces, each a range of those elements (transfer.go).
@@ -41,15 +41,15 @@
 //     ones among them, so any f+1 include a correct one.
 //   - A sync request asks a peer for missing entries, and a sync reply carries them. Elsewhere, to
 //     sync is to make the log durable.
-//   - A replay is a retry of a request that is already in the log. It gets the first result.
+//   - A replay is a retry of a request that is already in the log. It is not executed again.
 //   - The age of a proposal is how long it has waited for the log. A follower whose oldest proposal
-//     is too old asks for another leader (P3).
+//     is too old asks for another leader (P3), unless the ledger is halted.
 //   - A halt is the administrators' order to accept no commands until they resume the ledger. Both
 //     are mode changes, which are numbered by a nonce. A ledger that has a successor after a
 //     disaster recovery is halted permanently, or superseded.
-//   - A node is idle after a second without new entries. It then rests, that is, wakes up less
-//     often, unless proposals are under way.
-//   - A node is quarantined, and stops voting, if other voters contradict its history. If they
+//   - A node is idle after a second without new entries. It may then rest, that is, wake up less
+//     often.
+//   - A node is quarantined, and stops voting, if a quorum contradicts its history. If other voters
 //     contradict its state, it stops voting only if a rebuild is impossible or has not helped.
 //   - An alarm is a message for operators, which the node's status lists.
 //
@@ -71,10 +71,10 @@
 // A Transport carries frames between the members. Switch is a Transport for nodes in one process.
 // Incoming frames wait in an inbox that has separate limits for each peer. A full inbox drops the
 // oldest vote, but the newest frame of any other kind. Votes and evidence are verified on one
-// goroutine, and entries and commands on another. The client signatures in an append are verified
-// in batches, on all CPU cores. A cache of verified signatures, which includes the node's own,
-// avoids verifying a signature twice (seen.go). The core accepts an entry only if its client's
-// signature was verified on this node (validator.go).
+// goroutine, and messages with entries on another. Forwarded commands are verified by admission.
+// The client signatures in an append are verified in batches, on all CPU cores. A cache of verified
+// signatures, which includes the node's own, avoids verifying a signature twice (seen.go). The core
+// accepts an entry only if its client's signature was verified on this node (validator.go).
 //
 // A follower forwards its clients' proposals to the leader. If they are overdue, it forwards them
 // to all voters, which pass them on to the leader only. A ticket ends when its entries are executed
@@ -82,27 +82,29 @@
 //
 // A node that needs entries which its peers have dropped first tries to read them from its archive,
 // if it has one (fetch_archive.go). Otherwise it fetches the state of a certified checkpoint from
-// the peers instead (transfer.go). A node that has no key of the membership is an observer. It
-// begins to vote when a membership names one of its keys.
+// the peers instead (transfer.go). A node that has no key of the membership is an observer. It can
+// vote once a membership makes it a voter with one of its keys.
 //
-// Entries and records that a damaged log has lost are fetched from the peers too (repair.go). This
-// happens while the node runs, or before it starts if the start needs them.
+// Entries, proofs and the records of epochs that a damaged log has lost are fetched from the peers
+// too (repair.go). This happens while the node runs, or before it starts if the start needs them.
 //
 // # Guarantees
 //
 // A ticket ends with an outcome only after its entries are committed, on this node's disk, and
 // executed. A message that promises durability is never sent before the sync. The node asserts the
-// table of docs/SPECIFICATION.md §3.4 for every message.
+// table of docs/SPECIFICATION.md §3.4 for every message of the core.
 //
-// If the state machine or a write fails, the node stops at once. Tickets whose entries may be in a
-// log end with juno.ErrUnknown. The node never retries, because after a failed sync the contents of
-// the disk are unknown.
+// If execution or the writer fails, the node stops at once. Tickets whose entries may be in a log
+// end with juno.ErrUnknown. The node never retries, because after a failed sync the contents of the
+// disk are unknown.
 //
-// A request that is already in the log is answered with its first result, so nothing is executed
-// twice. The same request number with another command fails with juno.ErrReused. A retry of a
-// command that is still in the pool waits for the first copy, also if that copy is part of a batch.
-// A batch is never accepted if only some of its commands are in the log or in the pool. Its ticket
-// then ends with juno.ErrUnknown, and the client can send the commands one by one.
+// A request that is already in the log is not executed again, but answered with its first result.
+// If the node cannot find or read that result, the ticket ends with juno.ErrTooOld or
+// juno.ErrUnknown. The same request number with another command fails with juno.ErrReused. A retry,
+// under the same key, of a command that is still in the pool waits for the first copy, also if that
+// copy is part of a batch. A batch is never accepted if only some of its commands are in the log or
+// in the pool. Its ticket then ends with juno.ErrUnknown, and the client can send the commands one
+// by one.
 //
 // # What it does not do
 //

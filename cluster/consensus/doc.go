@@ -26,24 +26,28 @@
 //     sign changes of the membership and of the mode.
 //   - The genesis is the description from which a ledger starts. It has the membership of epoch 0.
 //   - A term is an epoch and a round. Each term has one leader, and the leadership rotates. The
-//     leader of round 0 leads at once. In a later round it is a candidate until it has an election
-//     certificate, which is a quorum of new-term messages that each name their sender's HighQC.
+//     leader of round 0 needs no election. In a later round it is a candidate until it has an
+//     election certificate, which is a quorum of new-term messages that each name their sender's
+//     HighQC.
 //   - A position (juno.Pos) is a log index with the chain hash at that index, and so identifies a
 //     whole history. A chain is such a history, and it holds every position on it. The tip is the
 //     position of the last entry of a log.
-//   - An append is the leader's message with new entries. It is a heartbeat if it has none. Its
-//     header (AppendHeader) is the part that the leader signs. An entry header is something else:
-//     an entry with the hash of its payload in place of the payload.
+//   - An append is the leader's message with new entries. If it has none, it is a heartbeat or a
+//     seal (see below). Its header (AppendHeader) is the part that the leader signs. An entry
+//     header is something else: an entry with the hash of its payload in place of the payload.
 //   - Nodes vote twice on every position. A node accepts a position when it has stored the leader's
-//     entries up to there. It prepares the position when it has seen a quorum accept it. The
-//     position is committed when a quorum has prepared it. Some names and messages say final for
-//     committed. One Vote carries its sender's accepted, prepared and committed positions.
+//     entries up to there. It prepares the position when it has seen a quorum accept it in the
+//     current term. The position is committed when a quorum has prepared it in one term. Some names
+//     and messages say final for committed. One Vote carries its sender's accepted, prepared and
+//     committed positions.
 //   - A certificate is the signed votes of a quorum, which anyone can verify. A prepare certificate
 //     shows that a quorum accepted a position. A commit certificate, also called a proof, shows
 //     that a quorum prepared it. Certificates are ranked by term, then by index.
 //   - A certificate is detached if it carries the entry headers that are needed to check it without
 //     a log. Its Head is then the header of the entry at its position.
-//   - HighQC is the highest-ranked prepare certificate that a node knows.
+//   - HighQC is the highest-ranked prepare certificate that a node knows. A commit certificate can
+//     stand in for it. If a truncation removes its position, the certificate of the new chain
+//     replaces it (F4).
 //   - The base of a term is the position after which its leader appends. The term's election
 //     certificate proves it. The base of an epoch, and of its round 0, is the last position of the
 //     previous epoch, or index 0 in epoch 0.
@@ -69,7 +73,7 @@
 //   - A noop is an entry that only advances the ledger's time, so that deadlines take effect.
 //   - A client batch is a batch head and the commands that its signature covers. It is atomic if
 //     its commands must all succeed or all fail, and may then be much longer. A group is one client
-//     batch or one other entry, and is never split.
+//     batch or one other entry, and is never split between appends.
 //   - A leader's batch is the groups that it proposes in one append. The batch is in flight until
 //     it is committed. Its transit time is how long the slowest supported link needs for it.
 //   - The pool holds the entries that wait to be proposed. The window limits how far a leader's log
@@ -87,8 +91,9 @@
 //     proven yet. It is kept in memory, outside the log.
 //   - A checkpoint is a log index at which the voters sign the hash of their state, the state root.
 //     It is certified once a quorum has signed the same hash. A peer that no longer has the
-//     requested entries offers that state, a snapshot, instead. The host fetches and installs the
-//     snapshot, and the log then begins anew after it.
+//     requested entries offers that state, a snapshot, instead. If no other peer supplies the
+//     entries (Y6), the host fetches and installs the snapshot, and the log then begins anew after
+//     it.
 //
 // # Failures
 //
@@ -96,7 +101,8 @@
 //   - A quarantined node takes no part any more, because others contradict its log or state (H2).
 //   - An alarm is a message for the operator.
 //   - A gap is a range of entries, or of records of one kind, that damage has made unreadable in
-//     the log on disk. A repair fetches them from the peers (X2).
+//     the log on disk. A repair fetches them from the peers (X2), except for checkpoints and
+//     evidence.
 //   - A damaged tail is the end of a log from an unreadable, uncommitted entry on (X4). A lost tail
 //     is worse: the end of the log is gone, and the node does not know what it has promised (X5).
 //   - A disaster recovery continues a ledger that has lost its quorum, the predecessor, as a new
@@ -107,8 +113,9 @@
 // # Conventions of the code
 //
 //   - The message types share a few methods. body returns the bytes that the sender signs, and
-//     appendTo appends the whole encoding. signBy signs the message. statements lists the
-//     signatures in it. A statement is one signature, with the signer that it must come from.
+//     appendTo appends the whole encoding. signBy signs the message, if its type has a signature of
+//     its own. statements lists the signatures in it. A statement is one signature, with the signer
+//     that it must come from.
 //   - In the descriptions of encodings, a number in parentheses is the size of a field in bytes.
 //   - A method such as stepVote handles one kind of received message. Its error only says why the
 //     message was dropped or postponed.
@@ -149,9 +156,9 @@
 //
 // # Guarantees
 //
-// With at most f Byzantine voters, no two correct nodes ever commit different entries at the same
-// index. For that, the host must keep the order that Ready documents, and send no message before
-// its promises are synced.
+// With at most f Byzantine voters in each epoch, no two correct nodes ever commit different entries
+// at the same index. For that, the host must keep the order that Ready documents, and send no
+// message before its promises are synced.
 //
 // # Files
 //

@@ -19,14 +19,17 @@
 //   - A link is the state of an outbound connection, which is reconnected when it breaks. Its
 //     outbox holds the frames that wait to be sent.
 //   - A [Channel] is an encrypted connection that carries frames.
-//   - The executor runs one function at a time, and so guards all state of an endpoint. It is a
+//   - The executor runs one function at a time, and so guards most state of an endpoint. It is a
 //     mutex rather than a goroutine.
 //   - The pulse is the common clock on which all connections of a transport send their heartbeats.
 //
 // # Guarantees
 //
 // The guarantees of package wire hold. The goroutine that reads a frame also runs its handler, so a
-// frame waits for the executor, but in no queue of received frames. Memory for a frame is allocated
-// as its bytes arrive. Both ends send a heartbeat about every two seconds. They close a connection
-// on which nothing has arrived for five seconds, or on which far too many heartbeats arrive.
+// frame waits for the executor, but in no queue of received frames. Beyond the first 256 KiB,
+// memory for a frame is allocated as its bytes arrive. A compressed frame that has arrived gets its
+// stated size at once, within the limit for frames. Both ends send a heartbeat about every two
+// seconds. They close a connection on which nothing has arrived for five seconds, or on which far
+// too many heartbeats arrive. With the build tag libzmq, that library buffers the frames of ZeroMQ
+// connections in its own way, and sends their heartbeats by its own clock.
 package stream

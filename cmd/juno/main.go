@@ -20,17 +20,20 @@
 //     change of it begins an epoch. juno-comet is another program, which runs a node with CometBFT.
 //   - A client signs commands, and an operator is a client that may also issue money and manage
 //     keys. Administrators approve changes to the cluster, and a threshold of them must sign each.
+//     In a ledger without administrators, the voters approve an upgrade or a resume.
 //   - The rules version decides which commands a ledger executes and how. Constants such as
 //     juno.RulesHold name the version that introduced a feature.
 //   - The head is the last committed entry. An entry is certified once a quorum has signed for it.
 //   - A snapshot is a signed copy of the state at one entry. A log may drop the entries before one.
-//   - An export is one file with a ledger's history. An archive is a copy of the log in a folder or
-//     a bucket, and a round is one pass that extends it.
+//   - An export is one file with a snapshot and the entries after it, or with all entries. An
+//     archive is a copy of the log in a folder or a bucket, and a round is one pass that extends
+//     it.
 //   - "The setting archive" is the line named archive in a directory's juno.conf. A
 //     coverage.Tracker records whether that archive still has the entries that the log has dropped.
 //   - A single-node ledger has one directory that accepts writes, the primary. A copy, such as a
 //     backup or a standby, takes over when it begins to write. A takeover.Guard compares a
-//     directory with its archive, and fences a replaced primary: it keeps it from writing.
+//     directory with its archive, and fences a primary that the archive shows to be replaced: it
+//     keeps it from writing.
 //   - juno promote makes a copy the primary, and stores a signed promotion record in the archive.
 //     That begins a timeline, which is a new branch of the history. The old primary's entries that
 //     the new one lacks are abandoned. juno resume also lets a copy take over, but leaves the
@@ -38,7 +41,8 @@
 //   - A sandbox is a writable copy for tests, with a ledger hash and keys of its own.
 //   - A book is one tenant's ledger, and a root is the directory that has all books of a gateway.
 //   - A gateway serves ledgers over HTTP and the PostgreSQL protocol. Its callers authenticate with
-//     tokens. It serves a book only while that has a token file; a book without one is closed.
+//     tokens, which are optional for one ledger on a loopback address. It serves a book only while
+//     that has a token file; a book without one is closed.
 //   - A party is a directory with keys that sign administrative changes. A change that needs more
 //     signatures is passed between parties in a file, with --sign-only and --with.
 //   - A mode change halts or resumes a ledger, holds its deadlines, upgrades its rules, or switches
@@ -53,8 +57,9 @@
 //   - A verification is pinned to a ledger by --ledger. A known entry is an index and a hash, from
 //     --known, that the verified history must contain. A check is undecided if the input lacks the
 //     data for it.
-//   - A pending entry reserves money until its deadline, when it expires or is paid. It is overdue
-//     if that deadline has passed and the ledger has not ended it yet.
+//   - A pending entry reserves money until it is captured or voided. It may have a deadline, at
+//     which it expires or is paid. It is overdue if that deadline has passed and the ledger has not
+//     ended it yet.
 //   - A key request is the public file, FILE.pub, with which the owner of a key asks to enrol it.
 //   - A receipt proves one entry or the result of one query. An audit package is a folder with the
 //     books of a period and their receipts.

@@ -29,23 +29,29 @@
 //     entries reach. Terms and times must not go back.
 //   - signatures: every entry was valid at its place in the log (state.Prefix), and every client
 //     signature verifies, for a batch over all its commands. Signatures are verified by the
-//     thousand, on all cores. A key counts for the entries at which it was valid.
+//     thousand, on all cores. A key counts for the entries at which it was valid. The signatures of
+//     cosigners are left to execution, which refuses a command with a wrong one.
 //   - proofs: every commit certificate holds votes of a quorum of its epoch for its position, each
-//     signed by its node.
+//     signed by its node. A certificate that is given more than 131,072 entries late is skipped.
+//     The certificate of a disaster recovery has no votes, because the genesis proves it.
 //   - state: the entries, executed again, give the state hashes that were recorded.
 //   - balances: the balances are what the postings of all commands add up to, and the balances of
 //     every currency add up to zero.
 //
-// [Chain] checks only the chain. It takes ranges of entries in any order and concurrently, as fast
-// as they can be read.
+// Options.From, To and StateAt can limit these checks to a part of the log. [Chain] checks only the
+// hashes and the known positions, not terms and times. It takes ranges of entries in any order and
+// concurrently, as fast as they can be read.
 //
 // # Guarantees
 //
-// If the chain, signatures and proofs pass, the checked commands were signed by their clients. The
-// entries up to [Auditor.Proven] were also committed, in that order, by quorums of the memberships
-// that follow from the genesis or the state that the caller trusts. Later entries are no fault,
-// but nothing proves that they were committed. A check reports only its first fault, which does not
-// stop the other checks.
+// If the chain, signatures and proofs pass, the checked commands were signed by their clients. That
+// is not shown for a batch of which only a part lies in the checked range. The entries up to
+// [Auditor.Proven] were also committed, in that order, by quorums of the memberships that follow
+// from the genesis or the state that the caller trusts. The exception is a disaster recovery: its
+// own entry, and possibly the last entries before it, rest on the genesis instead. Later entries
+// are no fault, but nothing proves that they were committed. A check reports only its first fault,
+// which does not stop the other checks, except that an entry that cannot be executed also fails the
+// balances.
 //
 // # What it does not do
 //

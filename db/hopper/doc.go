@@ -8,8 +8,8 @@
 //
 // A command is a text that consists of forms, which are s-expressions. The forms run in order
 // against a [State] and record their changes in an [Outcome]; the state itself is not modified. A
-// form is either an expression or the declaration of a module, which is a contract with its own
-// types, tables and functions.
+// form is an expression, a (use …) that requires a module to exist, or the declaration of a module,
+// which is a contract with its own types, tables and functions.
 //
 // Money is stored in accounts. While a program moves it, it is a value of a type such as (Asset
 // "USD"). Such a value is linear: a program must use it exactly once, and the type checker refuses
@@ -26,14 +26,15 @@
 // or a module. The authority of the signers applies to the signed command itself and not to the
 // modules that it calls. The code of a module satisfies no condition on the signers. It has
 // authority over its vaults, which are the accounts that the module owns, over anything whose guard
-// names the module, and over what it is passed: an asset, or the evidence (Auth k) that key k
-// signed. A value of the type context, usually a parameter named in, says whose code is running.
-// The zero context stands for the command.
+// the module satisfies, and over what it is passed, such as an asset or the evidence (Auth k) that
+// key k signed. A value of the type context, usually a parameter named in, says whose code is
+// running. The zero context stands for the command.
 //
 // The state consists of items ([Item]): accounts, balances, currencies, named guards, modules and
 // the rows of their tables. An account with a floor must not fall below zero, or below a limit that
 // the ledger sets. A command may have a scope, which confines its sender to some accounts and
-// modules. An account outside the scope is hidden: the command can only pay into it.
+// modules. An account outside the scope is hidden: the command can only pay into it, or ask whether
+// it exists and can be paid.
 //
 // A ledger has a rules version, and a command must give the same outcome under it for ever. Version
 // 3 (juno.RulesJournal) adds reserved names, which only certain signers may give to new items, and
@@ -46,8 +47,8 @@
 //
 // [Read] parses a text into forms. The checker (check*.go, declare.go) checks their types and
 // compiles them to closures, which the machine (machine.go) runs. A module is checked and compiled
-// when it is deployed, and again when an interpreter first loads it. Read exec.go first, then
-// check.go.
+// when it is deployed, and again when an interpreter loads it and has not cached it. Read exec.go
+// first, then check.go.
 //
 // A comment such as "let types (let …)" means that the method checks the types of that form and
 // compiles it. It returns a closure of the type code, which takes the frame that holds the current
@@ -70,8 +71,8 @@
 //
 // An outcome is a function of the state, the environment and the text. It does not depend on a
 // clock, the order of a map, a locale or a Unicode table. A command that fails changes nothing. The
-// balances of a currency add up to zero before and after every command. No text makes the package
-// panic or run for long.
+// balances of a currency add up to zero before and after every command. No command makes the
+// interpreter crash or run for long.
 //
 // # What it does not do
 //

@@ -6,20 +6,22 @@
 //	(gas-limit 500000)
 //	(expect e v)                  e gives v
 //	(expect-error E-FUNDS e…)     e… ends with that error and changes nothing
-//	(expect-diff e item…)         e changes these items: "bal/alice/USD"
+//	(expect-diff e item…)         e writes just these items, in sorted order: "bal/alice/USD"
 //	(expect-gas-below n e)
 //	(begin) (rollback)            back to how the ledger was at begin
 //	(account-status "bob" "frozen")     or "closed", or "open"
 //	(account-ceiling "bob" "USD" 100)   or none
-//	(load "other.hop")            runs a file that is beside this one
+//	(load "other.hop")            runs the text that Runner.Load returns for that name
 //
-// Every other form is run as a command. Anywhere in the text, $name stands for the key of that
-// name, and &sign(name "text") or (sign $name "text") stands for its signature over the text, in
-// the form that check-signed expects.
+// Every other form is run as a command. Runner.ModulesOnly skips all forms of a file but module and
+// load. Anywhere in the text, $name stands for the key of that name, and &sign(name "text") or
+// (sign $name "text") stands for its signature over the text, in the form that check-signed
+// expects. Signatures are always made with the name's test key, even if Runner.Signer gives the
+// name another key.
 //
-// Unless Runner.Base is set, a file begins on a ledger that has a guard named "ops", which $ops
-// satisfies. In either case the prelude runs before the file. [Runner] in script.go is the entry
-// point.
+// Unless Runner.Base is set, a file begins on a ledger that has a guard named "ops", which the test
+// key of $ops satisfies. With Runner.Base, account-status and account-ceiling are errors. The
+// prelude always runs before the file. [Runner] in script.go is the entry point.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
