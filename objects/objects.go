@@ -15,14 +15,16 @@
 // # Guarantees
 //
 // Writes are atomic: a reader sees the old file or the new one, never a part. When Commit has
-// returned, the file is durable. A [Reader] shows one version of its file, so that a hash and the
+// succeeded, the file is durable. A [Reader] shows one version of its file, so that a hash and the
 // contents that are read later are from the same bytes.
 //
 // # What it does not do
 //
 // In a bucket, Create does not exclude another process that writes the same name; the last one
 // wins. CreateNew excludes it only if the server implements conditional writes. A directory lets
-// one process write at a time, and the others get a vfs.LockedError.
+// one process create files at a time, and the others get a vfs.LockedError; Remove takes no lock.
+// Within that process, the caller must not have two unfinished Writers for the same name, because
+// they would use the same temporary name.
 package objects
 
 import (

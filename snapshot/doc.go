@@ -9,8 +9,9 @@
 // A snapshot is the state right after one entry of the log. The state is a set of elements, each a
 // key with a value, and a snapshot stores them in key order in one bbolt file. Its [Manifest] holds
 // the position of that entry, the state hash, and the SHA-256 of the bbolt file, and is signed by
-// the node. The commit certificate in the manifest ties the state to an entry that a quorum
-// committed. Once a quorum has signed the state hash too, its checkpoint certificate is added.
+// the node. The commit certificate in the manifest, if the node had one, ties the state to an entry
+// that a quorum committed. Once a quorum has signed the state hash too, its checkpoint certificate
+// is added.
 //
 // An export file is one portable file with a ledger's genesis, its entries and their proofs. If it
 // leaves out the early history, it holds a snapshot, and the entries follow that snapshot. An
@@ -38,8 +39,9 @@
 // between loses that snapshot and no other.
 //
 // No byte of a state file is interpreted before its SHA-256 has been compared with the manifest, so
-// a damaged B+tree is never read. But a Byzantine node can sign a malformed one. For that reason
-// bbolt only writes the file, and this package reads it with its own code (tree.go).
+// a B+tree that was damaged before Open is never read. But a Byzantine node can sign a malformed
+// one. For that reason bbolt only writes the file, and this package reads it with its own code
+// (tree.go).
 //
 // # Manifest, to the byte
 //
@@ -61,7 +63,7 @@
 //
 // # Export file, to the byte
 //
-// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if [Cargo.Fenced] says so),
+// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 in the cases that [Cargo.Fenced] describes),
 // then one zstd stream. If there are checkpoints, it begins with a skippable frame: 0x184D2A5A and
 // the length of the rest (4 each, little-endian), version 1 (1), certificates (each uvarint length
 // and juno.AppendCheckpointCertificate), CRC-32C over all that (4).
@@ -89,10 +91,11 @@
 //
 // # Guarantees
 //
-// The snapshot that Open returns is, byte for byte, what the node signed. Import delivers data as
-// it reads, and the file may later turn out to be truncated or damaged, so a receiver must not rely
-// on anything before End. Both need a bounded amount of memory, however large the file is. Their
-// errors name the file or offset, what was found and what was expected.
+// The snapshot that Open returns is, byte for byte, what its manifest describes. List checks the
+// node's signature on that manifest, unless it is given no keyring. Import delivers data as it
+// reads, and the file may later turn out to be truncated or damaged, so a receiver must not rely on
+// anything before End. Both need a bounded amount of memory, however large the file is. An error
+// about a damaged state file names the file, and one about a faulty frame names its offset.
 //
 // # What it does not do
 //

@@ -33,37 +33,41 @@
 // Each of the following proven facts has a type of its own, with no exported field and no encoding.
 // Only the rule that proves the fact can construct it:
 //
-//   - [Memberships]: who votes in each epoch. The genesis gives the membership of epoch 0. The
-//     membership of epoch e+1 is proven from epoch e alone: by the Config entry, enough approvals
-//     of the administrators of epoch e, the proofs of possession, and the entry's commit
-//     certificate by the voters of epoch e. A membership is never taken from a state or an entry
-//     that it would itself have to validate.
+//   - [Memberships]: who votes in each epoch. The genesis gives the membership of epoch 0. Unless a
+//     recovery begins it, the membership of epoch e+1 is proven from epoch e alone: by the Config
+//     entry, enough approvals of the administrators of epoch e, the proofs of possession, and the
+//     entry's commit certificate by the voters of epoch e. A membership is never taken from a state
+//     or an entry that it would itself have to validate.
 //   - [ProvenPosition]: an entry that is committed, and everything before it. It is proven by a
 //     commit certificate of the epoch in which the position lies: after the entry that began the
-//     epoch, and at or before the entry that ended it.
+//     epoch, and at or before the entry that ended it. The entry of a recovery has no votes; the
+//     genesis proves it.
 //   - [ProvenState]: the hash of the ledger's state after an entry. It is proven by a checkpoint
 //     certificate of the epoch in which that entry lies, by the signature of the epoch's only
 //     voter, or by replay from a proven state to a proven position. The state of the genesis needs
-//     no proof.
+//     no proof. A sandbox's only voter can also vouch for the states that the sandbox has copied,
+//     which proves nothing about the original.
 //
 // A [Recovery] ends an epoch without its quorum, and counts only as part of a genesis. It changes
 // the ledger's identity, so administrators can never use it to extend a ledger that someone has
-// pinned. It is proven by a certificate for the last entry that it inherits, and by the approvals
-// of the administrators at that entry. That entry is the recovery's head, and the recovery itself
-// is the next entry. The certificate is not needed if the recovery inherits no entry of the last
-// epoch. A ledger without administrators can only be rewound (Recovery.Rewound), which all its
-// voters must approve. The ledger before a recovery is the predecessor, and the one after it the
-// successor. A sandbox is a copy of a ledger for tests, made by a recovery that needs no approvals.
+// pinned. It is proven by a commit or prepare certificate that covers the last entry that it
+// inherits, and by the approvals of the administrators at that entry. That entry is the recovery's
+// head, and the recovery itself is the next entry. The certificate is not needed if the recovery
+// inherits no entry of the last epoch. A ledger without administrators can only be rewound
+// (Recovery.Rewound), which all its voters must approve. The ledger before a recovery is the
+// predecessor, and the one after it the successor. A sandbox is a copy of a ledger for tests, made
+// by a recovery that needs no approvals.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 // Here and below, f is the number of Byzantine voters that an epoch tolerates.
 //
-// Everything else is a claim. It is reported with the name of the node that claims it (see
-// [ClaimError]), and never counted as proven. A [Verdict] says what is proven, up to which entry,
-// what was found wrong, what is only claimed, and what was not checked.
+// The result in a receipt needs f+1 voters too, and a [WitnessedTree] needs enough of the caller's
+// witnesses. Everything else is a claim, and never counted as proven. A state that is only claimed
+// is reported with the name of the node that claims it (see [ClaimError]). A [Verdict] says what is
+// proven, up to which entry, what was found wrong, what is only claimed, and what was not checked.
 //
 // Each rule has a name, in a comment after its condition in the code ("// rule: …"). A test removes
-// the rules one by one, and requires an attack to succeed for each.
+// the rules one by one, and requires for each that a forgery then passes, or crashes the verifier.
 //
 // # Guarantees
 //
@@ -71,8 +75,9 @@
 // attacker has the keys of a third or more of the voters of an epoch, however old that epoch is.
 // With the keys of a quorum, an attacker can write another history from that epoch on. With fewer,
 // but at least a third, it can prove false results, and commit entries that were abandoned after
-// honest voters had voted for them. Pinning the ledger does not prevent that; a position that the
-// verifier has kept does (files.Options.Known).
+// honest voters had voted for them. Pinning the ledger does not prevent that. A position that the
+// verifier has kept protects the entries up to it (files.Options.Known), but not the results in
+// receipts.
 //
 // # What it does not do
 //

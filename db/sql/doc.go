@@ -69,12 +69,13 @@
 // OF a table is read at the statement's head, which is usually the newest entry that existed when
 // the statement began. An index may be any integer expression, also over tables further left in the
 // FROM clause, so moments can be joined. A moment that does not exist yet, or whose history is not
-// held, is an error that names the range that is held, never an empty answer.
+// held, is an error, never an empty answer.
 //
 // A time names the last entry that was committed at or before it, and its answer stays the same for
 // ever. An entry gets its time before it is final, so the present moment can still get entries: the
-// engine waits for them, or says that it cannot (moment.go). The clocks of a statement, such as
-// now() and CURRENT_DATE, stand still while it runs.
+// engine waits for them, or says that it cannot (moment.go). The exception is a pinned statement
+// that reads its clock: there, every time from the head's up to the clock's names the head. The
+// clocks of a statement, such as now() and CURRENT_DATE, stand still while it runs.
 //
 // A result has times in UTC, as 2026-03-31T23:59:59.000Z, and accounting dates as the text
 // 2026-03-31. The reports by date are functions whose column as_of follows their arguments
@@ -83,18 +84,19 @@
 // # Parameters
 //
 // A statement has parameters of one style, ? or ?1 and $1 or :name, @name and $name, wherever an
-// expression may stand, after AS OF too. Each parameter needs an argument ([juno.Arg]) and each
-// argument a parameter; the error names the one that is missing or left over. A value never becomes
-// a part of the text or of a plan, but an error or a warning may quote it.
+// expression may stand, after AS OF too. PostgreSQL's dialect has only $1. Each parameter needs an
+// argument ([juno.Arg]). Each argument needs a parameter, unless the statement's settings declare
+// its type. The error names the one that is missing or left over. A value never becomes a part of
+// the text or of a plan, but an error or a warning may quote it.
 //
 // An argument has a kind. A plan is made, and cached, for a text and the shape of its arguments:
 // their kinds, and whether a text looks like a number, a date or a time. Values are bound per
 // execution. Like a literal, a text or an integer that meets an amount is read as an amount, and
 // one that meets a time as a time. A text that looks like a date or a time is read as one after AS
 // OF and, in the default dialect, in + and -. In that dialect, a log index and a LIMIT must be
-// integers, and not texts that look like one. After AS OF, an argument of the kind time needs no
-// TIMESTAMP. An amount or a time is bound as its canonical text, which is how the engine represents
-// both. Only a Float is floating point.
+// integers, and not texts that look like one, unless the settings declare the parameter as a text.
+// After AS OF, an argument of the kind time needs no TIMESTAMP. An amount or a time is bound as its
+// canonical text, which is how the engine represents both. Only a Float is floating point.
 //
 // # Kinds
 //
@@ -113,8 +115,9 @@
 //   - Expressions that would read an amount as a floating-point number are refused, with the
 //     function to write instead: CAST AS REAL, sqrt, printf('%f'), an amount as a condition, and
 //     others.
-//   - Floating point is used only where it is asked for by name, approx(x), sqrt(x) and so on, and
-//     never mixes with amounts. exact(x) converts back.
+//   - Floating point comes from a Float argument, a cast, or a function such as approx, sqrt,
+//     julianday or json_extract. An amount becomes floating point only through approx(x). exact(x)
+//     converts back.
 //   - Finally, a floating-point number in a column of the answer that cannot hold one ends the
 //     statement with an error.
 //
@@ -124,9 +127,10 @@
 // amounts in different currencies. The resolver refuses the first. But in a query without grouping
 // sets, the default dialect allows it with *, min or max, and in HAVING, ORDER BY, subqueries and
 // windows. The resolver passes the currency of the amounts to sums and additions, so that they
-// refuse the second. Where the result is not certain to be wrong, as in a comparison, the statement
-// only gets a warning. An account statement whose movements do not lead from its opening to its
-// closing balance is an error, too (books.MismatchError).
+// refuse the second. It does not know the currency of every expression: sum(exact(amount)), for
+// example, is not checked. Where the result is not certain to be wrong, as in a comparison, the
+// statement only gets a warning. An account statement whose movements do not lead from its opening
+// to its closing balance is an error, too (books.MismatchError).
 //
 // # Writing
 //
@@ -140,19 +144,20 @@
 // Queries only read. The parser refuses statements that are not queries, and the resolver refuses
 // unknown tables and functions. The length of texts, the depth of expressions, rows, run time,
 // memory, disk and the number of running statements are limited (see [Options]). A panic inside the
-// engine becomes an error of the statement.
+// engine becomes an error of the statement. That does not cover goroutines that the Source starts
+// itself.
 //
 // # Memory and disk
 //
 // The memory that a statement keeps, in SQLite and in Go, counts against three limits: the
-// statement's, its client's and the process's (package budget). It counts while the statement is
-// planned (meter.go) and while it runs (budget.go). The statements of one client are scheduled on
-// that client's share of the cores (lane.go).
+// statement's, the process's and, if the context names a client, that client's (package budget). It
+// counts while the statement is planned (meter.go) and while it runs (budget.go). The statements of
+// one client are scheduled on that client's share of the cores (lane.go).
 //
 // An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
-// of the engine, within quotas (temporary.go). It spills earlier while all operators together have
-// more than half. Without a Disk, or if it has no free space, the rows take the rest of the memory,
-// and a statement that needs more is refused.
+// of the engine, within quotas (temporary.go). It spills earlier while the operators of all the
+// engine's statements together have more than half of that memory. Without a Disk, or if it has no
+// free space, the rows take the rest of the memory, and a statement that needs more is refused.
 //
 // # What it does not do
 //

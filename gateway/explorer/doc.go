@@ -1,5 +1,5 @@
-// Package explorer is the web UI of a ledger. The gateway serves its pages beside the API, and
-// authenticates the reader before it calls this package.
+// Package explorer is the web UI of a ledger. The gateway serves its pages beside the API, and does
+// any authentication of the reader before it calls this package.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -10,9 +10,9 @@
 // the URL's parameters, runs SQL statements and makes links. A page's build function, such as
 // buildAccounts, reads the page's data through the visit and returns it for a template. A constant
 // whose name ends in SQL is a statement in Juno's own dialect, or a part of one. In it,
-// fixed(amount, currency) writes an amount with the decimal places of its currency. The name of a
-// result column chooses its heading and its format (table.go). A list usually asks for one row more
-// than it shows, to learn whether there is a next page.
+// fixed(amount, currency) writes an amount with the decimal places of its currency. Outside the SQL
+// console, the name of a result column chooses its heading and its format (table.go). A list
+// usually asks for one row more than it shows, to learn whether there is a next page.
 //
 // # Terms
 //
@@ -41,26 +41,28 @@
 // # Point in time
 //
 // Every page shows the ledger as it was right after one entry. That is the newest entry, unless the
-// URL parameter at names another. Links pass the parameter on, so the slider at the top moves the
-// whole site into the past. The statements of a page read as of the same entry, even if more
-// entries commit meanwhile. What is not in the log, such as a node's status and its evidence, is
-// always shown as it is now.
+// URL parameter at names another. An entry inside an atomic batch stands for the batch's last
+// entry. Links pass the parameter on, so the slider at the top moves the whole site into the past.
+// The statements of a page read as of the same entry, even if more entries commit meanwhile. What
+// is not in the log, such as a node's status and its evidence, is always shown as it is now.
 //
 // # Reports
 //
 // A report is one SQL statement that has the filters as literals. Its downloads, its query receipt
-// and its link to the console all use that text, as of the entry that the page shows. A page shows
-// a bounded part of the rows: a list is split into pages, and a tree adds up the omitted accounts
-// in one row. Amounts are computed exactly; only the coordinates of charts are floating-point
-// numbers.
+// and its link to the console all use that text, as of the entry that the page shows. Only a
+// limited reader's receipt for the present names no entry, and so may be read at a later one. A
+// page shows a bounded part of the rows: a list is split into pages, and a tree adds up the omitted
+// accounts in one row. Amounts are computed exactly; only the coordinates of charts are
+// floating-point numbers.
 //
 // # Safety
 //
 // Any client can choose names and memos, so they are untrusted. The templates escape them, and
 // juno.Clean shows control characters, such as a change of the writing direction, as escapes. The
-// Content-Security-Policy lets the browser use only the scripts and styles of this package. No page
-// writes to the ledger.
+// Content-Security-Policy lets the browser use only scripts and styles from the site's own origin,
+// and no inline ones. No page writes to the ledger.
 //
-// Only charts, folding, the live list, and saving and checking receipts need JavaScript.
-// docs/DEPENDENCIES.md lists the third-party files in the folder static.
+// Only charts, folding, the live list, saving and checking receipts, and conveniences such as
+// following the slider while it moves need JavaScript. docs/DEPENDENCIES.md lists the third-party
+// files in the folder static.
 package explorer

@@ -6,20 +6,21 @@
 // # Reading a file
 //
 // A file has one of three shapes: a journal (one row per posting), a payment list (source and
-// target) or a statement of one account. [Open] decodes the file once into the spool, a private
-// store of rows. It finds the header, and gives each column a role, such as date, amount or memo.
-// It surveys the date and money columns, that is, reads all their cells to decide the form of the
-// dates or numbers, and it checks totals and running balances. [File.Each] then builds the entries,
-// as often as the caller likes, even if the file changes meanwhile. Memory grows by a few words per
-// row; the text of a large file stays on disk.
+// target) or a statement, usually of one account. [Open] decodes the file once into the spool, a
+// private store of rows. It finds the header, and gives each column a role, such as date, amount or
+// memo. It surveys the date and money columns, that is, reads all their cells to decide the form of
+// the dates or numbers, and it checks totals and running balances. [File.Each] then builds the
+// entries, as often as the caller likes, even if the file changes meanwhile. For a single CSV or
+// TSV file, memory grows by a few words per row, and the text of a large file stays on disk. Other
+// input can need more: a bank's format or a Ledger journal is read into memory whole.
 //
-// A form is decided for a whole column. Where two readings fit, Open fails and names the option
-// that decides. Lesser findings become notes, which the user sees as warnings. A finding that may
-// make the amounts wrong, but that only the caller can weigh against the ledger, is stored in a
-// field such as [File.Ambiguity].
+// A form is decided for a whole column. Where two forms fit and give a cell different values, Open
+// fails and names the option that decides. Lesser findings become notes, which the user sees as
+// warnings. A finding that may make the amounts wrong, but that only the caller can weigh against
+// the ledger, is stored in a field such as [File.Ambiguity].
 //
 // [OpenAll] reads several files or zip archives as one file, of which they are the parts.
-// [ReadTable] reads a file with any columns by the same rules, for read_csv in SQL. A source is a
+// [ReadTable] reads a table with any columns by the same rules, for read_csv in SQL. A source is a
 // file that is not a table, such as OFX or a Ledger journal; it is converted to rows first.
 //
 // # Rows and columns
@@ -35,7 +36,8 @@
 // either does. The roles are ordered (names.go), and the code tests ranges of them: role >=
 // rolePayee, for example, means a text column. A column is "given" if the user chose its role with
 // --columns; the checks that question a guess mostly leave such a column alone. A column without a
-// role is ignored. Its profile, a summary of its cells, shows whether it may matter nevertheless.
+// role is ignored, unless it supplies tags, text for the memo, or values for a rule. Its profile, a
+// summary of its cells, shows whether it may matter nevertheless.
 //
 // Names and keywords are compared in folded form, without case, accents and punctuation. A list of
 // stems recognizes a kind of name: feeStems.in("Bank fee") is true, for example.
@@ -43,21 +45,23 @@
 // # Amounts
 //
 // In a statement, money that comes in is positive. The sides are named as the bank names them, so a
-// debit goes out. A mark is what shows the direction of an amount: a sign, a suffix such as CR, or
-// a word in another column. A statement is unsigned if none of its used columns has a mark. A unit
-// is the code or the symbol of a currency as the file writes it; only [Unit] and --unit mean a
-// scale, such as cents.
+// debit goes out. A mark is what shows the direction of an amount: a sign, a suffix such as CR, a
+// word in another column, or the amount's place in a debit or credit column. A statement is
+// unsigned if none of its used columns has a mark. A unit is the code or the symbol of a currency
+// as the file writes it; only [Unit] and --unit mean a scale, such as cents.
 //
 // A chain follows the balance of one account in one currency through the rows. A statement is
 // balanced (File.isBalanced) if it has a running balance, or an opening and a closing balance, and
-// the rows agree with them. That confirms the amounts, so many checks skip such a statement.
+// Open has found that the rows agree with them. That confirms the amounts, so many checks skip such
+// a statement. Open compares the balances only if --account is given.
 //
 // # References
 //
 // A reference identifies an entry in the ledger, so that a second import does not post it again. It
-// is made from the file's id for the entry, or else derived from a hash of the entry's content.
-// Release 0.3.0, which the comments also call by its commit eb8a9c4, read some files differently,
-// so the package can also compute what that release posted.
+// is made from the file's id for the entry, if the ids identify entries and do not just count rows.
+// A statement's opening balance gets a fixed id. Any other reference is derived from a hash of the
+// entry's content. Release 0.3.0, which the comments also call by its commit eb8a9c4, read some
+// files differently, so the package can also compute what that release posted.
 package bookfile
 
 // Limits of the input. A file past one of them is refused before the excess is held in memory.

@@ -22,12 +22,13 @@
 // A command of the log can hold several journal entries, a group, so an entry is named by its log
 // index and its place in the command. The result of a period is its net income, and a result
 // account is an income or expense account. A closing entry has the tag closing, or reverses an
-// entry that has it, and is kept out of the income statement. The books are closed through a day
-// once the ledger refuses entries with that date or an earlier one. A restatement changes the
-// figures of a period after the books were closed for it. Converted statements show all currencies
-// in one, the reporting currency.
+// entry that has it, and is kept out of the income statement. The tag counts only if its author had
+// authority over the accounts whose reports it changes. The books are closed through a day once the
+// ledger refuses entries with that date or an earlier one. A restatement changes the figures of a
+// period after the books were closed for it. Converted statements show all currencies in one, the
+// reporting currency.
 //
-// Memory holds one receipt, a few amounts for each balance, and the backdated amounts of a chain.
-// The queries, the columns, the descriptions and the warnings of README.txt are the format: a
-// change to any of them needs a new version.
+// Memory holds a few receipts, a few amounts for each balance, the places of the closing entries,
+// and the backdated amounts of a chain. The queries, the columns, the descriptions and the warnings
+// of README.txt are the format: a change to any of them needs a new version.
 package handover

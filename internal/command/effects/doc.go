@@ -1,6 +1,6 @@
 // Package effects derives what a logged command did from its text and its result: the statements
-// that applied, their postings, and the payments among them. The tables, the feed and the state
-// machine share it. The package is pure.
+// that applied, their postings, and the payments among them. The tables and the state machine share
+// it, and the feed reads those tables. The package is pure.
 //
 // It is separate from package journal because it reads the operations of programs, and a client
 // that only writes commands must not link the contract language.
@@ -13,14 +13,16 @@
 //
 // Package journal defines the statements. A Post makes a journal entry, and a Reverse takes back
 // all or part of one, which is also called a refund. A pending entry only reserves money, until a
-// Capture pays it or a Void releases it. A Do wraps a command of another language, such as a
-// program. The target of a statement is the earlier entry that it acts on. The state keeps an entry
-// under a stored name, which is its reference, or a name that the ledger derives if it has none.
+// Capture pays it, a Void releases it, or the ledger ends it at its deadline. A Do wraps a command
+// of another language, such as a program. The target of a statement is the earlier entry that it
+// acts on. The state keeps an entry under a stored name, which is its reference. Without a
+// reference, the ledger may derive a name from the entry's id or, for a Capture, from its pending
+// entry; other entries have no stored name.
 //
 // Money is issued from, and redeemed to, the pseudo-account hopper.Issuance. journal.Transit is the
-// pseudo-account that stands for the other party if several accounts pay several others. Constants
-// such as juno.RulesHold are rules versions; results that were stored under earlier versions must
-// stay readable.
+// pseudo-account that stands for the other party if several accounts pay several others, and their
+// postings are not paired with each other (match.go). Constants such as juno.RulesHold are rules
+// versions; results that were stored under earlier versions must stay readable.
 //
 // Read applied.go first, then entry.go and movements.go.
 package effects
