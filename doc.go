@@ -51,9 +51,10 @@
 //
 // A command is identified permanently by the owner of its key and its [RequestID]. A client may
 // sign many commands at once with a [BatchHead]. The outcome of a command is its [Result], which is
-// equal on all nodes. An [Answer] is a node's signature over a result; of f+1 equal answers, at
-// least one comes from a correct node. A [Receipt] holds all this in one file. It proves, to a
-// reader who has nothing else, that an entry is committed.
+// equal on all correct nodes, except perhaps for the wording of its message. An [Answer] is a
+// node's signature over a result; of f+1 equal answers, at least one comes from a correct node. A
+// [Receipt] holds all this in one file. It proves, to a reader who has nothing else, that an entry
+// is committed.
 //
 // A node is a process that keeps the ledger. An observer is a node that follows the log and does
 // not vote. A client is a named key that signs commands and owns accounts. An operator is a client
@@ -76,23 +77,24 @@
 //
 // A journal entry is one booking, and is not the same as an [Entry] of the log, which may hold
 // several. A pending entry reserves money without moving it. It ends when it is captured (paid), is
-// voided, or expires at its deadline. A reference is a name that a client gives to a command, such
-// as an order number, so that a retry is applied only once. An account's floor and ceiling are its
-// lowest and highest allowed balance. A deal is a command with a deadline that further clients, its
-// cosigners, sign too. A front end is a layer that takes statements from users and submits
-// commands, such as the shell or the PostgreSQL port.
+// voided, or expires at its deadline. A partial capture may keep the rest pending. A reference is a
+// name that a client gives to a command, such as an order number, so that a retry is applied only
+// once. An account's floor and ceiling are its lowest and highest allowed balance. A deal is a
+// command with a deadline that further clients, its cosigners, sign too. A front end is a layer
+// that takes statements from users and submits commands, such as the shell or the PostgreSQL port.
 //
 // An [Amount] is an exact rational number. Floating point occurs only in a [Query] and its result,
 // never in the ledger's own amounts.
 //
 // # Bytes
 //
-// Every type has exactly one binary encoding, written by hand. Numbers are big-endian of fixed
-// size, or unsigned LEB128 in its shortest form (uvarint). A text or list begins with its length
-// (uvarint). A [Decoder] refuses everything that the encoder would not have written: longer forms,
-// other versions, numbers and lengths beyond their limits, trailing bytes, booleans other than 0
-// and 1, and text that is not UTF-8. Lengths are checked before memory is allocated. Bytes that are
-// the payload of an entry, or are signed, begin with a version; docs/FORMATS.md lists the versions.
+// A value has at most one binary encoding, written by hand. Numbers other than amounts are
+// big-endian of fixed size, or unsigned LEB128 in its shortest form (uvarint). A text or list
+// begins with its length (uvarint). A [Decoder] refuses everything that the encoder would not have
+// written: longer forms, other versions, numbers and lengths beyond their limits, trailing bytes,
+// booleans other than 0 and 1, and text that is not UTF-8. Lengths are checked before memory is
+// allocated. Most payloads of entries, and most signed bodies, begin with a version;
+// docs/FORMATS.md lists the versions.
 //
 //	what          layout at          payload of, or read by
 //	Entry         AppendEntry        Decoder.Entry
@@ -113,8 +115,9 @@
 //	Amount        AppendAmount       Decoder.Amount
 //	Receipt       FormatReceipt      ParseReceipt
 //
-// The payload of [EntryTermStart] is the hash of the proof that its leader was elected. The payload
-// of [EntryNoop] is empty.
+// The payload of [EntryTermStart] is the hash of the proof that its leader was elected. That hash
+// is zero in the first term of an epoch, which has no election. The payload of [EntryNoop] is
+// empty.
 //
 // The input of a hash or a signature usually begins with a tag that says what it is. For example:
 //
@@ -133,11 +136,11 @@
 // # Guarantees
 //
 // Equal inputs give equal bytes, on every machine and in every run. The package uses no clock,
-// goroutine, entropy or I/O, computes no amount in floating point, and no result depends on the
-// order of a map. What a binary decoder accepts, its encoder writes back byte for byte. A receipt
-// is JSON, and [ParseReceipt] also accepts other spellings of the same values. No input from
-// outside causes a panic, or an allocation larger than a small multiple of the input; a panic is a
-// mistake of the caller.
+// goroutine, entropy or I/O, though an external signer ([NewSignerKey]) may. It computes no amount
+// in floating point, and no result depends on the order of a map. What a binary decoder accepts,
+// its encoder writes back byte for byte. A receipt is JSON, and [ParseReceipt] also accepts other
+// spellings of the same values. No input from outside causes a panic, or an allocation that neither
+// its length nor a fixed limit bounds; a panic is a mistake of the caller.
 //
 // # What it does not do
 //

@@ -1,6 +1,6 @@
 // Package datadir reads and writes the directory of a ledger: its genesis, the node's id, the keys,
 // the settings, and the proofs of the membership changes. It runs no node and opens no state, so a
-// program that only connects to a cluster needs no more than this package.
+// program that only connects to a cluster can use it too.
 //
 //	dir, err := datadir.Create("books", datadir.Options{Clients: []string{"bank"}})
 //	dir, err := datadir.Open("books")
@@ -19,7 +19,8 @@
 //	keys/        node.key, NAME.key for each client and NAME.admin for each administrator that
 //	             acts from here, with mode 0600; NAME.requests for reserved request numbers
 //	log/         the write-ahead log (package wal)
-//	state/       the state that is computed from the log; rebuilt if deleted (package db)
+//	state/       the state that is computed from the log (package db); rebuilt if deleted, which
+//	             takes a snapshot or an archive if the log is shortened
 //	state.old/   the last state/ that was replaced while the log was shortened
 //	rebuilding   exists while state/ is rebuilt from an archive; state.interim/ serves meanwhile
 //	anchors      hashes of archived entries; cache/ has some of those entries
@@ -29,7 +30,7 @@
 //	witnesses/   the cosignatures of witnesses (package witness)
 //	quarantine/  reports about the times when other nodes contradicted this one
 //	socket       where a gateway or server that has the directory open accepts commands
-//	LOCK         locked by the process that has the directory open
+//	LOCK         locked by the process that has the ledger open for writing
 //
 // A clients' directory has the genesis, keys and epochs, but no node key and no log. An epoch is
 // the time between two changes of the membership. An archive is a copy of the log in a folder or a
@@ -37,11 +38,13 @@
 //
 // A voter is a node whose votes commit entries, and an observer only replicates them. A client
 // signs commands, and gives each a request number, which the ledger executes at most once. The
-// file NAME.requests keeps the programs that share a client's key from choosing the same numbers.
-// Administrators approve changes of the membership.
+// file NAME.requests helps the programs that share the directory to avoid choosing the same
+// numbers. Administrators approve changes of the membership.
 //
 // While a directory is being made, it is unfinished: it has the file UNFINISHED, and [Open] refuses
-// it. The next [Create] or [Begin] clears a directory that a crash has left unfinished.
+// it. The next [Create] or [Begin] clears a directory that a crash has left unfinished. If the
+// interrupted call had already finished another directory of that ledger, repeating it finishes the
+// rest instead; see [CreateCluster].
 //
 // # Keys
 //
@@ -55,13 +58,13 @@
 //
 // # Guarantees
 //
-// Files are replaced atomically: a crash leaves the old bytes or the new ones. The exception is
-// NAME.requests, which is overwritten in place; see [Reservations]. The secret in a key file never
-// gets into an error message.
+// Files are replaced atomically: a crash leaves the old bytes or the new ones. Of the files that
+// this package writes, the exceptions are LOCK and NAME.requests (see [Reservations]), which are
+// overwritten in place. The secret in a key file never gets into an error message.
 //
 // # What it does not do
 //
-// It does not decide which key is valid: the log does. [Directory.Lock] excludes other processes,
-// but a method needs that lock only if its comment says so. Functions that take an inside.Key are
-// only for Juno's own programs.
+// It does not decide which key is valid: the log does. [Directory.Lock] keeps other processes from
+// opening the ledger for writing, but reading the genesis, the keys and the settings needs no lock.
+// Functions that take an inside.Key are only for Juno's own programs.
 package datadir

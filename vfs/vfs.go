@@ -9,8 +9,8 @@
 //
 // An [FS] names, opens, renames and removes files. A [File] is one open file. [OS] is the machine's
 // own file system. [Mem] keeps everything in memory and remembers what was synced: [Mem.CrashClone]
-// is the disk that a machine finds after a power failure. [Fault] wraps an FS, counts its
-// operations, and makes one of them fail, or the disk full.
+// is the disk that a machine finds after a power failure. [Fault] wraps an FS, counts the
+// operations that change or sync it, and makes one of them fail, or the disk full.
 //
 // Some files have optional methods, which callers find by a type assertion: ReadStoredAt reads past
 // the page cache, CheckName checks that the file is still at its path, and SyncParked implements
@@ -35,7 +35,9 @@
 // only to synced bytes, but the name itself may not be durable after a failure or a kill. Code that
 // finds a file and relies on it must therefore sync its directory first.
 //
-// What root creates in a data directory through [OS] gets the owner of that directory.
+// On Windows, [OS.SyncDir] does nothing, and relies on the journal of NTFS. On Unix, what root
+// creates in a data directory through [OS] gets the owner of that directory, if root may change
+// owners.
 //
 // The package does not buffer, log, or start goroutines. It repeats only what failed for want of a
 // file descriptor (see [Patiently]), or was interrupted by a signal.

@@ -3,11 +3,11 @@
 // docs/adr/0107-one-query-executor.md gives the reasons for the design.
 //
 // [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one
-// execution, into closures that push one row at a time from the scans to the [Result]. The rows and
-// their order depend only on the statement and the data, because nodes sign and compare results. So
-// the text of the statement decides the order of the joins, and every choice that is made at run
-// time (lookup or hash join, rows or column blocks, memory or a temporary file) gives the same rows
-// in the same order.
+// execution, into closures that push one row at a time from the scans to the [Result]. Apart from
+// volatile functions and EXPLAIN, the rows and their order depend only on the statement and the
+// data, because nodes sign and compare results. So the text of the statement decides the order of
+// the joins, and every choice that is made at run time (lookup or hash join, rows or column blocks,
+// memory or a temporary file) gives the same rows in the same order.
 //
 // # Execution
 //
@@ -21,7 +21,8 @@
 //
 // Errors travel as panics (check, catch). An error that may turn out not to matter is deferred: it
 // becomes a value, which is raised where it is used (deferred.go, filter.go). An operator that
-// exceeds its share of memory spills to a temporary file (memory.go, spool.go).
+// exceeds its share of memory spills to a temporary file if it can, and otherwise goes on in memory
+// (memory.go, spool.go).
 //
 // Operators keep rows in a few containers. A matrix holds rows in memory, and a keySet numbers
 // distinct keys. A spool is a sequence of encoded rows that can spill. A sorter and a hashTable are
@@ -40,16 +41,17 @@
 // log index. The table journal has a row for each journal entry, transfers one for each payment
 // between two accounts, and postings one for each debit or credit of an account. Such a table of
 // the log has its rows in the order of that index. A node may lack the beginning of the log. A scan
-// that needs those entries reports that history is missing, so the executor must not read entries
-// that the query does not need. The reader of a statement is the client that runs it, and its scope
-// is the set of accounts that it may see. The reader of a subquery is the query that uses its rows.
+// that needs those entries (and does not set Request.RetainedOnly) reports that history is missing,
+// so the executor must not read entries that the query does not need. The reader of a statement is
+// the client that runs it, and its scope is the set of accounts that it may see. The reader of a
+// subquery is the query that uses its rows.
 //
-// The resolver, package resolve, adds checks to the tree. It gives a sum of amounts their currency,
-// because a sum of several currencies is an error. It also wraps some expressions in a watch, a
-// call that returns its argument and may give a warning, for example if amounts in different
-// currencies are compared. A native function is one that has its meaning from SQLite and not from
-// PostgreSQL (native.go). A statement is written in a dialect, either PostgreSQL's or the dialect
-// juno, which is closer to SQLite's. Env.Profile lists the differences. A dynamically typed
+// The resolver, package resolve, adds checks to the tree. It gives a sum of amounts their currency
+// if it knows that, because a sum of several currencies is an error. It also wraps some expressions
+// in a watch, a call that returns its argument and may give a warning, for example if amounts in
+// different currencies are compared. A native function is one that has its meaning from SQLite and
+// not from PostgreSQL (native.go). A statement is written in a dialect, either PostgreSQL's or the
+// dialect juno, which is closer to SQLite's. Env.Profile lists the differences. A dynamically typed
 // expression (types.Dynamic) may give a number for one row and a text for the next, as in SQLite.
 //
 // # Planning
@@ -58,8 +60,8 @@
 //   - A side is one input of a join: a table, a subquery, a function, or a nested join that cannot
 //     be reordered (join_order.go). The outer row is the current row of the earlier sides and of
 //     the enclosing queries.
-//   - A side's own condition reads only that side. A given expression does not read the side, so it
-//     can be computed before the side is read.
+//   - A side's own condition reads only that side. A given expression does not read the side and is
+//     not volatile, so it can be computed before the side is read.
 //   - A bound is a condition that the table can use to narrow a scan, and a lookup is a scan with
 //     bounds from the outer row. A key is an equality by which a side can be hashed (bounds.go). An
 //     extra bound narrows a scan without a part in the plan (bounds_extra.go).

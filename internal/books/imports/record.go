@@ -3,19 +3,20 @@
 // 0057). Read record.go first, then item.go and book.go.
 //
 // A statement is a bank statement, and a row is one of its lines. The books are the journal entries
-// of the ledger, and a balance is one account in one currency. An import either posts a row as a
-// new journal entry, or links it to an entry that the books already have. An import is identified
-// by the log index of its first record. Undoing an import reverses its entries and ends its links.
+// of the ledger, and a balance is one account in one currency. An import either posts a new row as
+// a journal entry, or links it to one or more entries that the books already have. A [Book]
+// identifies an import by the log index of its first record. Undoing an import reverses its entries
+// and ends its links.
 //
 // An [Item] is the effect of one journal entry on one balance. A row accounts for the item that it
-// posted or is linked to. An item is cleared once the bank is known to have it, and open until
-// then. A [Book] decides that for all items of a balance. The book balance is the sum of all items.
-// The cleared balance is the sum of the cleared ones, and should equal the balance that the bank
-// reports.
+// posted or is linked to. An item is cleared once the bank is known or presumed to have it, and
+// open until then. A [Book] decides that for all items of a balance. The book balance is the sum of
+// all items. The cleared balance is the sum of the cleared ones, and should equal the balance that
+// the bank reports.
 //
-// A reversal is an entry that takes back an earlier one. A reversed entry and its reversals are
-// void unless a row accounts for one of them. A correction is a new entry with the same amount that
-// a bookkeeper posts in place of the reversed one, for example with another expense account. A
+// A reversal is an entry that takes back an earlier one. A wholly reversed entry and its reversals
+// are void unless a row accounts for one of them. A correction is a new entry with the same amount
+// that a bookkeeper posts in place of the reversed one, for example with another expense account. A
 // return is a reversal that the bank has as a row too, such as a bounced direct debit.
 //
 // A record is the value that a command with a reference returns. The state keeps such a value so
