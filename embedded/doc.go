@@ -46,22 +46,24 @@
 //	dirs, err := datadir.CreateCluster(places, datadir.Options{})
 //	ledger, err := embedded.Open(places[0].Path, embedded.Options{Transport: lines.Connect})
 //
-// Every node answers queries and accepts commands. If a node stops, the others continue as long as
-// a quorum is left. Draft, Propose, Halt and similar functions change members, keys and mode with
-// the signatures of administrators. datadir.PrepareNode makes the directory of a node that joins,
-// or that replaces one whose disk was lost.
+// Every healthy node answers queries and accepts commands. If a node stops, the others continue as
+// long as a quorum is left. Draft, Propose, Halt and similar functions change members, keys and
+// mode with the signatures of administrators. datadir.PrepareNode makes the directory of a node
+// that joins, or that replaces one whose disk was lost.
 //
 // # Guarantees
 //
 // An acknowledged command is on disk and synced: killing the process, a crash of the machine or a
 // full disk loses nothing that was acknowledged. The outcome of a command that was not acknowledged
-// is unknown until the ledger is opened again. Submitting it with the same request number returns
-// the first result and executes nothing twice.
+// is unknown. Submitting it again with the same request number executes nothing twice, and normally
+// returns the first result if there is one; [Client.SubmitAt] has the exceptions.
 //
 // # What it does not do
 //
-// A ledger of one voter detects every change of its files, and proves its history to others by its
-// own signature. It cannot protect against the holder of that signing key; that takes more voters.
+// A ledger of one voter detects damage to its log and its state, and proves its history to others
+// by its own signature. It cannot protect against the holder of that signing key; that takes more
+// voters. Without an archive, it does not notice if its whole directory is replaced by an older
+// one.
 //
 // # The source
 //
@@ -124,11 +126,11 @@
 //   - The file "held" remembers a verified position of the log, which exposes a log that was
 //     replaced by an older one (position.go).
 //   - Administrators sign orders that change the membership or the mode. A halt, which stops all
-//     writes, is a change of the mode, and so is the resume that ends it. Such an order has a
-//     number, its nonce, which must increase. In a copy of the only voter's directory, a resume
-//     also makes that copy the writer. A revolution is an order that deposes the leader.
-//   - A pending entry reserves money, and the node ends it at its deadline, unless a resume has
-//     held the deadlines.
+//     commands of clients, is a change of the mode, and so is the resume that ends it. Such an
+//     order has a number, its nonce, which must increase. In a copy of the only voter's directory,
+//     a resume also makes that copy the writer. A revolution is an order that deposes the leader.
+//   - A pending entry reserves money, and the node ends it at its deadline. That waits while the
+//     ledger is halted, while a resume has held the deadlines, or while the guard defers them.
 //   - A limited reader is a client that may see only some accounts. Its scope is in the context of
 //     its calls (scope.go).
 //   - A node is in quarantine, and refuses requests, if the other voters contradict its state or

@@ -4,9 +4,9 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// Read gateway.go first: it lists the routes, and the steps that their requests pass through. The
-// file port.go has the interfaces that the gateway needs of a ledger, and command.go begins the
-// path of a write. Every request and response is described at /openapi.json.
+// Read gateway.go first: it lists the routes of the API, and the steps that their requests pass
+// through. The file port.go has the interfaces that the gateway needs of a ledger, and command.go
+// begins the path of a write. The API is described at /openapi.json.
 //
 // # Terms
 //
@@ -24,7 +24,8 @@
 //     postings that debit and credit accounts. A pending entry reserves money until it is captured,
 //     voided or expires. The bare word "entry" also names one element of a batch.
 //   - A reference is a client's name for a journal entry. An idempotency key is a caller's name for
-//     a request, in the header Idempotency-Key. Either one makes a retry safe.
+//     a request, in the header Idempotency-Key. Either one makes a retry safe. Under earlier rules,
+//     however, a key is kept only in the memory of one gateway (repeats.go).
 //   - A payment id also names a journal entry, but is unique among all clients.
 //   - A submission is a write on its way to the ledger: one command or one batch, with the
 //     request's idempotency key or request number.
@@ -53,16 +54,19 @@
 // # Who may do what
 //
 // A command is signed by its client. The gateway only relays the bytes: it can delay them, but
-// cannot change or forge them. It signs commands itself only if an operator has given it the key of
-// a client (Options.Sign), and then it reports that client in its status.
+// cannot change or forge them. It signs callers' commands only if an operator has given it the key
+// of a client (Options.Sign), and then it reports that client in its status. An ordered read of a
+// cluster also logs a command, which is signed with the key that the gateway connects with.
 //
 // Without Options.Tokens every caller may read and submit commands. With tokens, a caller's role
-// and scope decide. In both cases a page of another site can only link to some routes, and read the
-// routes that need no token (site.go).
+// and scope decide. In both cases a page of another site can only link to some routes, and request
+// the routes that need no token (site.go). For a GET, that check relies on the browser's header
+// Sec-Fetch-Site.
 //
 // # Responses
 //
 // Amounts are JSON strings, because most JSON libraries read numbers as floating point. So are
-// integers beyond 2^53. A query result that is streamed as JSON lines ends with a line that counts
-// the rows. If the query fails half-way, that line is missing and the connection is cut.
+// integers beyond 2^53 in the rows of a query result. A query result that is streamed as JSON lines
+// ends with a line that counts the rows. If the query fails after the response has begun, that line
+// is missing and the connection is cut.
 package gateway

@@ -13,8 +13,9 @@
 //   - An answer is the result of a portal's query.
 //   - A block is a transaction that the client has begun with BEGIN. Outside a block, statements
 //     of one simple query, or before one Sync, form an implicit transaction.
-//   - A command is a signed text that asks the ledger for a change. Each becomes an entry of the
-//     ledger's log. The number of that entry, its index, is also called a position here.
+//   - A command is a signed text that asks the ledger for a change. Once it is accepted, it becomes
+//     an entry of the ledger's log. The number of that entry, its index, is also called a position
+//     here.
 //   - The mode is the setting juno.transactions. In the mode strict, a transaction's writes are
 //     buffered and applied atomically. The mode atomic, the default, is the same, except that some
 //     writes with RETURNING are sent at once, and that below rules version 4 a statement outside a
@@ -56,13 +57,15 @@
 //
 // # What a statement sees
 //
-// A statement sees the newest entry of the log. The statements of a transaction see what its
-// isolation level allows, and its own writes. SET juno.as_of makes all following statements read at
-// an earlier entry or time; it also works as an option of the connection.
+// A statement sees the newest executed entry. In a cluster, a local read (juno.read) may lag
+// behind. The statements of a transaction see what its isolation level allows, and its own writes.
+// SET juno.as_of makes the following queries of the ledger read at an earlier entry or time, and
+// refuses writes; it also works as an option of the connection.
 //
 // A result that is fetched in parts continues where it stopped, however long the client takes. If
 // the client pauses for long, the query is closed, and later run again at the same entry
-// (answer.go).
+// (answer.go). A query of the catalog is not tied to an entry, so its rows may have changed by
+// then.
 //
 // # What is written
 //
@@ -79,8 +82,9 @@
 // # Untrusted clients
 //
 // Whoever reaches the port can send anything. Lengths are checked before memory is allocated, and
-// buffers grow only as the bytes arrive. A client has StartWithin to log in, and StuckAfter to
-// finish a message or to read a response. Between messages it may wait for ever, unless an idle
-// timeout is set. A session's portals, prepared statements and settings are limited in number.
-// Limiting the connections is the job of the listener.
+// the buffer of a long message grows only as its bytes arrive. A client has StartWithin to log in,
+// and StuckAfter to finish a message or to read a response. Between messages it may wait for ever,
+// unless an idle timeout is set, or its connection or memory is needed for others. A session's
+// portals, prepared statements and settings are limited in number. Limiting the connections is the
+// job of the listener.
 package postgres

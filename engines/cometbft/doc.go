@@ -18,30 +18,32 @@
 // (uvarint), and for each entry its type (1) and payload (length-prefixed). Numbers in parentheses
 // are lengths in bytes.
 //
-// A *block* appends the entries of its transactions to the log, in their order. They get the
-// block's time, and a term that consists of the epoch and the block's height. An *epoch* is the
-// period in which one membership is in force. The application hash in the header of the next block
-// is the state hash. The result of a transaction in CometBFT's sense is the Merkle root (RFC 6962)
-// over index (8) and result hash of each entry. *Steps* are no-op entries at the beginning of a
-// block, in which pending entries reach their deadlines.
+// A *block* appends the entries of its valid transactions to the log, in their order. They get the
+// block's time, and a term that consists of the epoch and the block's height, plus an offset after
+// a move (see below). An *epoch* is the period in which one membership is in force. The application
+// hash in the header of the next block is the state hash. The result of a transaction in CometBFT's
+// sense is the Merkle root (RFC 6962) over index (8) and result hash of each entry. *Steps* are
+// no-op entries at the beginning of a block, in which pending entries reach their deadlines.
 //
-// The validators are the voters of the membership, with their keys and equal power. The ledger's
-// genesis names the first ones, so whoever knows the ledger's id can check every block. A ledger
-// can also begin with Juno's own consensus and *move* to CometBFT. Its *origin* is its last entry
-// and state before the move: the first block follows that entry, and its terms are higher than all
-// earlier ones. A node's *home* is the folder with CometBFT's files.
+// The validators are the voters of the membership, with their keys and equal power. A change of
+// them takes effect two blocks later. The ledger's genesis normally names the first ones, so
+// whoever knows the ledger's id can check every block. A ledger can instead begin with Juno's own
+// consensus and *move* to CometBFT. Its *origin* is its last entry and state before the move: the
+// first block follows that entry, and its terms are higher than all earlier ones. A node's *home*
+// is the folder with CometBFT's files.
 //
-// After each block every voter signs the end of its log, and sends that vote to the others over
-// Juno's own transport. The *notary* combines a quorum of these votes into a certificate like one
-// of package cluster, and the entries up to it are then *proven*. So receipts, exports, quorum
-// reads and the proofs of memberships work as on any ledger
+// After each block that adds entries, every voter signs the end of its log, and sends that vote to
+// the others over Juno's own transport. The *notary* combines a quorum of these votes into a
+// certificate like one of package cluster, and the entries up to it are then *proven*. So receipts,
+// exports, quorum reads and the proofs of memberships work as on any ledger
 // (docs/adr/0020-validators-of-cometbft-sign-for-juno.md).
 //
 // A *checkpoint* is a state that a quorum of voters has signed, as in package cluster. A node
-// without blocks installs one by CometBFT's state sync, together with a *bootstrap*, which proves
-// it. A new node also fetches the entries before it, as an export. Peers of CometBFT are members of
-// the ledger: each shows in the handshake an *introduction*, signed by a key that the membership
-// names. A node that is behind also admits the peers that config.toml names (admission.go).
+// without blocks can install one by CometBFT's state sync, together with a *bootstrap*, which
+// proves it. A new node also fetches the entries before it, as an export, if a member has them all.
+// Peers of CometBFT are members of the ledger: each shows in the handshake an *introduction*,
+// signed by a key that the membership names. A node that is behind also admits the peers that
+// config.toml names, unless it knows that their keys are no longer in force (admission.go).
 //
 // A command travels from the client to one node, which sends it to the others. A block is held back
 // briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
@@ -80,12 +82,12 @@
 //
 // # Guarantees
 //
-// Two nodes that have executed the same blocks have the same log and the same state, as Juno's own
-// consensus would have given for the same commands. Clients are answered when this node and a
-// quorum of voters have stored the certificate. A legacy voter does not report that, and counts as
-// having stored it. After a crash at any point, the blocks that CometBFT holds and the log lacks
-// are executed, and none twice. A state that others send is installed only if a quorum has signed
-// it.
+// Two nodes that have executed the same blocks have the same log and the same state. Entries are
+// executed as under Juno's own consensus. A client gets the outcome of a logged command when this
+// node and a quorum of voters have stored the certificate. A legacy voter does not report that, and
+// counts as having stored it. After a crash at any point, the blocks that CometBFT holds and the
+// log lacks are executed, and none twice. A state that others send is installed only if a quorum
+// has signed it.
 //
 // # What it does not do
 //

@@ -7,12 +7,13 @@
 // column. The names of accounts, currencies and actors are stored as codes, which are their numbers
 // in dictionaries that all blocks share. A batch is the decoded columns of one block.
 //
-// A log entry holds one command, and its number is the log index. The actor is the client that
-// signed the command. In this package a statement is one row of the table journal: a journal entry
-// of a command, or a whole command in another language that moved money. A transfer is a payment
-// from a source account to a target account, and a posting is a debit or a credit of one account.
-// Op is the position of either within its command. A reference is the unique name that a client
-// gives to a journal entry.
+// A log entry holds at most one command, and its number is the log index. The actor is the client
+// that signed the command. A scheduled capture has no command, and its actor is the client that
+// placed the pending entry. In this package a statement is one row of the table journal: a journal
+// entry of a command, or a whole command in another language that moved money. A transfer is a
+// payment from a source account to a target account, and a posting is a debit or a credit of one
+// account. Op is the position of either within its command. A reference is the unique name that a
+// client gives to a journal entry.
 //
 // An amount is stored in minor units at the scale of its block: 12.50 is 1250 units at the scale 2.
 // An amount that cannot be written so, such as 1/3, is called exact, and is stored as a text.

@@ -25,22 +25,23 @@
 // # Writers
 //
 // A copy is a backup or a restored directory that has not written yet. A file in it, the mark, says
-// so (package copymark). Its first write is a takeover, which makes it a new writer: a random id
-// and the index of its first entry (package lineage). That index, First, is 0 only in the zero
-// Writer, so First > 0 means that there is a writer. The backup of one voter among several never
-// takes over. A clone is a directory that was duplicated with a tool such as cp. That does not mark
-// it as a copy, and it has the same writer id as its original.
+// so (package copymark). In a single-node ledger, its first write is a takeover, which makes it a
+// new writer: a random id and the index of its first entry (package lineage). That index, First, is
+// 0 only in the zero Writer, so First > 0 means that there is a writer. The backup of one voter
+// among several never takes over. A clone is a directory that was duplicated with a tool such as
+// cp. That does not mark it as a copy, and it has the same writer id as its original.
 //
 // A writer is resumed if an operator has chosen it, with juno resume or juno promote. Those
 // commands store an order in the directory, which names the new writer and the writers that it
-// replaces. A stray writer has taken over by a mere write, and may be a test copy. A directory
-// knows a writer if it continues that writer's entries, or if its order replaces that writer.
+// replaces. embedded.Options.Resume also makes a resumed writer, but stores no order. A stray
+// writer has taken over by a mere write, and may be a test copy. A directory knows a writer if it
+// continues that writer's entries, or if its order replaces that writer.
 //
 // A directory is fenced, and refuses to write, once it learns that an operator has chosen another
 // writer in its place. It learns that from the writer's archived entries, from a promotion record,
 // or from a signed fence file. It stores the fence in its lineage.Known, so that the fence outlasts
-// an outage of the archive. A directory is retired once juno recover has replaced its ledger by a
-// successor.
+// an outage of the archive. A directory is retired once juno recover adopt has told it of a
+// successor that replaces its ledger.
 //
 // # The archive
 //
@@ -48,13 +49,14 @@
 // which are small objects such as the name of a writer. The names of the parts only claim entries.
 // An entry is proven once a certificate for it has been verified.
 //
-// A failover can leave two histories in one archive. As in PostgreSQL, a promotion therefore begins
-// a timeline, which has a folder of its own. A signed promotion record, or record for short, names
-// the timeline's writer and its branch point: the last entry that it takes from earlier timelines,
-// its ancestors. Their later entries are abandoned. Each record has a number, and the valid record
-// with the highest number is the winner, whose timeline readers see. The ledger's first timeline
-// has no record. A record is overruled, and cannot win, if it lacks a change of membership that an
-// earlier timeline has archived, because it may be signed with a key that was replaced.
+// A failover can leave two histories in one archive. As in PostgreSQL, a promotion therefore
+// normally begins a timeline, which has a folder of its own. A signed promotion record, or record
+// for short, names the timeline's writer and its branch point: the last entry that it takes from
+// earlier timelines, its ancestors. Their later entries are abandoned. Each record has a number,
+// and the valid record with the highest number is the winner, whose timeline readers see. The
+// ledger's first timeline has no record. A record is overruled, and cannot win, if it lacks a
+// change of membership that an earlier timeline has archived, because it may be signed with a key
+// that was replaced.
 //
 // For example, the archive has entries 1 to 4 when a standby is promoted, so the record branches at
 // entry 4. The standby archives its entry 5 in its own folder. If the old primary's upload of

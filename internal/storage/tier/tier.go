@@ -28,10 +28,10 @@
 //
 // No entry is returned before it is proven, and no certificate before its signatures and its
 // position are verified. A file that is damaged, cold or of another history is named in a warning,
-// and another file with the same entries is used in its place. A read fails with a *juno.QueryError
-// with the code query.StateUnavailable, unless its context has ended or the tier is closed. A later
-// read tries again, except shortly after a slow fetch has found the archive unreachable (see
-// retryAfter).
+// and another file with the same entries is used in its place, if there is one. A read that fails
+// returns a *juno.QueryError with the code query.StateUnavailable, unless its context has ended or
+// the tier is closed. A later read tries again, except shortly after a slow fetch has found the
+// archive unreachable (see retryAfter).
 //
 // # What it does not do
 //
