@@ -19,8 +19,9 @@
 //	LEDGER/000000250001-000000250117.juno
 //
 // LEDGER is the hash that identifies the ledger, so one location can hold several ledgers. The name
-// of a part that begins with a snapshot ends in .state.juno. A part is never changed or removed,
-// because the storage may forbid both.
+// of a part that begins with a snapshot ends in .state.juno. A part is not changed or removed,
+// because the storage may forbid both. Only a part of more than 1 GiB can be overwritten, if two
+// processes upload it at once.
 //
 // An export is passed to a receiver (snapshot.Receiver), which has one method for each section: the
 // genesis, the ends of epochs, the snapshot with its manifest and its elements (keys and values),
@@ -42,11 +43,13 @@
 // round stores small objects called markers. For example, LEDGER/writer-FIRST-ID records that a
 // copy of the ledger took over at entry FIRST.
 //
-// After a failover, the new primary's parts are in the folder timelines/LEDGER/WRITER, and a signed
-// promotion record says which parts of the old primary still count. All functions see only that
-// history. It is called the archive's timeline. A writer is a copy of a single-node ledger that has
-// taken over as its primary (package lineage). A copy that takes over without a promotion record,
-// for example by juno resume, is said to be resumed. It archives to the folder of the old primary.
+// After a promotion, the new primary's parts are normally in the folder timelines/LEDGER/WRITER,
+// and a signed promotion record says which parts of the old primary still count. That history is
+// called the archive's timeline. All functions see only it, unless their store is a view of another
+// timeline (package archivefile). A writer is a copy of a single-node ledger that has taken over as
+// its primary (package lineage). A copy that takes over without a promotion record, for example by
+// juno resume, is said to be resumed. It archives to the folder of the old primary, but may begin a
+// new timeline if it finds conflicting entries there.
 //
 // A ledger may drop old entries from its log once the archive has them. To be sure that it has,
 // [Held] reads them back: it downloads their parts and compares them with the log.
@@ -61,14 +64,17 @@
 // # Guarantees
 //
 // [Update] archives entries up to the newest one that a certificate proves. It can be stopped at
-// any point, and several may run at once, because entries that they write twice are the same.
-// [Read] passes all parts to a receiver as if they were one export. The receiver must verify that
-// export, because neither the storage nor the names are trusted. Parts after missing entries cause
-// [ErrGap], unless the gap was accepted and a part with a snapshot follows it. Parts that overlap
-// the chain are read too: see [ErrDamaged] and [ErrConflict].
+// any point, and several may run at once on copies of one history, because entries that they write
+// twice are the same. [Read] passes a chain of parts to a receiver as if they were one export. The
+// receiver must verify that export, because neither the storage nor the names are trusted. Parts
+// after missing entries cause [ErrGap], unless the gap was accepted and a part with a snapshot
+// follows it. Parts that overlap the chain are read too: see [ErrDamaged] and [ErrConflict]. If the
+// receiver already has some entries, the parts before its last entry need not be read, so gaps and
+// damage among them can go unnoticed.
 //
 // # What it does not do
 //
 // Storage that hides the newest parts shows an older history, which is true as far as it goes. Only
-// a reader that knows a later entry notices. Parts are not encrypted, and hold no private keys.
+// a reader that knows a later entry notices. Storage that hides a promotion can show entries that
+// the promotion has abandoned. Parts are not encrypted, and hold no private keys.
 package archive

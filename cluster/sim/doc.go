@@ -56,7 +56,8 @@
 //   - The oracle observes the correct nodes and checks the invariants. It keeps every entry that
 //     was ever created as a block in a tree. The golden chain is the committed history. oracle.fail
 //     ends the run with a panic, and so never returns.
-//   - Healing is the moment at which the faults end. Plan.Chaos is its time.
+//   - Healing is the moment at which the first phase of a run ends, and with it most faults.
+//     Plan.Chaos is its time.
 //   - Most runs use fast signatures, which are keyed hashes. Plan.Real selects ed25519 instead.
 //
 // # Conventions of the code
@@ -70,12 +71,14 @@
 //
 // # A run
 //
-// A run has two phases. In the first, there are faults. Messages are lost, delayed, duplicated and
-// reordered. Nodes freeze, or crash and lose their unsynced writes. Clocks jump by up to an hour,
-// the network is partitioned, the membership changes, and administrators halt and resume the
-// ledger. An adversarial scheduler strikes at the worst moments: when a node has just entered a
-// term, begun to lead, accepted, formed a certificate or committed. In the second phase all faults
-// have ended, except for the adversary, and the cluster must make progress.
+// A run has two phases. In the first, there are faults, of which each plan has a selection.
+// Messages are lost, delayed, duplicated and reordered. Nodes freeze, or crash and lose their
+// unsynced writes. Clocks jump by up to an hour, the network is partitioned, the membership
+// changes, and administrators halt and resume the ledger. An adversarial scheduler strikes at the
+// worst moments: when a node has just entered a term, begun to lead, accepted, formed a certificate
+// or committed. In the second phase those faults have ended, and the cluster must make progress.
+// The adversary remains, and a node with a wrong state stays wrong. A copied disk is first used in
+// this phase (copies.go).
 //
 // In about a fifth of the runs, the logs of all correct nodes are damaged too, whether the nodes
 // are running or stopped. The code calls such damage rot. Bits flip, sectors are zeroed or
@@ -86,7 +89,7 @@
 // In every seventh run the quorum is lost before healing; see Disaster. Package recovery then
 // recovers the ledger from the survivors and from backups, and the run continues with the same
 // clients in a second World, the successor. The old nodes return, and run until the permanent halt
-// has reached them.
+// has spread among them.
 //
 // # The adversary
 //
@@ -104,19 +107,23 @@
 //
 // # Invariants
 //
-// After each step of a correct node, the oracle checks the invariants I1 to I21 of
-// docs/SPECIFICATION.md §4.1 against the messages that the node signs and the entries that it
-// commits and executes. The simulator also checks these:
+// The oracle checks the invariants I1 to I21 of docs/SPECIFICATION.md §4.1. It checks most of them
+// after each step of a correct node, against the messages that the node signs and the entries that
+// it commits and executes. Others are checked when a client accepts a result, at a recovery, or at
+// the end of the run. The simulator also checks these:
 //
 //	alarm no correct node raises an alarm that the injected faults do not explain
 //	D1    a disaster recovery succeeds with the sources that have survived
 //	disk  the real log detects a flipped bit, and loses its end only by an injected fault
 //	E2    a node enters a term only if a quorum can have asked for it
 //	H1    a node whose whole log is committed has obeyed the newest mode change in it
-//	H2    a node whose state is wrong is quarantined
+//	H2    a node whose state a certified checkpoint contradicts is quarantined
 //	H4    false state hashes quarantine no correct node
 //	live  after healing, every correct node commits more, and every earlier command is answered
 //	panic no correct core panics
+//
+// The check live exempts a node that computes wrong states. It also exempts a run in which damage
+// has left a node without an entry that it can neither fetch nor forget; see World.beyondRepair.
 //
 // # What it does not do
 //

@@ -39,9 +39,9 @@
 // # Admission
 //
 // The handshake authenticates a key. It admits the keys of peers, of the clients given to
-// [Endpoint.SetClients] and of the administrators given to [Endpoint.SetAdmins]. A connection with
-// any other key is closed before it can send a frame. That key, and not the content of a frame,
-// determines which node or client sent the frame.
+// [Endpoint.SetClients] and of the administrators given to [Endpoint.SetAdmins]. Apart from the
+// guest keys described below, a connection with any other key is closed before it can send a frame.
+// That key, and not the content of a frame, determines which node or client sent the frame.
 //
 // A client whose key is held by an external signer performs the handshake with a guest key, which
 // is derived from its public key, and signs its hello for this node instead. Its connection counts
@@ -49,8 +49,9 @@
 //
 // # Budgets
 //
-// Each kind of caller has separate limits, so that none can use up the resources that the others
-// need. [Endpoint.Inbound] reports the current counts and the refusals.
+// Each kind of caller has separate limits, so that none can use up the connections that the others
+// need. The limits on newcomers are shared, because the kind is known only from the hello.
+// [Endpoint.Inbound] reports the current counts and the refusals.
 //
 //	who                    | limit
 //	-----------------------|-----------------------------------------------------------------
@@ -60,24 +61,25 @@
 //	a client's key         | ConnsPerClientMax, RequestBytesMax a frame, RequestRateMax a second
 //	all clients            | ClientConnsMax
 //	all administrators     | AdminConnsMax, in addition to the connections of clients
-//	peers                  | two connections each, which count towards none of these
+//	peers                  | two connections each, not counted once the hello is accepted
 //
 // The limits are lower if the process may open only few files; see budgetOf.
 //
 // # Format
 //
 // The first frame of the connecting side is the hello, and the first frame of the listening side is
-// the answer. See [AppendHello] and [AppendAnswer] for the bytes. All later frames belong to the
-// caller, with one exception: a node sends a peer a second answer when it no longer admits the
-// peer's key. The peer then reconnects, and learns the reason.
+// the answer. See [AppendHello] and [AppendAnswer] for the bytes. Once the hello is accepted, all
+// frames belong to the caller, with one exception: a node sends a peer a second answer when it no
+// longer admits the peer's key. The peer then reconnects, and learns the reason.
 //
 // # Guarantees
 //
 // The frames of one lane arrive in order, at most once, unchanged, and from the node that is named
 // as their sender. Frames are lost when a connection breaks, when a lane is full (Send returns
-// false), and when newer votes displace older ones. The caller must repeat the frames that have to
-// arrive. Nothing blocks the caller: a peer that is slow, stopped or gone fills only its own lanes.
-// All send queues are bounded in frames and in bytes. A broken connection is retried after 10 ms at
+// false), and when newer votes displace older ones. A reply to a client is dropped without notice
+// if it is too long or its queue is full. The caller must repeat the frames that have to arrive.
+// Nothing blocks the caller: a peer that is slow, stopped or gone fills only its own lanes. All
+// send queues are bounded in frames and in bytes. A broken connection is retried after 10 ms at
 // first, and after a second at most. A dead peer is noticed within about five seconds.
 //
 // # Non-goals

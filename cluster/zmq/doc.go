@@ -23,7 +23,7 @@
 // # Keys
 //
 // Every connection is encrypted and authenticated with CURVE (ZeroMQ RFC 26, CurveZMQ), by
-// long-term X25519 keys of both sides. These keys are neither stored nor exchanged. They follow
+// long-term X25519 keys of both sides. These keys need not be stored or distributed. They follow
 // from the ed25519 keys of nodes and clients by the birational map between the two forms of the
 // curve (RFC 7748 §4.1):
 //
@@ -38,23 +38,28 @@
 // One scalar both signs and agrees on keys, which needs care. A peer must be able to compute a
 // curve key from the ed25519 public key alone, and the secret of every key computed that way is a
 // public function of the same scalar. A key of a separate domain would have to be published,
-// signed, stored and rotated. The shared scalar is acceptable because the two uses never meet.
-// An Ed25519 signature hides the scalar behind a secret nonce, which is derived from the message
-// and the other half of SHA-512(seed). CURVE uses X25519 only through HSalsa20 and never reveals a
-// raw shared point. Every signature of Juno is over bytes that begin with a domain tag.
-// Joint security of exactly this pair has been proven (E. Thormarker, "On using the same key pair
-// for Ed25519 and an X25519 based KEM", IACR ePrint 2021/509). The keys P and -P have the same u;
-// the allowlist of package wire says why that is harmless.
+// signed, stored and rotated. The shared scalar is acceptable because the two uses never meet. An
+// Ed25519 signature hides the scalar behind a secret nonce, which is derived from the message and
+// the other half of SHA-512(seed). CURVE uses X25519 only through HSalsa20 and never reveals a raw
+// shared point. Juno's own signed messages begin with a domain tag, and package cluster/tls signs
+// only what X.509 and TLS define. Joint security has been proven for Ed25519 and a key
+// encapsulation based on X25519 (E. Thormarker, "On using the same key pair for Ed25519 and an
+// X25519 based KEM", IACR ePrint 2021/509). The keys P and -P have the same u; the allowlist of
+// package wire says why that is harmless.
 //
 // The encryption keys are generated for each connection and discarded with it. So a node's key that
-// is stolen later does not decrypt recorded traffic.
+// is stolen later does not decrypt recorded frames.
+//
+// A client whose key is held by an external signer has no secret to convert. It uses a guest key in
+// the handshake, and proves its identity afterwards; see package wire.
 //
 // # Difference from RFC 26
 //
-// The cookie is 96 random bytes, which the client must return, instead of the server's sealed
-// transient key. A client cannot tell the two apart. Sealing lets a server forget a handshake until
-// the client answers; this one has a TCP connection for it anyway, and would hold the cookie's key
-// in the same memory. Package wire bounds how many handshakes are open, and for how long.
+// Without the build tag libzmq, the cookie is 96 random bytes, which the client must return,
+// instead of the server's sealed transient key. A client cannot tell the two apart. Sealing lets a
+// server forget a handshake until the client answers; this one has a TCP connection for it anyway,
+// and would hold the cookie's key in the same memory. Package wire bounds how many handshakes are
+// open, and for how long.
 //
 // # Non-goals
 //

@@ -4,12 +4,13 @@
 // The executor (package execute) describes such work as a [Fragment], and [Fragment.Run] computes
 // it on several cores. Each worker compiles the expressions into closures, and passes the rows of a
 // block through them in chunks, ending in a sink. Where the executor reads rows itself, a filter
-// from [Fragment.NewRowFilter] first drops the rows that its conditions would drop.
+// from [Fragment.NewRowFilter] may first drop the rows that its conditions would drop.
 //
 // A statement must return the same rows in the same order with and without this package. So it
-// calls the same functions as the executor, and reports no SQL error itself. If a function fails,
-// currencies are mixed, or the result would depend on the order in which rows are read, Run gives
-// up and the executor reads rows. A worker gives up by calling check with an error, which panics.
+// calls the executor's functions wherever it has no faster equivalent, and reports no SQL error
+// itself. If a function fails, a sum mixes currencies, or the result would depend on the order in
+// which rows are read, Run gives up and the executor reads rows. A worker gives up by calling check
+// with an error, which panics.
 //
 // # Terms
 //
@@ -20,16 +21,17 @@
 // the rows that meet the conditions, and builds the result.
 //
 // A column is coded if it holds the codes of a dictionary, textual if it holds texts, and counted
-// if it holds integers that are ordered like their values. A block's summary has bounds of its
-// counted columns, by which the block may be skipped. An expression is fixed if it reads no column,
-// and bare if it is just a column. To number values is to give each distinct one a small integer,
-// so that a group can be found by indexing (memo.go).
+// if it holds integers that are ordered like their values and never NULL. A block's summary has
+// bounds of its counted columns, by which the block may be skipped. An expression is fixed if it
+// reads no column, and bare if it is just a column. To number values is to give each distinct one a
+// small integer, so that a group can be found by indexing (memo.go).
 //
 // A block stores amounts as units, integers at the block's scale: 12.50 at scale 2 is 1250. The few
 // amounts that do not fit that form are stored apart, and are called exact. Amounts in different
-// currencies must not be added, so a sum comes with an expression for the currency of its terms.
+// currencies must not be added, so a sum that could mix them comes with an expression for the
+// currency of its terms.
 //
-// The class of a value is its representation, as in SQLite: NULL, integer, float or string.
+// The class of a value is its representation, as in SQLite: NULL, integer, float, string or blob.
 // Numerics, dates and times are strings. A native is a function that the executor supplies by name
 // (Host.Native), mostly from SQLite.
 //

@@ -1,12 +1,12 @@
 // Package backend connects the front ends to a ledger. The shell, the HTTP gateway, the PostgreSQL
-// port, datasets and the subcommands all use a [Backend], which is [Local] (a ledger in this
-// process), [Remote] (a cluster) or [Standby] (a backup that is served). The rules that they share
-// are written here once. Read backend.go first, and then session.go.
+// port, datasets and many subcommands use a [Backend], which is [Local] (a ledger in this process),
+// [Remote] (a cluster) or [Standby] (a backup that is served). The rules that they share are
+// written here once. Read backend.go first, and then session.go.
 //
 // The released interfaces of the front ends differ in their signatures, so each has an adapter,
-// called a view: [Gateway], [Postgres] and [Session.Shell]. A view does not wrap the rows of a
-// query, so that their optional methods (see query.Rows) reach the front end. The views of the
-// ports forward through [Guard], which decides what a token with a scope may call.
+// called a view: [Gateway], [Postgres] and [Session.Shell]. A view lets the optional methods of a
+// query's rows (see query.Rows) reach the front end. The views of the ports forward through
+// [Guard], which decides what a token with a scope may call.
 //
 // # Terms
 //
@@ -17,12 +17,14 @@
 //   - A scope limits a token or a client to some accounts. Such a caller is called limited.
 //   - A reader is a ledger that is opened read-only, without a running node.
 //   - The holder is the process that has a directory's lock and runs its node. Other processes
-//     submit their commands to it through the directory's socket.
-//   - A copy is a directory that a backup, a restore or an import has made; see [IsCopy].
+//     submit their commands to it through the directory's socket, if it has opened one; see
+//     [Share].
+//   - A copy is a directory that a backup, a restore or an import has made, and that has not been
+//     opened for writing since; see [IsCopy].
 //   - A backup is passive until it takes over, which means that it starts its node and continues
 //     the ledger.
 //   - The archive is a copy of the log in a folder or a bucket. It may have entries that a backup
-//     lacks, which the backup then appends when it takes over.
+//     lacks, which the backup normally appends when it takes over.
 //   - The head is the newest log entry that queries see. Its chain hash covers all entries up to
 //     it, and is hidden from limited callers.
 //   - A voter is a node whose votes commit entries. A certificate is the signed votes of a quorum,

@@ -20,23 +20,25 @@
 //
 // # Timelines
 //
-// After a failover an archive can hold several histories of one ledger. Each promotion begins a
-// [Timeline] with a signed [Record], and its files are in the folder timelines/LEDGER/WRITER, where
-// WRITER identifies the promoted directory (package lineage). The first timeline has no record, its
-// writer is the zero lineage.Writer, whose First is 0, and its files are in the folder LEDGER. The
-// earlier timelines that a timeline continues are its ancestors, and the last entry that they
-// supply is its branch point. Their later files are abandoned. A late file is an upload of a
-// replaced writer that arrives after the failover.
+// After a failover an archive can hold several histories of one ledger. A promotion normally begins
+// a [Timeline] with a signed [Record], and so may a resumed directory that finds conflicting
+// entries (package takeover). The timeline's files are in the folder timelines/LEDGER/WRITER, where
+// WRITER identifies that directory (package lineage). The first timeline has no record, its writer
+// is the zero lineage.Writer, whose First is 0, and its files are in the folder LEDGER. The earlier
+// timelines that a timeline continues are its ancestors, and the last entry that they supply is its
+// branch point. Their later files are abandoned. A late file is an upload of a replaced writer that
+// arrives after the failover.
 //
 // The rank of a timeline is the number of its record, and then the id of its writer. A record is
-// overruled if it lacks a change of membership that a timeline of lower rank has archived
-// (members.go). The winner is the valid record of the highest rank that is not overruled. Every
-// listing shows one timeline and its ancestors as if they were the whole archive, so no reader
-// needs to know of the others. That is the winner, unless the store comes from a function of
-// view.go such as [Pin] or [Through].
+// overruled if it lacks a change of membership that a timeline of lower rank has archived, unless
+// that timeline itself lacks an earlier change (members.go). The winner is the valid record of the
+// highest rank that is not overruled, or else the first timeline. Only the 64 highest ranks in the
+// archive are tried. Every listing shows one timeline and its ancestors as if they were the whole
+// archive, so no reader needs to know of the others. That is the winner, unless the store comes
+// from a function of view.go such as [Pin] or [Through].
 //
 // Releases without timelines would read only the first one. An archive with a record therefore also
-// has the gap marker, which is named like a part far beyond the last entry, and makes those
+// gets the gap marker, which is named like a part far beyond the last entry, and makes those
 // releases report a gap. See docs/adr/0133-timelines.md.
 package archivefile
 
