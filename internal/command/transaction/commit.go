@@ -114,6 +114,9 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 	// Only a write that depends on reads or on guarded keys needs preconditions.
 	if s.depends() || d.any() && !separate {
 		v, err = s.sendChecked(ctx, b, items, d)
+		if err == nil && v.Err == nil && !isRefused(v.Outcome) && !v.Replayed {
+			s.observed.addWritten(d.guarded, v.Index)
+		}
 	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
 		err = refused
 	} else {

@@ -66,7 +66,8 @@
 //   - A command that was tried when it was buffered applies only if it moves the money that its
 //     trial moved.
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
-//     as in its snapshot. Such keys are called guarded.
+//     as in its snapshot. Such keys are called guarded. If the snapshot has moved since the block
+//     read such a key, only the block itself may have changed the key after that read.
 //   - A block at SERIALIZABLE records its queries, and so does any block once it has asked for a
 //     lock. If the block has writes to send, COMMIT runs them again at the newest entry, and fails
 //     if a result differs. If none differs, it expects their keys to be as they are at that entry,

@@ -123,7 +123,7 @@ func (s *Session) reserveBeside(ctx context.Context, n int) error {
 
 // memoryBytes estimates the memory of the block.
 func (s *Session) memoryBytes() int {
-	keys := len(s.locker.held) + len(s.observed.accounts)
+	keys := len(s.locker.held) + len(s.observed.accounts) + len(s.observed.written)
 	return s.buffer.memory + s.reads.memory + keys*keyBytes
 }
 

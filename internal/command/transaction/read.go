@@ -66,7 +66,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	}
 	read.keys, read.confined = parsed.Keys()
 	if s.level == RepeatableRead {
-		s.observed.addQuery(parsed)
+		s.observed.addQuery(parsed, s.snapshot)
 	}
 	// Outside a block, the locks of a locking read end with the statement.
 	if s.state == Idle {

@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"juno"
@@ -138,6 +139,9 @@ func (p keyProtocol) preconditions(
 	if i := slices.IndexFunc(d.guarded, changed); i >= 0 {
 		return nil, concurrentWrite(d.guarded[i])
 	}
+	if err := p.checkEarlierReads(ctx, d.guarded, now); err != nil {
+		return nil, err
+	}
 	if slices.ContainsFunc(d.valued, changed) {
 		err = p.checkValues(ctx, d.items, at)
 	}
@@ -151,6 +155,32 @@ func (p keyProtocol) preconditions(
 		})
 	}
 	return expect, err
+}
+
+// checkEarlierReads compares the guarded keys that the application has read before the snapshot
+// moved. It returns a serialization failure if such a key's digest in now is not the one that the
+// application knows.
+func (p keyProtocol) checkEarlierReads(
+	ctx context.Context, guarded []statekey.Key, now map[statekey.Key]string,
+) error {
+	earlier := make(map[juno.Index][]statekey.Key)
+	for _, k := range guarded {
+		if at := p.observed.knownAt(k); at != 0 && at < p.snapshot {
+			earlier[at] = append(earlier[at], k)
+		}
+	}
+	for _, at := range slices.Sorted(maps.Keys(earlier)) {
+		then, err := p.states(ctx, earlier[at], at)
+		if err != nil {
+			return err
+		}
+		for _, k := range earlier[at] {
+			if now[k] != then[k] {
+				return concurrentWrite(k)
+			}
+		}
+	}
+	return nil
 }
 
 // states returns a digest of the state of each key at an entry. It omits the keys that the client

@@ -289,7 +289,7 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
-		s.observed.addResult(it)
+		s.observed.addResult(it, s.snapshot)
 		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
 				"those of an earlier statement, and are added to its entry; write the equal lines "+
