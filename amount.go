@@ -480,7 +480,7 @@ func decimalPlaces(den *big.Int) (int, bool) {
 // prints ("12.50", "2%4", "+3", "007"), because people write them; a signed command keeps the
 // spelling that its author used. Digits are ASCII; there are no spaces, exponents or separators.
 // The error wraps ErrDivideByZero for a zero denominator, and ErrAmountRange for a number that is
-// too large.
+// too large or has too many digits.
 func ParseAmount(s string) (Amount, error) {
 	body, negative := strings.CutPrefix(s, "-")
 	if !negative {

@@ -7,8 +7,8 @@ import (
 	"juno/internal/sys/sha"
 )
 
-// Answer is a node's signed statement of a command's result and of its position in the log. A
-// client accepts a result when f+1 different nodes have given equal answers.
+// Answer is a node's signed statement of a command's result and of its position in the log.
+// Receipts carry answers; a client that waits for an outcome gets an AnswerSheet instead.
 //
 // Signed bytes: version (1), node (4), client (text), request (8), command id (32), position (40),
 // result hash (32). Canonical bytes: the same with the whole result in place of its hash, then the
@@ -78,8 +78,8 @@ func (d *Decoder) Answer() (a Answer) {
 	return a
 }
 
-// KindAnswers is the kind of a node's signature over the answer sheets of one apply step, that is,
-// of one group of entries that it has executed together.
+// KindAnswers is the kind of a node's signature over a group of answer sheets that it sends
+// together.
 const KindAnswers Kind = 17
 
 // Ask identifies what a client requested, independently of how the request was signed. A client
@@ -155,9 +155,10 @@ const (
 )
 
 // AnswerSheet holds one node's answers to many commands of one client. One signature covers all
-// sheets of an apply step, for all clients. So a node that executes thousands of commands at once
-// signs once, and a client checks one signature for all its commands. A client accepts an item when
-// f+1 nodes have reported it. Different nodes may divide the items into sheets differently.
+// sheets of one version that the node sends together, for all clients. So a node that executes
+// thousands of commands at once signs once, and a client checks one signature for all its commands.
+// A client accepts an item when f+1 nodes have reported it. Different nodes may divide the items
+// into sheets differently.
 //
 // The body is: version (1), node (4), term (8), client's key id (8), position (40), number of
 // items, then the items in runs. A run is a longest sequence of items with consecutive request ids
@@ -379,7 +380,8 @@ const KindReading Kind = 18
 
 // Reading is a node's signed statement of the result of a read: it names the request, the position
 // of the log at which the node read, and the hash of the result. Two readings of the same request
-// at the same position with different hashes prove that one of the two nodes is wrong.
+// at the same position with different hashes prove that one of the two nodes is wrong, unless the
+// request reads node-local data or the nodes run different releases.
 //
 // Signed bytes: version (1), node (4), term (8), asked (32), position (40), answer (32). Canonical
 // bytes: the same, key id (8), signature (64).

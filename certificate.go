@@ -323,10 +323,11 @@ type Vote struct {
 	Term Term
 	Node NodeID
 	// Accepted is the end of the chain that the node received from the leader of Term and has on
-	// disk. It is nil if the node has accepted nothing in that term.
+	// disk. It is nil if the node has accepted nothing in that term, or may accept no more in it
+	// (docs/SPECIFICATION.md, F10).
 	Accepted *Pos
 	// Prepared is a position of Term for which the node has a prepare certificate on disk. It is
-	// nil if there is none.
+	// nil if there is none, or if Accepted is nil.
 	Prepared *Pos
 	// Committed is the newest position that the node knows to be committed.
 	Committed Pos

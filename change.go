@@ -12,8 +12,9 @@ import (
 // invalid ones.
 var ErrNotApproved = errors.New("not approved")
 
-// Approval is the signature of one key over a change. It is either an administrator's consent, or a
-// proof of possession, which shows that someone holds the secret of a new key.
+// Approval is the signature of one key over a change. It is the consent of an administrator, or of
+// a voter in a ledger without administrators. It can also be a proof of possession, which shows
+// that someone holds the secret of a new key.
 type Approval struct {
 	Key       KeyID
 	Signature Signature

@@ -18,8 +18,8 @@ func explainCold(err error) error {
 	return fmt.Errorf("%w; to read the whole archive, restore all of its cold files", err)
 }
 
-// directoryLedger is a Ledger that has a directory. The directory stores the last result of Held
-// from any process, the ledger's writers, and the signed order of a halt.
+// directoryLedger is a Ledger that has a directory. The directory stores a result of Held that some
+// process has saved, the ledger's writers, and the signed order of a halt.
 type directoryLedger interface {
 	Directory() *datadir.Directory
 }

@@ -15,9 +15,9 @@ import (
 // cannot fill such a gap. Its new entries still need a copy, so the archiver continues after the
 // gap.
 
-// InternalTrack makes Update and Held pass every complete listing to a tracker. The caller then
-// learns of missing old entries from the tracker, and not from their errors. It is for Juno's own
-// programs.
+// InternalTrack makes Update and Held pass every complete listing to a tracker. A gap among the old
+// entries that the tracker reports is then no error, if the archiver may continue after it. It is
+// for Juno's own programs.
 func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
 
 // survey passes a complete listing to the tracker, if there is one. dropped is the last entry that
@@ -40,8 +40,8 @@ func (o *Options) survey(
 	default:
 		err = o.tracker.Survey(ctx, o.To, l, dropped)
 	}
-	// Had lists the ranges that the archive has ever been seen with, so a later loss does not
-	// count.
+	// Had keeps the ranges that the archive was seen with even if they are lost, so a later loss
+	// does not count.
 	had := o.tracker.Last().Had
 	reached = len(l.Parts) > 0 && len(had) > 0 && had[len(had)-1].Last >= dropped
 	return givenUp || reached, err

@@ -18,13 +18,13 @@ const heldFor = listedFor
 
 // Held returns the range (after, to] of the ledger's log that the archive has too. The ledger can
 // drop those entries without loss. Held reads them back and compares them with the ledger. Parts
-// that have only entries before the log must be in the listing, but are not read. to is zero if the
-// range is empty. A caller that repeats the call should pass the same Options, so that each part is
-// read only once a day.
+// that have only entries before the log are not compared. to is zero if the range is empty. A
+// caller that repeats the call should pass the same Options, so that a part is usually read only
+// once a day.
 //
-// A part in a cold storage class counts if its entries were read back earlier. Otherwise Held fails
-// with the name of the part to restore. After an Update with the same options, it first tries to
-// archive those entries again and to read that copy.
+// A part in a cold storage class counts if its entries were read back earlier. Otherwise, unless
+// other parts have those entries, Held fails with the name of the part to restore. After an Update
+// with the same options, it first tries to archive those entries again and to read that copy.
 func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err error) {
 	h := &holding{Options: o, reader: o.reader(ctx), confirmed: o.readBack()}
 	if h.end, err = o.Ledger.Certified(ctx); err != nil {
@@ -70,7 +70,8 @@ type holding struct {
 
 	// confirmed is the entry up to which an earlier call has compared the archive; see readBack.
 	confirmed juno.Index
-	// damagedPast says that a part which begins before the log has failed its check.
+	// damagedPast says that a part without a snapshot, which begins before the log, has failed its
+	// check.
 	damagedPast bool
 	// cold is the error of a cold part that has entries after confirmed, or nil.
 	cold error

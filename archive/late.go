@@ -19,7 +19,7 @@ import (
 // that compared only the newest part would go on reporting success. This file detects late parts.
 
 // checkLateParts returns ErrConflict if a listed part overlaps another one, and has entries that
-// differ from the ledger's.
+// differ from the ledger's. It checks only a ledger whose directory records a takeover.
 func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
 	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok || len(lineage.Read(vfs.OS{}, ledger.Directory().Path)) == 0 {

@@ -28,7 +28,7 @@ type listing struct {
 	// timeline is the timeline that the last listing showed. New parts go to its folder. It is nil
 	// before the first listing.
 	timeline *archivefile.Timeline
-	// listed is when the whole archive was last listed.
+	// listed is when the whole archive was last listed, or the time given to listingNear.
 	listed time.Time
 	// The next listing begins with the part that has entry number from. It lists everything if from
 	// is 0, or if listed is not today. It is expected to reach entry number end, as the last one
@@ -53,9 +53,9 @@ func listingNear(end juno.Index, at time.Time) listing {
 	return listing{from: end - min(end, listedParts), end: end, listed: at}
 }
 
-// InternalResume continues after a round of an earlier process, which had archived up to entry
-// number last at the given time. So only the first round of a day lists the whole archive. It is
-// for Juno's own programs.
+// InternalResume takes the archive as complete up to entry number last at the given time. On that
+// day, the next listing then begins near that entry. If last is 0, it lists everything. It is for
+// Juno's own programs.
 func (o *Options) InternalResume(_ inside.Key, last juno.Index, at time.Time) {
 	o.listing = listingNear(last, at)
 }

@@ -45,8 +45,8 @@ type memberLedger interface {
 }
 
 // enterTimeline runs before the entries (after, to] are uploaded. It returns an error if the ledger
-// is a single node that a promotion has replaced. Otherwise it stores markers for the changes of
-// membership up to entry number to.
+// is a single node that a promotion has replaced, and the store is not pinned. Otherwise it stores
+// markers for the changes of membership up to entry number to.
 func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error {
 	t := o.listing.timeline
 	ledger, ok := o.Ledger.(memberLedger)

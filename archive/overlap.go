@@ -115,7 +115,7 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 }
 
 // agrees reads a part, and reports whether it has the same history as the chain up to the entry
-// last. hashes is the result of hashesAround.
+// last. It also reports true if the two cannot be compared. hashes is the result of hashesAround.
 func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Hash) (bool, error) {
 	var none juno.Hash
 	got, want := map[juno.Index]juno.Hash{last: none}, hashes[last]

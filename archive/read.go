@@ -21,7 +21,8 @@ var ErrGap = errors.New("the archive has a gap")
 // Read passes everything that an archive has of a ledger to a receiver, as if it were one export.
 // Parts that overlap must be intact and agree. After ErrGap, ErrDamaged or ErrConflict, the
 // receiver has got nothing. If an operator has given up the entries of a gap, the history begins
-// with the snapshot after it. progress may be nil; it receives counts of elements and entries.
+// with the snapshot after it, provided that there is one and that the receiver's own history does
+// not end before or in the gap. progress may be nil; it receives counts of elements and entries.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -129,7 +130,7 @@ func (r *reader) gap(chain, all []Part) error {
 	if len(chain) > 0 {
 		end = chain[len(chain)-1].To
 	}
-	// The first part with a snapshot is moved after the parts without one, because those tell which
+	// The parts with a snapshot are moved after the parts without one, because those tell which
 	// entries are missing.
 	state := func(p Part) bool { return p.State }
 	if i := slices.IndexFunc(all, state); i >= 0 {
@@ -172,11 +173,12 @@ type reader struct {
 	read    map[string]juno.Pos
 	listing *listing
 	after   juno.Pos // the last entry that the receiver has already
-	// survey is Options.survey, or nil if gaps are not bridged. dropped is its argument: the last
-	// entry that the ledger has dropped from its log.
+	// survey is Options.survey or holding.survey, or nil if gaps are not bridged. dropped is its
+	// argument: the last entry that the ledger has dropped from its log.
 	survey  func(context.Context, *archivefile.Listing, juno.Index) (reached bool, _ error)
 	dropped juno.Index
-	// skipsAcceptedGap makes the history begin with the snapshot after an accepted gap.
+	// skipsAcceptedGap lets the history begin with the snapshot after an accepted gap; see
+	// skipAcceptedGap.
 	skipsAcceptedGap bool
 }
 

@@ -64,8 +64,8 @@ type Options struct {
 	bytesCut, bytesMax int64
 }
 
-// ErrAhead means that an archive has more entries than the ledger. Either another node archives
-// there too, or the ledger is an old copy.
+// ErrAhead means that an archive has more entries than the ledger. For example, another node
+// archives there too, or the ledger is an old copy.
 var ErrAhead = errors.New("archive is ahead")
 
 // Update archives the ledger's certified entries that the archive lacks, and returns the last entry
@@ -153,7 +153,7 @@ func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 }
 
 // continues returns an error unless the ledger's history continues from at, the last position of
-// the archive.
+// the archive. If at has no hash, only its index is checked.
 func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 	switch {
 	case at.Index == 0:

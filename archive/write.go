@@ -67,7 +67,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 
 // settle finishes the part (after, to], given the result err of writing it, and returns its last
 // entry. A part that is too long and cannot be cut is written again with the higher limit. If its
-// name is taken by a file that cannot be read, the part is extended until the name is free.
+// name is taken by a file that cannot be read, the part is extended until the name is free, but not
+// beyond certified.
 func (o *Options) settle(
 	ctx context.Context, after, to, certified juno.Index, err error,
 ) (juno.Index, error) {

@@ -65,7 +65,8 @@ func askAny[T rpc.Response](ctx context.Context, c *Client, r rpc.Request) (answ
 }
 
 // Accounts returns at most limit account names that begin with prefix, in byte order. It is meant
-// for completion, so it relies on the unverified response of one node.
+// for completion, so it relies on the unverified response of one node, unless ctx has a limited
+// scope.
 func (c *Client) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
 	if scope.From(ctx).Limited() {
 		return typed.Accounts(ctx, c.queryTyped, prefix, min(max(0, limit), rpc.NamesMax))

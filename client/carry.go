@@ -167,8 +167,10 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 // or else the verdicts that have arrived when it stops waiting. It returns nil if the request could
 // not be sent.
 //
-// If enough is 0, send waits at most for k.timeout. Otherwise it waits until the node has executed
-// an entry after index enough, or is not the leader; carryBatch uses that to wait for a batch.
+// send stops waiting once every item has a verdict, or hedgeMin after verdicts on only some. Before
+// any verdict, it waits at most for k.timeout if enough is 0. Otherwise it waits until the node has
+// executed an entry after index enough, or is not the leader; carryBatch uses that to wait for a
+// batch.
 func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
 	c := k.client
 	call, h := c.newCall(l, 0)

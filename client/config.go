@@ -25,8 +25,8 @@ type Conn interface {
 	Close()
 }
 
-// Dial connects to a node. It does not wait for the node, and calls neither callback before it
-// returns.
+// Dial connects to a node. It does not wait for the node, and calls neither callback from the
+// caller's goroutine.
 //
 // receive is called with every incoming frame, in order, from one goroutine at a time, and owns the
 // frame. changed is called from any goroutine: with nil when the connection is up, and otherwise
@@ -62,7 +62,8 @@ type Config struct {
 	// detects. It must not block.
 	OnEvidence func(Evidence)
 	// Timeout is how long the client waits for a command if the context has no deadline; 0 means
-	// DefaultTimeout. In a submission of many commands, it applies to each next outcome.
+	// DefaultTimeout. In a submission of many commands, it applies to each next outcome. A large
+	// atomic batch can extend the wait.
 	Timeout time.Duration
 	// NumbersSpread bounds a random gap between the used request numbers and this client's first
 	// one. The gap makes a collision unlikely if another program starts to act for the same client

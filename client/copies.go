@@ -24,7 +24,7 @@ type copies struct {
 	// refusals has the voters that gave each verdict code.
 	refusals map[rpc.Code]*voterSet
 	// refusal is the verdict that enough voters have given (see members.final), or nil. refused is
-	// when they had. No further copy is sent then.
+	// when they had. No further copy is sent while refusal is set.
 	refusal *rpc.Verdict
 	refused time.Time
 }

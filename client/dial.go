@@ -17,7 +17,8 @@ import (
 // Options select the client's key and the nodes' addresses for Connect. The zero value is valid.
 type Options struct {
 	// Name is the client whose key is used. If it is empty, Connect uses the first client of the
-	// genesis whose key is in the directory.
+	// genesis whose key is in the directory, or else the first by name of the other clients with a
+	// key there.
 	Name string
 	// Key, if not nil, is used in the place of one from the directory. It may be external; see
 	// juno.NewSignerKey.
@@ -30,7 +31,8 @@ type Options struct {
 	// OnEvidence may be nil; see Config.
 	OnEvidence func(Evidence)
 	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
-	// reason when it is not. It is called from any goroutine, and must return soon.
+	// reason when it is not. It is called from any goroutine, and must return soon. It is not
+	// called for the new connections after the client has followed a rotation of its key.
 	OnChange func(node juno.NodeID, problem error)
 }
 

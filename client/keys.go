@@ -16,8 +16,8 @@ import (
 	"juno/internal/command/submit"
 )
 
-// KeyStep is a point during a change of keys at which the directory holds both the old and the new
-// key. Keys.OnStep is called at each.
+// KeyStep is a point during a change of keys at which the directory holds the new key, beside the
+// old one if there is one. Keys.OnStep is called at each.
 type KeyStep string
 
 // The steps of a change that brings a new key.
@@ -116,7 +116,8 @@ func (k *Keys) Close() error {
 // operator can do so. If an earlier call for that name had an unknown outcome, this call completes
 // it, and the outcome is Replayed.
 //
-// For all methods of Keys, a refusal is reported in the outcome's Result and not as an error.
+// For all methods of Keys, a refusal that the log records is reported in the outcome's Result and
+// not as an error. A change that is rejected before it enters the log gives an error.
 // juno.ErrUnknown means that the change may be in the log or get there later: repeat the call to
 // find out and complete it.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {

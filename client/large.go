@@ -138,8 +138,8 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 	k.next = now.Add(timeout << min(k.arrived, largeShiftMax))
 }
 
-// expect extends the timeout of calls without a deadline to until plus their usual timeout, because
-// a large batch delays every other command. The caller holds mu.
+// expect extends the timeout of Submit and SubmitAt calls without a deadline to until plus their
+// usual timeout, because a large batch delays every other command. The caller holds mu.
 func (c *Client) expect(until time.Time) {
 	if until.After(c.expected) {
 		c.expected = until

@@ -88,8 +88,7 @@ func FreeNode(c *juno.EpochConfig) juno.NodeID {
 	return highest + 1
 }
 
-// LagMax is how many entries a node may be behind when it becomes a voter. A node fetches that many
-// within a second.
+// LagMax is how many entries CaughtUp allows a node to be behind before it becomes a voter.
 const LagMax = 10_000
 
 // CaughtUp returns nil if a node responds, and has executed all but LagMax of the entries that the
@@ -128,14 +127,15 @@ const heardWithin = 10 * time.Second
 
 // ChangeMembers submits a change of the membership that enough administrators have approved, and
 // waits until the nodes prove that it is in force. ErrOvertaken says that the epoch began with
-// another change. If ctx ends before that is known, the change may still come into force; the error
-// is juno.ErrUnknown. A change that is in force already is a success.
+// another change. If ctx ends before that is known, the change may still come into force. The error
+// is then juno.ErrUnknown if f+1 voters had accepted the change, and otherwise the error of Admin.
+// A change that is in force already is a success.
 func (c *Client) ChangeMembers(ctx context.Context, change *juno.ConfigChange) error {
 	if done, err := c.decided(change); done {
 		return err
 	}
-	// handed is the error of the submission. It is returned only if the change is not in force
-	// after all.
+	// handed is the error of the submission. It is returned only if the change's epoch is not
+	// proven to have begun.
 	handed := c.Admin(ctx, juno.KindConfig, change.Payload())
 	within := ctx
 	if handed != nil { // perhaps because the next epoch has begun
@@ -206,8 +206,9 @@ const modeLook = 100 * time.Millisecond
 
 // ChangeMode submits a change of the mode, such as a halt or a resume, that enough administrators
 // have approved. It waits until a quorum of voters says that the change is in force; voters is how
-// many do. ErrOvertaken says that a later change has ended it. If ctx ends before that is known,
-// the change may still come into force; the error is juno.ErrUnknown.
+// many do. ErrOvertaken says that another change, with the same or a higher nonce, has set another
+// mode. If ctx ends before that is known, the change may still come into force; the error is
+// juno.ErrUnknown.
 func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voters int, err error) {
 	handed := c.Admin(ctx, juno.KindMode, change.Payload())
 	asked := time.Now()
@@ -253,7 +254,7 @@ type modes struct {
 	//
 	//   - inForce: it is in the requested mode, by this change or by a later one.
 	//   - unexecuted: it has committed the change, but not executed it.
-	//   - overtaken: it is in another mode, by a later change.
+	//   - overtaken: it is in another mode, by another change with the same or a higher nonce.
 	voters, inForce, unexecuted, overtaken int
 	newest                                 uint64 // the highest nonce of such a later change
 }

@@ -20,8 +20,8 @@ func (r *Rows) Lacks() juno.Index { return r.notes.Lacks }
 // currencies. It is complete when Next has returned false. Nodes of earlier releases give none.
 func (r *Rows) Warnings() []string { return r.notes.Warnings }
 
-// note merges the notes of one node into r. One of f+1 nodes is correct, so a faulty node can add a
-// warning, but cannot suppress one.
+// note merges the notes of one node into r. If f+1 nodes have signed the rows, one of them is
+// correct, so a faulty node can add a warning, but cannot suppress one.
 func (r *Rows) note(n *rpc.Notes) {
 	if n == nil {
 		return

@@ -23,8 +23,8 @@ const (
 	// numbersIdle is how long a program may send nothing before it asks again which numbers are
 	// used.
 	numbersIdle = time.Second
-	// numbersWithin bounds the wait for the voters' numbers. A voter that does not respond cannot
-	// accept a command either.
+	// numbersWithin bounds how long askNumbers waits for the voters' numbers. A voter that does not
+	// respond cannot accept a command either.
 	numbersWithin = 2 * time.Second
 )
 
@@ -94,7 +94,8 @@ func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 }
 
 // takeFar is like take, for an atomic batch that is too long to share the window with other
-// commands. Its numbers begin far beyond the next unused one; see submit.FarAhead.
+// commands. Unless the caller counts (SetNext), its numbers begin far beyond the next unused one;
+// see submit.FarAhead.
 func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	c.mu.Lock()
 	counted := c.callerCounts

@@ -73,7 +73,7 @@ func (m *members) place(id juno.NodeID) int {
 }
 
 // settledMax is how many commands with an outcome are kept, to detect nodes that later sign a
-// different answer. It equals the number of commands that can be in flight.
+// different answer. It equals windowRequests.
 const settledMax = 4096
 
 // onAnswers verifies an answer sheet, and counts its answers.
@@ -194,9 +194,9 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	return faults
 }
 
-// onReplay handles a sheet that a node sent because it had executed the commands before. It has
-// those commands sent to all voters at once: a node answers a repeated command only if it gets the
-// command itself, and one answer is not enough.
+// onReplay handles a sheet that a node sent because it had executed the commands before. It makes
+// those commands due for sending to all voters: a node answers a repeated command only if it gets
+// the command itself, and one answer is not enough.
 func (c *Client) onReplay(s *juno.AnswerSheet) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -348,7 +348,7 @@ func (c *Client) abandon(unknown error) {
 }
 
 // restart is called when a new epoch is proven. It discards the answers and verdicts of the old
-// voters, and makes every unit due for sending to all voters. The caller holds mu.
+// voters, and makes every unit due for sending again. The caller holds mu.
 func (c *Client) restart() {
 	for _, k := range c.commands {
 		if !k.settled {
@@ -380,7 +380,7 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 }
 
 // recordVerdict records one voter's verdict on a command. It settles the command if enough voters
-// agree, and otherwise schedules the next attempt. The caller holds mu.
+// agree, and otherwise may reschedule the next attempt. The caller holds mu.
 func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	m, u, now := c.members, k.unit, time.Now()
 	// "Missing" is a response to Ask. It settles only a number that this client is not sending
@@ -410,7 +410,7 @@ func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.In
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
 		u.next = now.Add(busyPause << u.busy)
-	// Give the election some time, and then send to all voters.
+	// Give the election some time, and then send to all voters, or to a new leader alone.
 	case rpc.CodeNoLeader:
 		u.attempts, u.next = max(1, u.attempts), now.Add(noLeaderPause)
 	case rpc.CodeRefused, rpc.CodeReused, rpc.CodeTooOld, rpc.CodeHalted:
