@@ -16,9 +16,9 @@ import (
 const (
 	// awaitStep is how often Await checks the state of the connections.
 	awaitStep = 100 * time.Millisecond
-	// refusedWithin is how long f+1 voters may refuse the client's key, or present unexpected keys,
-	// before Await gives up. Await waits that long because the voters or the client may merely be
-	// behind.
+	// refusedWithin is how long f+1 voters may refuse the client's key, present unexpected keys, or
+	// use another transport, before Await gives up. Await waits that long because the voters or the
+	// client may merely be behind.
 	refusedWithin = 5 * time.Second
 )
 
@@ -30,16 +30,16 @@ type ReachError struct {
 	// Problems has one element for each of Members.Voters: the reason why there is no connection,
 	// or nil.
 	Problems []error
-	// KeyRefused is set if at least one correct voter does not admit the key.
+	// KeyRefused is set if f+1 voters, and so at least one correct voter, do not admit the key.
 	KeyRefused bool
-	// MembersChanged is set if at least one correct voter has another key than in Members. The
-	// client has then missed a change of the membership.
+	// MembersChanged is set if f+1 voters, and so at least one correct voter, have other keys than
+	// in Members. The client has then missed a change of the membership.
 	MembersChanged bool
 	// KeyPending is set if a new key was generated for the client, which may be in force by now.
 	// Keys.Rotate completes that change.
 	KeyPending bool
-	// OtherTransport is set if at least one correct voter uses another transport, which its element
-	// of Problems names.
+	// OtherTransport is set if f+1 voters use another transport, which their elements of Problems
+	// name.
 	OtherTransport bool
 }
 
@@ -80,10 +80,11 @@ func (e *ReachError) Unwrap() []error {
 	return []error{ErrNoQuorum}
 }
 
-// Await waits until a quorum of voters responds, so that commands can be numbered and query results
-// verified. The error is a *ReachError if the deadline of ctx passes first, or if so many voters
-// refuse the connection that waiting does not help. If ctx is canceled, the client is closed, or
-// its external signer fails, Await returns that error.
+// Await waits until a quorum of voters has responded, so that commands can be numbered and query
+// results verified. An earlier response counts, even if the voter has gone down since. The error is
+// a *ReachError if the deadline of ctx passes first, or if so many voters refuse the connection
+// that waiting does not help. If ctx is canceled, the client is closed, or its external signer
+// fails, Await returns that error.
 func (c *Client) Await(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		_, err := c.Next(step)
@@ -91,8 +92,8 @@ func (c *Client) Await(ctx context.Context) error {
 	})
 }
 
-// AwaitOne waits until one node responds, which is enough for Local queries, Status and Admin. It
-// returns the same errors as Await.
+// AwaitOne waits until one node has responded, which is enough for Local queries, Status and Admin.
+// It returns the same errors as Await.
 func (c *Client) AwaitOne(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		return c.await(step, func() bool {

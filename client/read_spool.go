@@ -27,8 +27,8 @@ const (
 var (
 	// spooledBytes is the total size of the temporary files.
 	spooledBytes atomic.Int64
-	// overdraft lets one result at a time exceed the memory budget if the disk has no free space.
-	// Results that waited for each other's memory would deadlock.
+	// overdraft lets one result at a time exceed the memory budget if its temporary file cannot
+	// grow. Results that waited for each other's memory would deadlock.
 	overdraft = budget.NewSlots(1)
 )
 

@@ -96,7 +96,7 @@ func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]by
 const requestTimeout = 30 * time.Second
 
 // checkReceipt verifies that a node's receipt proves the entry at index, and records evidence
-// against the node if it does not.
+// against the node if it does not, unless the error is juno.ErrNewer.
 func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 	r, err := juno.ParseReceipt(text)
 	if err == nil {

@@ -11,7 +11,8 @@ import (
 )
 
 // addClock writes the time into a request that may read the clock, so that all nodes use the same
-// time. It takes the time from ctx, or else from this machine.
+// time. It takes the time from ctx, or else from this machine, except for a Local query without an
+// index.
 func addClock(ctx context.Context, q *query.Request, how Consistency) {
 	clock := query.ClockFrom(ctx)
 	// A statement that reads a transaction's uncommitted writes (Writes is set, but no Report of a

@@ -8,14 +8,14 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// These constants decide when commands are sent again. A unit first goes to the leader alone. If
-// its outcome is late, it goes to all voters, which is called hedging.
+// These constants decide when commands are sent again. A unit first goes to the leader alone, if
+// that is reachable. If its outcome is late, it goes to all voters, which is called hedging.
 const (
 	// latencyFirst is the latency estimate before the first outcome.
 	latencyFirst = time.Second
-	// hedgeMin is the least time before a unit is sent to all voters, because a busy cluster
-	// answers in bursts. A shorter time would not help if the leader has died: its followers take a
-	// second to conclude that.
+	// hedgeMin is the least time before a unit is sent to all voters for being late, because a busy
+	// cluster answers in bursts. A shorter time would not help if the leader has died: its
+	// followers take a second to conclude that.
 	hedgeMin = 400 * time.Millisecond
 	// hedgeMax is the longest such time. A leader that is slower should be deposed.
 	hedgeMax = 2 * time.Second
@@ -23,9 +23,9 @@ const (
 	latencyMax = 10 * time.Second
 	// queuedMax is how long a unit waits for a leader that is still answering earlier units.
 	queuedMax = 5 * time.Second
-	// askedMax is how many commands are sent to all voters at a time, the oldest first. If the
-	// leader drops commands, those few are enough for its followers to depose it. If it is merely
-	// slow, thousands of copies at every node would keep the cluster from ever catching up.
+	// askedMax is about how many late commands are sent to all voters at a time, the oldest first.
+	// If the leader drops commands, those few are enough for its followers to depose it. If it is
+	// merely slow, thousands of copies at every node would keep the cluster from ever catching up.
 	//
 	// The limit doubles, up to askedShiftMax times, for every hedgeMax that a command has waited,
 	// because a leader may serve only the commands that its followers know of.
@@ -61,8 +61,8 @@ type unit struct {
 	asked    time.Time      // when the last of those rounds began
 	busy     int            // the number of busy verdicts, at most busyShiftMax
 	bytes    int            // the encoded size of item
-	// inTransit is set while nothing suggests that the newest copy is lost or refused. The timeout
-	// then includes the transfer time; see package transit.
+	// inTransit is set while the newest copy is assumed to be still on its way. The timeout then
+	// includes the transfer time; see package transit.
 	inTransit   bool
 	copies      copies
 	atomic      bool

@@ -188,9 +188,9 @@ func (c *Client) probe(k *credential) (admitted, refused bool) {
 	return admitted, refused
 }
 
-// useCredential reconnects under another key. The commands under way end as unknown, and their
-// calls sign them again. So a verdict on an old signature cannot be taken for a verdict on the new
-// one.
+// useCredential reconnects under another key. The commands under way end as unknown, and Submit and
+// SubmitAt sign theirs again. So a verdict on an old signature cannot be taken for a verdict on the
+// new one.
 func (c *Client) useCredential(k *credential) {
 	c.mu.Lock()
 	if c.closed || c.KeyID() == k.id {
@@ -216,7 +216,8 @@ func (c *Client) useCredential(k *credential) {
 }
 
 // endKey records that the key has ended without a replacement, and makes the calls under way fail,
-// because no node will answer them. Calls that have sent commands then wait in awaitSuccessor.
+// because no node will answer them. Calls of Submit and SubmitAt that have sent commands then wait
+// in awaitSuccessor.
 func (c *Client) endKey(problem error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

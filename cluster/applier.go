@@ -165,8 +165,8 @@ func (a *applier) do(j job) error {
 }
 
 // execute executes a prefix of entries, whose last entry is at the position end. The prefix ends at
-// the next checkpoint, between noops and other entries, or where the machine chooses to stop. It
-// returns the results of the prefix and the position of its last entry.
+// the next checkpoint or membership change, between noops and other entries, or where the machine
+// chooses to stop. It returns the results of the prefix and the position of its last entry.
 func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, juno.Pos, error) {
 	if len(entries) == 0 {
 		return nil, end, nil
@@ -188,7 +188,7 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 }
 
 // posAfter returns the position of the last of entries, which must directly follow a.index. It
-// computes the chain hash itself only if the log is damaged there.
+// computes the chain hash itself only if the log cannot supply it, as when it is damaged there.
 func (a *applier) posAfter(entries []juno.Entry) juno.Pos {
 	index := entries[len(entries)-1].Index
 	hash, held := a.log.HashAt(index)

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// behindTicks is how long a node may take to execute the entries that others have committed before
-// it reports that it is behind.
+// behindTicks is how long a node that has kept up may take to execute the entries that others have
+// committed before it reports that it is behind.
 const behindTicks = 300
 
 // lagTracker distinguishes a node that is behind from one that keeps up with a busy ledger. Both

@@ -63,8 +63,9 @@ type pendingCheck struct {
 	refused error
 }
 
-// checkAll decodes several frames, verifies their signatures as one batch, and passes the results
-// to the loop in order. It leaves out redundant votes; see Node.addsNothing.
+// checkAll decodes several frames, verifies their signatures as one batch, and passes the messages
+// to the loop in order. Decoding errors are passed first. It leaves out redundant votes; see
+// Node.addsNothing.
 func (c *checker) checkAll(v *verifier, all []arrival) {
 	var pending []pendingCheck
 	var checks []check

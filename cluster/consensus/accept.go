@@ -9,8 +9,8 @@ import (
 )
 
 // accept accepts the entries of an append of the current term if they continue the node's chain (N3
-// to N6). An append that may become acceptable later is buffered. hashes are the chain hashes of
-// the entries.
+// to N6). Some appends that cannot be accepted yet are buffered. hashes are the chain hashes of the
+// entries.
 func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	if c.mayNotAccept() {
 		return fmt.Errorf("append of term %s: this node is muted in it", ae.Term)

@@ -87,9 +87,9 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 }
 
 // leadsNowhere reports whether a peer has committed more than this node, yet has sent nothing that
-// continues the fragment. The fragment then belongs to a term that is over, and is dropped so that
-// the next request starts at the commit index. It is kept if a candidate may need it for its
-// election, or if it holds a base that the log lacks.
+// continues the fragment. The fragment then probably belongs to a term that is over, and is dropped
+// so that the next request starts at the commit index. It is kept if a candidate may need it for
+// its election, or if it holds a base that the log lacks.
 func (c *Core) leadsNowhere(f *fragment, m *SyncReply) bool {
 	empty, peerAhead := len(m.Entries) == 0 && m.Proof == nil, m.Commit.Index > c.commit.Index
 	return empty && peerAhead &&
@@ -217,7 +217,7 @@ func (c *Core) adoptFailed(proof *juno.QuorumCertificate, err error) error {
 		c.leaveContradicted(proof.Pos, nil, proof)
 		return err
 	}
-	// A quorum has committed an entry that this node's validator refuses, so the nodes run
+	// A quorum has committed an entry that this node's validator refuses, as when the nodes run
 	// different programs.
 	c.alarm("Y3: %s is final, and the validator of this node refuses it: %v", proof.Pos, err)
 	c.quarantine(&Leave{

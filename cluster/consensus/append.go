@@ -142,8 +142,8 @@ func (c *Core) stepAppend(ae *Append) error {
 }
 
 // ofEpoch returns an error unless the term t of a message is in the current epoch (N2). If the
-// sender is behind, it is sent the end of its epoch. If it is ahead, this node starts to fetch from
-// it.
+// sender is behind, it may be sent the end of its epoch. If it is ahead, this node notes it as a
+// peer to fetch from.
 func (c *Core) ofEpoch(t juno.Term, from juno.NodeID) error {
 	switch present := c.epoch.config.Epoch; {
 	case t.Epoch() < present:

@@ -268,8 +268,8 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 		c.term.commits += uint64(pos.Index - before.Index)
 	}
 	c.pruneHeaders()
-	// A leader measures the batches that are now committed. Once none is left in flight, it waits
-	// briefly for the next commands of the clients; see commitDelay.
+	// A leader measures the batches that are now committed. Once none is left in flight, it may
+	// wait briefly for the next commands of the clients; see commitDelay.
 	for len(c.leading.batches) > 0 && c.leading.batches[0].last <= pos.Index {
 		c.leading.capacity.measure(c.leading.batches[0], c.ticks, &c.limits)
 		c.leading.batches = c.leading.batches[1:]

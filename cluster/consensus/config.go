@@ -21,8 +21,8 @@ type Config struct {
 	// know that.
 	Recall bool
 	// Known, if not nil, is a membership that is proven to have come into force, although the log
-	// may not reach it yet. While the node's log ends in an earlier epoch of which the node is no
-	// member, it also fetches from the members of this one.
+	// may not reach it yet. While the node's log ends in an earlier epoch which is inherited, or of
+	// which the node is no member, it also fetches from the members of this one.
 	Known *juno.EpochConfig
 	// RepairOnly is for a node that cannot start because its log is damaged (X3). The core writes
 	// and promises nothing: it repairs the log, and answers sync requests. It needs no Validator
@@ -36,7 +36,7 @@ type Limits struct {
 	// the round trips, and fewer make the batches bigger under load.
 	InFlightMax int
 	// WindowEntriesMax and WindowBytesMax are the window W of rule N1: how far a leader's log may
-	// run ahead of the commit index. They bound the memory of every node.
+	// run ahead of the commit index before it stops proposing. They bound the memory of every node.
 	WindowEntriesMax int
 	WindowBytesMax   int
 	// BatchEntriesMax and BatchBytesMax bound one append. A client batch that exceeds them is still
@@ -63,11 +63,11 @@ type Limits struct {
 	RingVotes int // F11: votes kept per voter and term
 	RingTerms int // F11: terms for which a voter's votes are kept
 	BufferMax int // appends that may wait for their predecessors or their time
-	// SyncBytesMax bounds the bytes of entries in one SyncReply. The serving node reads them inside
-	// Step, so a large reply delays its votes.
+	// SyncBytesMax is the approximate limit of the bytes of entries in one SyncReply. The serving
+	// node reads them inside Step, so a large reply delays its votes.
 	SyncBytesMax int
 	// ClockAheadMax is how far the time of an entry may be ahead of the node's clock. An entry with
-	// a later time waits (N12).
+	// a later time normally waits (N12); tooEarly and overrule have the exceptions.
 	ClockAheadMax juno.Millis
 
 	// RotateEvery makes a leader resign after that many committed entries (E7); 0 means never.
@@ -75,7 +75,8 @@ type Limits struct {
 	// Revolution allows administrators to depose a leader (E6).
 	Revolution bool
 	// SearchTimeouts is how long, in units of Te, a node that was offered a snapshot keeps asking
-	// other peers for the entries instead (Y6). With 0 it accepts the first offer.
+	// other peers for the entries instead, while none arrives (Y6). With 0 it accepts the first
+	// offer.
 	SearchTimeouts uint64
 }
 

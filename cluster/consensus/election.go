@@ -9,7 +9,7 @@ import (
 )
 
 // NewTerm is the message that a node sends to the leader of a term that it has just entered. It
-// names the highest prepare certificate that the node knows. After sending it, the node signs
+// names the node's HighQC, which is usually a prepare certificate. After sending it, the node signs
 // nothing for older terms (R4). It corresponds to NEW-VIEW in HotStuff, and to VIEW-CHANGE in PBFT.
 //
 // Signed bytes: version (1), term (8), node (4), candidate (4), term of the certificate (8), its
@@ -185,8 +185,8 @@ func (c *Core) wantNewTerm() {
 }
 
 // sendNewTerm sends the node's HighQC to the leader of the current term, unless the base of the
-// term is already known. Like a vote, the message is built only when the host takes a Ready, so
-// that it agrees with the records that are written before it is sent.
+// term is already known or the node may not vote. Like a vote, the message is built only when the
+// host takes a Ready, so that it agrees with the records that are written before it is sent.
 func (c *Core) sendNewTerm() {
 	if !c.out.dirtyNewTerm {
 		return
@@ -257,7 +257,7 @@ func (c *Core) checkNewTerm(r *NewTerm, t juno.Term) error {
 		return fmt.Errorf("new-term of %s to %s in term %s: term %s is led by %s",
 			r.Node, r.Candidate, r.Term, t, leader)
 	case r.Rank.Term >= t:
-		// A correct node sends the message before it knows any certificate of that term.
+		// An election may rest only on certificates of earlier terms.
 		return fmt.Errorf("new-term of %s in term %s with a certificate of term %s",
 			r.Node, t, r.Rank.Term)
 	}
@@ -316,7 +316,8 @@ func (c *Core) checkElection(e *ElectionCertificate, t juno.Term) error {
 }
 
 // tryLead opens the term if this candidate has the new-term messages of a quorum, and holds the
-// chains that they name (E4). It asks the senders for the chains that it lacks.
+// chains that they name (E4). It asks the senders for the chains that it lacks, or gives up the
+// term if it is far behind.
 func (c *Core) tryLead() {
 	if c.role != Candidate || c.mayNotSign() || c.hasLed(c.hard.Term) {
 		return
@@ -377,8 +378,8 @@ func (c *Core) isFarBehind(index juno.Index) bool {
 }
 
 // archived reports whether a position lies before the log or in a damaged part of it, where its
-// hash cannot be compared. All entries there are committed. So the chain to such a position is
-// never needed: if the position is the base of a term, checkFits refuses it.
+// hash cannot be compared. All entries there are committed, so the chain to such a position need
+// not be fetched.
 func (c *Core) archived(p juno.Pos) bool {
 	return p.Index+1 < c.log.lowest() || c.log.unreadable(p.Index)
 }

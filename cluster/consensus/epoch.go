@@ -180,9 +180,10 @@ func (c *Core) resetPeers() {
 	}
 }
 
-// takeRole chooses the node's role in the current term. The term's designated leader must follow
-// instead if it has already led or accepted in this term (F8), or may not sign yet. Otherwise it
-// leads at once in round 0, and is a candidate in later rounds.
+// takeRole chooses the node's role in the current term. A node that may not vote is an observer.
+// The term's designated leader must follow instead if it has already led or accepted in this term
+// (F8), or may not sign yet. Otherwise it leads at once in round 0, and is a candidate in later
+// rounds.
 func (c *Core) takeRole() {
 	switch {
 	case !c.epoch.votes():

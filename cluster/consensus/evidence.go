@@ -36,7 +36,7 @@ func (k EvidenceKind) String() string {
 
 // Evidence is proof that a node has signed something that no correct node signs: two statements
 // that contradict each other, or one that breaks the rules. Anyone who knows the node's public key
-// can check it.
+// can check a contradiction. Checking invalid entries also needs the log before them.
 //
 // Canonical bytes: version (1), kind (1), then by kind: two append headers, each with its
 // signature, and the entry headers of the second (count, then 49 each); or an append header and its
@@ -357,7 +357,8 @@ func (c *Core) stepEvidence(e *Evidence) error {
 		return err
 	}
 	if node == c.id && c.epoch.votes() {
-		// This node signed no such thing as far as it knows, so another process has its key (H3).
+		// This node signed no such thing as far as it knows, so its log is an older copy, or
+		// another process has its key (H3).
 		if e.What == EvidenceTwoVotes {
 			c.stopVoting(term, reachOf(&e.Votes[1]), e.Votes)
 		} else {

@@ -29,8 +29,8 @@ type syncing struct {
 	offered  *SnapshotOffer // the offer whose state the host is fetching, or nil
 	// offeredAt is the tick since which the host has been fetching a state.
 	offeredAt uint64
-	// replyBytes is how many bytes of entries the next request asks for. It is 0 before the first
-	// reply.
+	// replyBytes is how many bytes of entries the next new request asks for. It is 0 until a reply
+	// has set it; see requestBytes.
 	replyBytes int
 	// appendDue is the tick until which a long message of the leader is assumed to be still
 	// arriving; see Core.Arriving.
@@ -214,8 +214,8 @@ func (c *Core) fragmentTo(p juno.Pos) *fragment {
 // holds reports whether the log or a fragment has the chain that leads to p.
 func (c *Core) holds(p juno.Pos) bool { return c.log.has(p) || c.fragmentTo(p) != nil }
 
-// requestFrom notes that a peer seems to be ahead. Unless another peer is already being asked,
-// tickSync sends its next request to this one.
+// requestFrom notes that a peer seems to be ahead. It becomes the peer in syncing.lagging, unless
+// there is one already.
 func (c *Core) requestFrom(peer juno.NodeID) {
 	if c.sync.lagging == 0 {
 		c.sync.lagging = peer
@@ -342,8 +342,9 @@ func (c *Core) pruneFragments() {
 	})
 }
 
-// Pause stops or resumes the fetching of missing entries. A host pauses while it has more committed
-// entries than it can execute soon, which would otherwise pile up in its memory.
+// Pause stops or resumes the regular fetching of missing entries, which tickSync does. A host
+// pauses while it has more committed entries than it can execute soon, which would otherwise pile
+// up in its memory.
 func (c *Core) Pause(paused bool) { c.sync.paused = paused }
 
 // tickSync sends the next sync request, if one is needed.
@@ -451,7 +452,8 @@ func (c *Core) checkLag() {
 		return
 	case c.leaderSilent() || (hinted && c.role == Leader):
 		// The others may have moved to a new membership. A follower suspects that when it hears no
-		// leader. A leader never hears one, so it goes by messages of an unknown epoch.
+		// leader. A leader never hears one, so it goes by hints, such as messages of an unknown
+		// epoch.
 		s.lagging = c.randomPeer()
 		return
 	case !behind:
