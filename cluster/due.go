@@ -13,9 +13,9 @@ import (
 // A pending entry is a payment that has reserved money and not moved it yet. It can have a
 // deadline, at which it expires or is captured (paid). No client sends a command for that, so the
 // leader appends noop entries, whose execution handles the deadlines that have passed. Rule N16
-// calls such an entry a step, and the steps that are proposed together a round. One step handles
-// only a limited number of deadlines, and only execution shows whether more are due. So only one
-// round is in progress at a time.
+// calls such an entry a step, and the steps that are proposed together a round. A term-start entry
+// counts as a step too. One step handles only a limited number of deadlines, and only execution
+// shows whether more are due. So only one round is in progress at a time.
 
 // deadlines is the node's state for proposing steps, and for noticing that the leader fails to. The
 // loop owns all fields but the atomic ones.

@@ -2,19 +2,19 @@ package cluster
 
 import "juno"
 
-// The methods in this file are for another consensus engine that replaces Node and uses the same
-// proposals and tickets. See embedded.Options.
+// The methods in this file are mainly for another consensus engine that replaces Node and uses the
+// same proposals and tickets. See embedded.Options.
 
 // Entries returns the entries of the proposal, which must be appended to the log atomically. Only
 // their type and payload are set, and they must not be changed.
 func (p *Proposal) Entries() []juno.Entry { return p.entries }
 
-// Request returns the client's key and the first request number of the proposal. The key is zero if
-// the administrators have signed the proposal.
+// Request returns the client's key and the first request number of the proposal. The key is zero
+// for a change of membership or mode.
 func (p *Proposal) Request() (juno.KeyID, juno.RequestID) { return p.key, p.request }
 
-// Envelope returns the statement that the client has signed, and false for a proposal that
-// administrators have signed.
+// Envelope returns the statement that the client has signed, and false for a change of membership
+// or mode.
 func (p *Proposal) Envelope() (juno.Envelope, bool) { return p.envelope, !p.byAdmins() }
 
 // Ticket returns the ticket on which the submitter waits for the outcomes.

@@ -28,8 +28,8 @@ type fetcher struct {
 	wanted  *consensus.SnapshotRequest
 	asker   *asker
 	sources *ranking
-	// accuse is called with the peers that contributed to a wrong state. If there are several, at
-	// least one of them is at fault.
+	// accuse is called with the peers that contributed to a wrong state. Any error of Incoming.Put
+	// or Incoming.Finish counts as a wrong state, even a local one.
 	accuse func(peers []juno.NodeID, err error)
 
 	attempt
@@ -111,8 +111,8 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 // fetched from the beginning.
 func (f *fetcher) shouldGiveUp(lacking int, silence time.Duration) bool {
 	if lacking > f.wanted.Config.Faulty() {
-		// More than f peers cannot continue, so a correct one is among them. Either the state is no
-		// longer held, or the last key received is a false one, beyond the end of the state.
+		// More than f peers cannot continue, so a correct one is among them. The state may no
+		// longer be held, or the last key received may be a false one, beyond the end of the state.
 		f.close()
 	}
 	return f.in == nil || silence > holdTime
@@ -216,7 +216,7 @@ func (f *fetcher) finish() (_ Validator, done bool) {
 	validator, err := f.in.Finish()
 	if err != nil {
 		// The ranges of each sender are remembered, so that the right state can later show who was
-		// at fault. A single sender is known to be at fault already.
+		// at fault. A single sender is blamed at once.
 		if len(f.senders()) > 1 {
 			f.refuted = f.sent
 		}
@@ -241,8 +241,8 @@ func (f *fetcher) senders() (all []juno.NodeID) {
 }
 
 // reject handles wrong data that came from at least one of peers. It discards the attempt if those
-// peers contributed to it. A single peer is certainly at fault, and is not asked again. Of several
-// peers the faulty one is unknown, so the next attempts use one peer at a time.
+// peers contributed to it. A single peer is taken to be at fault, and is not asked again. Of
+// several peers the faulty one is unknown, so the next attempts use one peer at a time.
 func (f *fetcher) reject(peers []juno.NodeID, err error) {
 	f.accuse(peers, err)
 	f.failure = fmt.Errorf("no member sent one that is accepted: %w", err)

@@ -14,6 +14,7 @@ const (
 	// between pieces waste little of the link's capacity.
 	pieceTime = time.Second
 	// pieceSilence is how long a peer may send no byte before another one is asked.
+	// fetcher.timeouts may lengthen it, and pieceOverdue too.
 	pieceSilence = 2 * time.Second
 	// pieceOverdue is how long a peer may take for a whole piece. Without it, a Byzantine peer
 	// could delay the fetch by sending one byte at a time.

@@ -177,8 +177,8 @@ func (c *Core) obeyModes(after, last juno.Index) {
 }
 
 // Revolution is the administrators' signed demand for another leader (E6). At each node that
-// receives it, it has the effect of a timeout. So f+1 nodes must receive it, and it cannot affect
-// safety.
+// receives it and has Limits.Revolution set, it has the effect of a timeout. So f+1 nodes must
+// receive it, and it cannot affect safety.
 //
 // Signed bytes: version (1), term (8), leader (4). Attached: the approvals (count, then key id (8)
 // and signature (64) each, ascending by key id).

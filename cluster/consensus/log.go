@@ -25,7 +25,7 @@ type chain struct {
 	long  []span
 	store Log
 	// anchor holds index, term, time and type of the entry right before the whole log, if the log
-	// begins at a snapshot.
+	// begins at a snapshot and a certificate has supplied that entry's header.
 	anchor *juno.Entry
 }
 

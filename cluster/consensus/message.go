@@ -88,8 +88,8 @@ type Signer interface {
 	Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature)
 }
 
-// ErrUnknownEpoch reports a statement of an epoch whose members are not known: this node is behind.
-// The host calls Core.Behind.
+// ErrUnknownEpoch reports a statement of an epoch whose members are not known: this node may be
+// behind. The host calls Core.Behind.
 var ErrUnknownEpoch = errors.New("unknown epoch")
 
 // Checked is a message whose signatures are all verified. Only Check and Sign create one. It has no

@@ -66,8 +66,8 @@ func (c *Core) receivesAnswer() bool {
 
 // requestBytes returns how many bytes of entries to ask for. A repeated request asks for little,
 // because the reply to the first one is probably on its way. A repetition to the source, which
-// a.short marks, asks for 1 byte and so gets one entry. If the first reply was lost, that is enough
-// for the peer to remain the source.
+// a.short marks, asks for 1 byte. If the first request was lost, the peer usually answers with one
+// entry, which is enough for it to remain the source.
 func (c *Core) requestBytes(a *peerRequest, repeated bool) int {
 	size := c.sync.replyBytes
 	switch {

@@ -10,15 +10,16 @@ import (
 )
 
 // propose takes batches from the pool and proposes them, for as long as rule N1 allows it. A batch
-// is proposed at once if nothing is in flight or many entries wait. Otherwise it is proposed at the
-// next commit, or a little later (see commitDelay). Batches therefore grow with the load.
+// is proposed if nothing is in flight, or if mayOverlap allows another one. After a commit it may
+// wait a little (see commitDelay). Batches therefore grow with the load.
 func (c *Core) propose() {
 	for c.mayPropose() {
 		if len(c.leading.batches) == 0 &&
 			c.leading.delay.holds(c.pool.Len(), c.ticks, &c.limits) {
 			return
 		}
-		// A batch takes at most half of the bytes that may be in flight; see flight.go.
+		// A batch takes at most half of the bytes that may be in flight (see flight.go), unless its
+		// first entry or client batch alone is larger.
 		bytesMax := min(c.limits.BatchBytesMax, c.leading.capacity.flightBytes()/2)
 		entries := c.pool.Next(c.limits.BatchEntriesMax, bytesMax)
 		if len(entries) == 0 {
@@ -121,8 +122,8 @@ func (c *Core) proposed(before juno.Pos) {
 }
 
 // lead makes this node the leader of the current term, and proposes the term's first entry. The log
-// must end at the base of the term. No message is sent until the disk records that the node has led
-// the term, so that it never leads the term again after a restart (F8).
+// must end at the base of the term. No further message is sent until the disk records that the node
+// has led the term, so that it never leads the term again after a restart (F8).
 func (c *Core) lead() {
 	c.become(Leader)
 	c.hard.Led, c.hard.EverLed = c.hard.Term, true
@@ -289,10 +290,10 @@ func (c *Core) feed(i int) {
 }
 
 // fetchesItself reports whether a peer is left to fetch its missing committed entries by sync
-// requests. That is so if it lacks more of them than a leader ever has in flight to one peer. Such
-// a peer sends sync requests anyway, because it needs the certificates (N10), and would receive
-// every entry twice. Entries that are only on disk are counted but not measured, because reading
-// them would delay the votes.
+// requests. That is so if p.fetches is set, or if it lacks more of them than a leader ever has in
+// flight to one peer. Such a peer sends sync requests anyway, because it needs the certificates
+// (N10), and would receive every entry twice. Entries that are only on disk are counted but not
+// measured, because reading them would delay the votes.
 func (c *Core) fetchesItself(p *progress) bool {
 	if p.next > c.commit.Index {
 		return false
@@ -379,7 +380,7 @@ func (c *Core) retransmit() {
 	c.sendEntries(others, tip, tip.Index, c.term.election)
 }
 
-// restBeats is the factor by which an idle leader lengthens the interval of its heartbeats.
+// restBeats is the highest factor by which an idle leader lengthens the interval of its heartbeats.
 const restBeats = 4
 
 // restsNow reports whether an idle leader may skip this heartbeat. It is idle if its whole log has

@@ -139,11 +139,11 @@ type Status struct {
 	// ClockAhead is how far the leader's newest entries are ahead of this node's clock, if they are
 	// so far ahead that they must wait (N12). Otherwise it is 0.
 	ClockAhead juno.Millis
-	// Recalling says that the node has just started, and is asking its peers what it has signed. It
-	// signs no votes until enough of them have answered (H3).
+	// Recalling says that the node has just started or become a voter, and is asking its peers what
+	// it has signed. It signs no votes until enough of them have answered (H3).
 	Recalling bool
-	// Forgotten says that the node's key has signed votes of which its log has no record. The node
-	// does not vote until a membership gives it another key (H3).
+	// Forgotten says that the node's key may have signed votes of which its log has no record. The
+	// node does not vote until a membership gives it another key (H3).
 	Forgotten bool
 	// Inherited says that the log ends in an epoch of the ledger's predecessor: the node only
 	// fetches (D1).
@@ -151,8 +151,8 @@ type Status struct {
 	// Superseded says that the ledger is halted permanently: the node votes and commits no more,
 	// and its host installs no state (D1).
 	Superseded bool
-	// ClockOffset is how far the time of the newest entry was ahead of this node's clock when it
-	// arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
+	// ClockOffset is how far the time of the newest measured entry was ahead of this node's clock
+	// when it arrived; negative if it was behind. It is 0 if no entry was measured for a minute.
 	ClockOffset juno.Millis
 	// Unread, if not 0, is the index of a damaged entry above the commit index. Last is the entry
 	// before it. The node does not vote in the term in which it accepted the damaged entry (X4).
@@ -169,9 +169,9 @@ type Status struct {
 type outbox struct {
 	seq       uint64 // the Seq of the newest Ready
 	persisted uint64 // the highest Seq that Persisted has reported
-	// gate is the Seq of a Ready that must be on disk before any message is sent, because it
-	// records that the node leads the term or that an epoch has ended (docs/SPECIFICATION.md §3.4).
-	// While persisted < gate, the gate is closed and Ready.Now stays empty.
+	// gate is the Seq of a Ready that must be on disk before any further message is sent, because
+	// it records that the node leads the term or that an epoch has ended (docs/SPECIFICATION.md
+	// §3.4). While persisted < gate, the gate is closed and no message is added to Ready.Now.
 	gate  uint64
 	gated int // the number of calls of send while the gate was closed
 
@@ -213,8 +213,8 @@ func (c *Core) send(to []juno.NodeID, m Message) {
 	c.out.ready.Now = append(c.out.ready.Now, Out{To: to, Message: m})
 }
 
-// gatedMax bounds the messages that wait behind a closed gate, where a slow disk could let them
-// pile up. Further messages are dropped, which is safe because the protocol repeats those that
+// gatedMax bounds the messages that send queues behind a closed gate, where a slow disk could let
+// them pile up. Further messages are dropped, which is safe because the protocol repeats those that
 // matter.
 const gatedMax = 64
 
@@ -224,7 +224,7 @@ func (c *Core) sendAfter(to []juno.NodeID, m Message, self bool) {
 	c.out.ready.After = append(c.out.ready.After, Out{To: to, Self: self, Message: m})
 }
 
-// closeGate holds all messages back until everything that changed so far is on disk.
+// closeGate holds all further messages back until everything that changed so far is on disk.
 func (c *Core) closeGate() { c.out.gate = c.out.seq + 1 }
 
 // writeSynced adds a record to the next Ready, and makes that Ready ask for a sync.

@@ -11,7 +11,8 @@ import (
 // reveal either case. Its peers can, because they keep the votes that they have received.
 
 // recall is the state of a voter that has started and asks its peers for its own newest vote. Until
-// a quorum, including itself, has answered, the voter makes and changes no promises.
+// a quorum, including itself, has answered, the voter signs no votes or new-term messages, and does
+// not lead.
 type recall struct {
 	asking bool // the node is waiting for answers
 	// later says that the node was no voter when it started, and must ask when it becomes one. Its
@@ -62,7 +63,8 @@ func (c *Core) askRecall() {
 var errRecalling = errors.New("this node does not know yet what it has signed")
 
 // allowedDuringRecall reports whether a node processes messages of a kind during a recall. These
-// kinds cannot make it change its term or its accepted position.
+// kinds cannot make it change its term or its accepted position, except for the sync replies with
+// which it fetches an epoch that has ended (see recall.over).
 func allowedDuringRecall(k MessageKind) bool {
 	return k == KindSyncRequest || k == KindSyncReply || k == KindHalt || k == kindHaltReport ||
 		k == KindLeave
@@ -233,9 +235,9 @@ func (c *Core) lostVote(config *juno.EpochConfig) bool {
 }
 
 // remind sends a voter its most advanced vote if it has just sent a less advanced one (H3). With a
-// single process that happens only when messages overtake each other, and the reminder is harmless,
-// because the process knows the vote. If two processes share a key, the one that is behind does not
-// know it, and stops voting.
+// single process that happens when messages overtake each other, or the voter is muted (F10). The
+// reminder is then harmless, because the process knows the vote. If two processes share a key, the
+// one that is behind does not know it, and stops voting.
 func (c *Core) remind(v *Vote) {
 	newest := c.newestVote(v.Node)
 	if newest == nil || v.Node == c.id || !promisesMore(newest, &v.SignedVote) ||

@@ -168,7 +168,7 @@ type HighQC struct {
 	Rank juno.Rank
 	Pos  juno.Pos
 	// Certificate proves Rank and Pos. It is nil at the base of an epoch, which the certificate
-	// that ended the previous epoch proves. It is also nil if the node is a quorum by itself,
+	// that ended the previous epoch proves. It may also be nil if the node is a quorum by itself,
 	// because the accepted position on its own disk then proves as much as a prepare certificate
 	// would.
 	Certificate *juno.QuorumCertificate

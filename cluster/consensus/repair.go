@@ -285,8 +285,9 @@ func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 	c.send([]juno.NodeID{peer}, m)
 }
 
-// endPass ends a peer's pass, and schedules its next one after a pause that doubles each time. It
-// also brings forward the first pass of one peer that has not begun.
+// endPass ends a peer's pass, and schedules its next one after a pause that doubles each time, up
+// to a limit. There is no pause if the gaps changed during the pass. It also brings forward the
+// first pass of one peer that has not begun.
 func (c *Core) endPass(p *repairPass) {
 	if p.stale {
 		*p = repairPass{due: c.ticks + 1}
@@ -421,7 +422,8 @@ func (c *Core) recordsTried() bool {
 		(!proofs || c.peersTried(1) >= min(c.epoch.faulty+1, len(c.epoch.peers)))
 }
 
-// reportLoss tells the operator, once, of entries that no peer has supplied.
+// reportLoss tells the operator of entries that no peer has supplied. It does so again only after
+// the gaps have changed.
 func (c *Core) reportLoss() {
 	r := &c.repair
 	if r.reported || c.ticks-r.changed < c.limits.ElectionTicks || c.peersTried(2) < len(r.passes) {

@@ -8,8 +8,8 @@ import (
 )
 
 // appendsInTransit lists the appends that a voter has not answered, and that may still be on the
-// connection to it. The leader keeps one for each voter, and does not send the appends again while
-// they are in transit (N11, N17). An answer is a vote that accepts the entries.
+// connection to it. The leader keeps one for each voter, and allows for their estimated transit
+// time before it sends them again (N11, N17). An answer is a vote that accepts the entries.
 type appendsInTransit struct {
 	appends []sentAppend // oldest first
 	nonce   uint64       // the nonce of the voter's newest sync request
@@ -41,9 +41,10 @@ func (t *appendsInTransit) forget(index juno.Index) {
 }
 
 // noteRequest lets a leader conclude from a sync request that appends are no longer in transit,
-// wherever they were lost. A follower that lacks entries asks for them, and draws a new nonce only
-// once it has the reply. Replies and appends share one connection. So a new nonce shows that all
-// appends that were sent before the previous reply have left the connection.
+// wherever they were lost. A follower that lacks entries asks for them, and draws a new nonce for
+// that only once it has the reply. Replies and appends share one connection. So a new nonce usually
+// shows that all appends that were sent before the previous reply have left the connection. A
+// request with a nonce of its own, such as a recall, may only cause an early retransmission.
 func (c *Core) noteRequest(m *SyncRequest) {
 	i := c.peer(m.Node)
 	if c.role != Leader || i < 0 || c.leading.peers[i].transit.nonce == m.Nonce {

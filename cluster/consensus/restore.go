@@ -164,8 +164,8 @@ func (c *Core) readWindow(store Log, from juno.Pos, end, keep juno.Index) (*chai
 	return readChain(store, from, end)
 }
 
-// cached returns how many committed entries stay in memory. The newest always does, so that no
-// decision depends on a read that may fail (X1).
+// cached returns how many committed entries stay in memory. The newest is never dropped, so that
+// decisions about it do not depend on a read that may fail (X1).
 func (c *Core) cached() juno.Index { return juno.Index(max(c.limits.CacheEntriesMax, 1)) }
 
 // checkRestored checks that the restored records agree with the log, and derives the state that is
@@ -247,8 +247,8 @@ func (c *Core) resume() {
 		// stored. It must never lead a term twice (F8), so it asks for the next one.
 		c.requestTerm(c.hard.Term+1, CauseResign)
 	case c.role == Candidate && c.epoch.alone():
-		// The node stopped between entering the term and opening it. A single voter has no
-		// heartbeat that repeats the new-term message, and no other node could lead.
+		// The node stopped between entering the term and opening it. A single voter without peers
+		// has no heartbeat that repeats the new-term message, and no other node could lead.
 		c.wantNewTerm()
 	}
 }

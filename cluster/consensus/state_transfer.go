@@ -130,8 +130,8 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 }
 
 // offerTimeouts is how long, in units of Te, the fetch of a state can be replaced by the offer of a
-// newer one. The time counts from the first offer, and later offers are ignored. Otherwise a
-// transfer that takes longer than the interval between checkpoints would never end.
+// newer one. The time counts from the first offer, and offers after that time are ignored.
+// Otherwise a transfer that takes longer than the interval between checkpoints would never end.
 const offerTimeouts = 2
 
 // stepOffer checks an offer and asks the host for the state (Y5).

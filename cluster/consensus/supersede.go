@@ -8,10 +8,11 @@ import (
 
 // A halt with the number juno.FinalNonce is permanent, and says that the ledger has a successor
 // (D1). After an ordinary halt a node keeps voting, so that a resume can be committed. No resume
-// can follow this one. So the node stops altogether and only passes the halt on, which keeps the
-// remaining nodes from forming a second history.
+// can follow this one. So the node stops voting and committing, and passes the halt on, which keeps
+// the remaining nodes from forming a second history.
 
-// ErrSuperseded refuses everything on a node that is halted permanently.
+// ErrSuperseded refuses the messages, except those of repairs, on a node that is halted
+// permanently.
 var ErrSuperseded = fmt.Errorf("%w permanently: another ledger continues it", juno.ErrHalted)
 
 // superseded reports whether the ledger is halted permanently. In an inherited epoch it returns

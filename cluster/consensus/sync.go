@@ -188,6 +188,7 @@ func decodeSyncReply(d *juno.Decoder) Message {
 
 // stepSyncRequest answers a peer that lacks entries (Y1). It answers at most one request of each
 // peer in a tick, and limits the entries to about Limits.SyncBytesMax, whatever the peer asks for.
+// A single entry or uncommitted append may exceed that limit.
 func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if m.Node == c.id {
 		return fmt.Errorf("sync request of this node itself")
@@ -221,7 +222,8 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 		return nil
 	}
 	// Send committed entries and their certificate first, even if the peer wants a later position.
-	// Every reply then advances the peer's commit index, and it never holds many unproven entries.
+	// The peer can then commit whenever its entries reach a certificate, and holds fewer unproven
+	// entries.
 	r.Entries, r.Proof = c.provenRun(m.From, c.lastFor(m.Term.Epoch()), budget)
 	switch {
 	// The peer is in this epoch, so it can also use the uncommitted appends.

@@ -187,16 +187,17 @@ func (c *Core) enterTerm(t juno.Term) {
 	c.takeRole()
 }
 
-// Resign asks for the next term because the node is about to stop, so that the other nodes need not
-// wait for a timeout. It does nothing if the node does not lead, or no other node could.
+// Resign asks for the next term because the node is about to stop or should hand over the lead, so
+// that the other nodes need not wait for a timeout. It does nothing if the node does not lead, or
+// no other node could.
 func (c *Core) Resign() {
 	if c.role == Leader && !c.epoch.alone() {
 		c.requestTerm(c.hard.Term+1, CauseEnd)
 	}
 }
 
-// leaderResigns reports whether a term change comes from the current leader, and says that it is
-// about to stop. A node joins such a term change without waiting for f+1 of them. That gives the
+// leaderResigns reports whether a term change comes from the current leader, and says that it gives
+// up its term. A node joins such a term change without waiting for f+1 of them. That gives the
 // leader no new power, since it could end its term by being silent.
 func (c *Core) leaderResigns(w *TermChange) bool {
 	return w.Cause == CauseEnd && w.Node == c.epoch.config.Leader(c.hard.Term) &&
@@ -244,8 +245,8 @@ func (t *timers) noteCause(cause Cause) {
 // c.term still describes the old term.
 func (t *timers) enter(c *Core) {
 	t.backoff = min(t.backoff+1, c.limits.BackoffMax)
-	// Any voter can overwrite root by claiming another cause. So check cause too, which shows that
-	// a timer of this node has fired.
+	// Any voter can overwrite root by claiming another cause. So check cause too, which only this
+	// node's own term changes set.
 	if t.root == CauseTimeout || t.cause == CauseTimeout {
 		t.kept = min(t.kept+1, t.backoff)
 		// A term counts as an overrun if it has spent more grace than a single notice grants.
@@ -340,8 +341,9 @@ func (c *Core) forward() {
 	}
 }
 
-// heartbeat runs on every node once in Limits.HeartbeatTicks. It repeats messages that may have
-// been lost (N7, N11, E1, E2), and checks whether the node is behind.
+// heartbeat runs once in Limits.HeartbeatTicks, unless the node is quarantined, is halted
+// permanently, or only repairs. It repeats messages that may have been lost (N7, N11, E1, E2), and
+// checks whether the node is behind.
 func (c *Core) heartbeat() {
 	if c.mayVote() && len(c.epoch.peers) > 0 {
 		c.repeatVote()

@@ -9,7 +9,7 @@ import (
 )
 
 // Vote states the positions that a node has accepted and prepared in a term, and its committed
-// position. It corresponds to Raft's AppendEntries response. Every node receives every vote, and so
+// position. It corresponds to Raft's AppendEntries response. Every node is sent every vote, and so
 // computes the commit index for itself.
 type Vote struct {
 	juno.SignedVote
@@ -71,8 +71,8 @@ func (c *Core) vote() {
 }
 
 // voteSchedule decides when the node repeats its newest vote. A vote must be repeated because it
-// may be lost. But the intervals grow: in an idle cluster the n² repetitions are all the traffic,
-// and in a busy cluster a missing answer is more often late than lost.
+// may be lost. But the intervals grow: in an idle cluster the n² repetitions are most of the
+// traffic, and in a busy cluster a missing answer is more often late than lost.
 type voteSchedule struct {
 	body    []byte // the signed bytes of the newest vote
 	beats   int    // the number of heartbeats since the vote changed
