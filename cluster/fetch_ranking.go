@@ -8,9 +8,9 @@ import (
 )
 
 // A Byzantine peer that sends slowly cannot be told from a slow link, except by comparison. So each
-// peer serves the fetch for one turn while its rate is measured. After that the fastest peer
-// serves, until another one has a much higher rate. A peer that takes over must first seek, that
-// is, skip the part of the state that has already been received.
+// peer serves the fetch for one turn while its rate is measured, unless one reaches rateEnough.
+// After that the fastest peer serves, until another one has a much higher rate. A peer that takes
+// over must first seek, that is, skip the part of the state that has already been received.
 
 const (
 	// turnTime is how long a peer serves before its rate is compared, besides the time to seek.
@@ -89,7 +89,7 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 		clear(r.rates)
 		r.keep()
 	}
-	// A change of peer must promise twice the rate, or four times if it would restart the fetch.
+	// A measured peer must promise over twice the rate, or four times if the fetch would restart.
 	current, rate, margin := r.current, r.bytes*1000/took.Milliseconds(), int64(2)
 	if restarts {
 		margin = 4

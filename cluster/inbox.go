@@ -8,8 +8,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// These constants limit the frames of one peer that wait in the inbox. Further frames are dropped,
-// which is safe because the protocol repeats the messages that matter.
+// These constants limit the frames of one peer that wait in the inbox. At a limit a frame is
+// dropped, which is safe because the protocol repeats the messages that matter.
 const (
 	// inboxVotesMax is how many of a peer's newest votes are kept. Votes are cumulative, but one
 	// would not be enough: the newest vote may name entries that have not arrived yet (F11).

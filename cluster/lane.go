@@ -71,7 +71,7 @@ type refund struct {
 	large bool // the proposal has a variable cost, so its writes may be large
 }
 
-// estimate returns an upper bound of the execution cost of the commands of one proposal.
+// estimate returns the estimated execution cost of the commands of one proposal.
 func estimate(commands []juno.Entry) (e cost.Estimate) {
 	for i := range commands {
 		if c, err := juno.ParseCommand(commands[i].Payload); err == nil {
@@ -231,9 +231,9 @@ func (n *Node) aging() bool {
 }
 
 // restartAgesIfServed restarts the ages of a client's requests each time half a budget of the
-// client's commands has been committed. The leader may have received the requests in another order
-// than this node. It then rightly holds back the request that is oldest here, and must not be
-// replaced for that (P3).
+// client's commands has been committed while aging reports true. The leader may have received the
+// requests in another order than this node. It then rightly holds back the request that is oldest
+// here, and must not be replaced for that (P3).
 func (n *Node) restartAgesIfServed(committed []juno.Entry) {
 	if !n.aging() {
 		return

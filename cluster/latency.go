@@ -7,7 +7,8 @@ import (
 )
 
 // latencies is a ring buffer with the durations of the newest proposals, from Submit to their
-// outcome. It is safe for concurrent use.
+// outcome. Retries and proposals that end with an error are left out. It is safe for concurrent
+// use.
 type latencies struct {
 	count  atomic.Uint64
 	newest [32]atomic.Int64

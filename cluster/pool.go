@@ -41,7 +41,7 @@ type spot struct {
 // implements consensus.Pool. Only the loop uses it.
 //
 // A client's proposal passes through the stages held (lane.go), waiting, taken and placed. On a
-// follower it goes directly from waiting to placed, when the leader's append arrives.
+// follower it goes directly from held or waiting to placed, when the leader's append arrives.
 type pool struct {
 	now      func() uint64              // ticks since the node started
 	waiting  []spot                     // the proposals in stageWaiting, oldest first
@@ -147,8 +147,8 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 }
 
 // Requeue implements consensus.Pool. The core returns all client entries that were truncated from
-// its log. Entries that belong to no proposal in this pool are ignored, because they came from the
-// clients of other nodes.
+// its log, and entries that it has taken but does not propose yet. Entries that begin no proposal
+// in this pool, such as those from the clients of other nodes, are ignored.
 func (p *pool) Requeue(entries []juno.Entry) {
 	var back []spot
 	for i := range entries {

@@ -174,7 +174,7 @@ func (s *standing) note(v *juno.Vote, tick uint64) {
 
 // current reports whether a quorum has recently voted, in this node's term, for all entries that
 // are committed. A node sends a vote only after its log writer has processed it, so such a quorum
-// can also commit the next entry.
+// is evidence that the next entry can commit too.
 func (p *peers) current(s *Status, now uint64) bool {
 	return p.quorum(s, s.votes() && s.Accepted != nil, func(q *peer) bool {
 		at := &q.standing

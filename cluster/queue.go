@@ -3,8 +3,9 @@ package cluster
 import "sync"
 
 // queue hands work from one goroutine to the next, in order. The receiver gets all waiting items at
-// a time, so a slow receiver gets bigger batches. The queue has no bound of its own. The core's
-// limit on uncommitted entries (N1) and waitingBytesMax bound what can be in flight.
+// a time, so a slow receiver gets bigger batches. The queue has no bound of its own. It relies on
+// limits elsewhere, such as the core's limit on uncommitted entries (N1), waitingBytesMax and
+// unexecutedMax.
 type queue[T any] struct {
 	mu     sync.Mutex
 	items  []T

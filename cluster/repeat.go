@@ -11,8 +11,8 @@ import (
 // A client that has no answer for a command may send it again, and may group it differently: a
 // command of a batch alone, or a batch of commands that it had sent one by one. If the commands are
 // in the log, replay.go answers the retry. This file handles commands that are still in the pool.
-// There each request number belongs to only one proposal at a time, so that only one of two
-// signatures for the same command can reach the log.
+// There each request number of a key belongs to only one proposal at a time, so that only one of
+// two signatures for the same command can reach the log.
 
 // end returns the request number that follows the proposal's last one.
 func (p *Proposal) end() juno.RequestID {

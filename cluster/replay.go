@@ -9,8 +9,7 @@ import (
 )
 
 // effectsBytesMax bounds the total size of Result.Program, which lists a program's effects, in the
-// outcomes of one proposal. The outcomes beyond the limit go without it. Only a ledger whose rules
-// version does not limit the cost of a batch can reach it.
+// outcomes of one proposal. The outcomes beyond the limit go without it.
 const effectsBytesMax = 16 << 20
 
 // boundEffects adds the size of the outcome's Result.Program to the counter effects, and returns

@@ -41,8 +41,8 @@ type frameQueue struct {
 	bytes  int // the total size, including the frame that is being handled
 }
 
-// newIntake returns an intake that uses at most half of the CPU cores, and leaves the others to the
-// rest of the node.
+// newIntake returns an intake that parses queued frames on at most half of the CPU cores, or on the
+// only one. That leaves the others to the rest of the node.
 func newIntake(handle func(*frameIn)) *intake {
 	return &intake{
 		handle: handle, turns: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)),

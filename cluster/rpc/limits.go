@@ -15,7 +15,7 @@ const (
 	// batch, and for a query with the writes of a transaction.
 	RequestBytesMax = 24 << 20
 	// PartBytes is the number of bytes in one Part. A client sends at most PartsAhead unanswered
-	// parts, so its other requests wait behind no more than that.
+	// parts of a request, so that its other requests need not wait behind all of it.
 	PartBytes, PartsAhead = 256 << 10, 4
 	// SubmitItemsMax bounds the submissions in one Submit.
 	SubmitItemsMax = 4096
@@ -29,8 +29,7 @@ const (
 	ColumnsMax = 2000
 	// rowsMax bounds the rows of one frame. A frame reaches StreamFrameBytes long before that.
 	rowsMax = 1 << 16
-	// StreamFrameBytes is the size of the data in one frame of a stream, unless a single row is
-	// larger.
+	// StreamFrameBytes bounds the data in one frame of a stream, unless a single row is larger.
 	StreamFrameBytes = 64 << 10
 	// CreditFirst is how many frames a stream may send before its first Credit.
 	CreditFirst = 8
@@ -86,7 +85,7 @@ const (
 )
 
 // These constants limit the memory of requests that arrive in parts. A request counts from its
-// first part until it is answered.
+// first part until it is answered or, for a Submit, handed to the node.
 const (
 	keyPartsBytesMax = 2 * RequestBytesMax // for one key, in all of its sessions
 	partsBytesMax    = 8 * RequestBytesMax // for all keys together

@@ -39,8 +39,8 @@ func decodePart(d *juno.Decoder) *Part {
 }
 
 // assembler joins parts into requests. It reserves the whole length of a request at the first part
-// and keeps it until the request is answered. So two incomplete requests can never deadlock by
-// waiting for each other's memory.
+// and keeps it until the request is answered or, for a Submit, handed to the node. So two
+// incomplete requests can never deadlock by waiting for each other's memory.
 type assembler struct {
 	mu    sync.Mutex
 	open  map[assemblyName]*assembly   // the incomplete requests

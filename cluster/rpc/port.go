@@ -24,7 +24,7 @@ type Ledger interface {
 	// none does. next is above every request id of that client in the log, committed or not.
 	Client(key juno.KeyID) (name string, next juno.RequestID)
 
-	// Submit hands a submission to the node and returns at once. The node accepts submissions in
+	// Submit hands a submission to the node and returns at once. The node receives submissions in
 	// the order of the calls. done is called exactly once, from any goroutine. It gets one outcome
 	// for each command, or the reason why the submission is not in the log, or ErrUnknown. The
 	// payloads do not change after the call.

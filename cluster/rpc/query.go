@@ -112,8 +112,9 @@ func decodeCredit(d *juno.Decoder) *Credit {
 	return &Credit{Of: d.Uvarint(), Frames: d.Count(CreditMax)}
 }
 
-// Cancel abandons the request with the number Of. Cancel itself gets no response. The client may
-// still receive frames of that request, and must ignore them.
+// Cancel abandons the request with the number Of. It does not withdraw submitted commands. Cancel
+// itself gets no response. The client may still receive frames of that request, and must ignore
+// them.
 //
 // Body: number of the request (uvarint).
 type Cancel struct{ Of uint64 }

@@ -11,7 +11,8 @@ type Submission struct {
 }
 
 // Submit submits commands, in this order. The node responds with Verdicts for those that it does
-// not accept. The results of the others are sent by every node when it has executed them.
+// not accept. Every node with which the client has a session sends the results of the others when
+// it has executed them.
 //
 // Body: number of submissions (uvarint), then for each its entry type (1), payload (bytes), and if
 // it is a batch the number of commands (uvarint) and their payloads (bytes each).
@@ -94,8 +95,9 @@ func (*Answers) responseKind() ResponseKind { return KindAnswers }
 
 func (a *Answers) appendTo(b []byte) []byte { return juno.AppendAnswerSheet(b, a.Sheet) }
 
-// Verdict gives the reason why the node did not accept the requests [First, First+Count). In
-// response to an Ask, it says that a request is not in the node's log.
+// Verdict gives the reason why the node has no result for the requests [First, First+Count). With
+// CodeUnknown they may still be committed. In response to an Ask, it says that a request is not
+// among the entries that the node has executed.
 type Verdict struct {
 	First juno.RequestID
 	Count int // 1, or the number of commands of a batch
