@@ -7,9 +7,8 @@ import (
 	"juno/internal/sys/sha"
 )
 
-// seenMax bounds each of the two generations of seen. It is the most entries that can be
-// uncommitted at once (N1), so that a verified signature is usually still cached when its entry is
-// validated.
+// seenMax bounds each of the two generations of seen. It is the default window of uncommitted
+// entries (N1), so that a verified signature is usually still cached when its entry is validated.
 const seenMax = 1 << 16
 
 // seen is a cache of verified signatures, keyed by signatureHash. It avoids verifying a signature

@@ -24,7 +24,8 @@ const (
 //   - the ledger is halted, and the proposal is a command or a batch; or
 //   - the validator refuses the proposal, so that no correct leader would propose it.
 //
-// The loop calls it every Limits.ForwardTicks, and each call looks at the oldest proposals only.
+// On a node with a transport, the loop calls it every Limits.ForwardTicks, and each call looks at
+// the oldest proposals only.
 func (n *Node) sweep() {
 	ring := n.validator.Keyring()
 	now := n.core.Status()

@@ -114,7 +114,8 @@ func parsePiece(frame []byte) (*piece, error) {
 // none.
 type transfer struct {
 	// fetcher is kept after a fetch has failed with errNoSource, because no member could send the
-	// state. The next fetch of that state then continues with the received part.
+	// state. The next fetch of that state then continues with the received part, unless the fetcher
+	// has discarded it.
 	fetcher *fetcher
 	wanted  *consensus.SnapshotRequest // the core's request; nil unless the fetcher runs
 	core    int                        // the Node.coreNumber of the core that asked
@@ -233,7 +234,8 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 func (n *Node) fetched(validator Validator, err error) {
 	// stale says that restartCore has replaced the core that asked for the state.
 	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
-	// After errNoSource the received part is kept, so that the next request can continue with it.
+	// After errNoSource the fetcher is kept, so that the next request can continue with any part
+	// that it still has.
 	if n.transfer.wanted = nil; !errors.Is(err, errNoSource) {
 		n.endFetch()
 	}
@@ -384,8 +386,8 @@ func (s *stateServer) close(peer juno.NodeID) {
 	}
 }
 
-// fill adds the next elements to a piece until it has at least most bytes, and sets p.what. It
-// returns false after a read error.
+// fill adds the next elements to a piece until it has at least most bytes or pieceElementsMax
+// elements, or the state ends. It sets p.what. It returns false after a read error.
 func (v *serving) fill(p *piece, most int) bool {
 	size := 0
 	for len(p.elements) < pieceElementsMax && size < most {

@@ -11,7 +11,7 @@ import (
 
 // archive holds the certificates and certified states that correct nodes have produced in a ledger
 // and its predecessors, whether or not a recovery kept them. Successors are seeded from it, and the
-// adversary knows all of it.
+// adversary knows all of it. The adversary also stores states here under forged positions.
 type archive struct {
 	proofs      []*juno.QuorumCertificate
 	checkpoints []*juno.CheckpointCertificate

@@ -6,8 +6,8 @@ import (
 )
 
 // overhears keeps the sync requests that correct nodes send to the adversary's nodes, for
-// answerAsk. Two kinds are also answered at once. A request with a zero commit position asks for a
-// repair (X2). A request of an epoch before w.founded asks for the inherited history (D1).
+// answerAsk. Two kinds may also be answered at once. A request with a zero commit position asks for
+// a repair (X2). A request of an epoch before w.founded asks for the inherited history (D1).
 func (a *adversary) overhears(to []juno.NodeID, m consensus.Message) {
 	r, ok := m.(*consensus.SyncRequest)
 	if !ok || len(to) != 1 || !a.w.isByzantine(to[0]) {

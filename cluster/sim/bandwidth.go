@@ -8,11 +8,11 @@ import (
 	"juno/cluster/consensus"
 )
 
-// In a plan with a limited bandwidth, each party has one bottleneck for everything that it
-// receives, or with Net.uplinks for everything that it sends. As over TCP, a sender has two
-// connections to each receiver, one for entries and one for other messages. A connection is a FIFO
-// queue. The connections share the bottleneck equally: each in turn sends a part of its first
-// packet, called a segment.
+// In a plan with a limited bandwidth, each party has one bottleneck for the packets that it
+// receives, or with Net.uplinks for those that it sends. As over TCP, a sender has two connections
+// to each receiver, one for entries and one for other messages. A connection is a FIFO queue. The
+// connections share the bottleneck equally: each in turn sends a part of its first packet, called a
+// segment. Requests and some of the adversary's messages bypass the bottleneck.
 
 const (
 	// segmentTime is how long a connection has the bottleneck before the next one does.

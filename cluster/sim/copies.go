@@ -7,10 +7,10 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file simulates copied disks. Either a backup replaces a voter's disk, or a second process
-// with the same key is started on a copy. Both happen after the healing, so that the other nodes
-// have received the voter's votes. The voter must not contradict those votes (I3, I5), and avoids
-// that by asking the others first (H3).
+// This file simulates copied disks. Either a backup replaces a correct node's disk, or a second
+// process with the same key is started on a copy. Both happen after the healing, so that the other
+// nodes have received its votes, if it is a voter. A voter must not contradict those votes (I3,
+// I5), and avoids that by asking the others first (H3).
 
 // backup is a copy of the data that a node would find after a power failure.
 type backup struct {

@@ -27,7 +27,7 @@ type disk interface {
 	// tip returns the end of the log as it was written.
 	tip() juno.Pos
 	// damage flips a bit on a disk that is no longer in use, and checks that opening the log
-	// notices it. It does nothing on a disk without real files.
+	// notices it. It does nothing on a disk without real files, or on a log of only one segment.
 	damage(w *World)
 	// begins returns the lowest index after which the log may begin following a crash. The node
 	// must keep the snapshots from there on.

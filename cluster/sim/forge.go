@@ -99,8 +99,9 @@ func (a *adversary) vote(id juno.NodeID, t juno.Term, accepted, prepared *block,
 }
 
 // lie makes a new-term message of one of the adversary's nodes for the term t. The message names a
-// stale certificate, a lower one than the node could show, or only the base of the epoch. lie
-// returns nil if the node has no key in the epoch.
+// stale certificate, a lower one than the node could show, or only the base of the epoch. Sometimes
+// it claims a higher rank without a certificate. lie returns nil if the node has no key in the
+// epoch.
 func (a *adversary) lie(id juno.NodeID, t juno.Term) *consensus.NewTerm {
 	config := a.w.oracle.config(t)
 	s, ok := a.signer(id, t.Epoch())

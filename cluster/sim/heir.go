@@ -21,7 +21,8 @@ func (a *adversary) inherit(old *World, halt *juno.ModeChange) {
 
 // mislead answers a sync request that a node in an inherited epoch has sent to the adversary's node
 // id. The reply has true or false links, a history or a state that the recovery may have dropped,
-// or one that the adversary forges with the old keys.
+// or one that the adversary forges with the old keys. Sometimes mislead calls impersonate instead
+// of replying.
 func (a *adversary) mislead(id juno.NodeID, q *consensus.SyncRequest) {
 	reply := &consensus.SyncReply{Node: id, Nonce: q.Nonce}
 	from := a.w.oracle.tree.at(q.Commit)

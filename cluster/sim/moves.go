@@ -15,7 +15,7 @@ type move struct {
 }
 
 // moves are the moves of the adversary besides the styles of its nodes, each with a name that plans
-// show. "echo" and "usurp" also happen in answer to messages of correct nodes. Most moves use a
+// show. "echo" and "usurp" also happen in answer to messages of correct nodes. Several moves use a
 // fork, which is a chain with which one of the adversary's nodes leads a term; see forge.go.
 var moves = []move{
 	{"echo", 40 * millisecond, (*adversary).echo},
@@ -90,8 +90,8 @@ func (a *adversary) echoOf(c *juno.SignedVote) {
 	}
 }
 
-// usurp begins another fork when a correct node sends a new-term message to one of the adversary's
-// nodes. The term is thus led in several ways at once.
+// usurp may begin another fork when a correct node sends a new-term message to one of the
+// adversary's nodes. The term can thus be led in several ways at once.
 func (a *adversary) usurp(r *consensus.NewTerm) {
 	if a.makes("usurp") && a.w.isByzantine(r.Candidate) {
 		a.usurpTerm(r.Term)
@@ -198,7 +198,8 @@ func (a *adversary) termChangeLeap() {
 }
 
 // invalid shows entries that no correct node may accept, as the leader of a fork. One entry gets a
-// wrong term, time, type or payload, or is repeated.
+// wrong term, time, type or payload, or is repeated. Sometimes the term begins at a wrong position
+// instead.
 func (a *adversary) invalid() {
 	f, ok := pick(a.rng, a.forks)
 	if !ok {

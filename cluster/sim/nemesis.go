@@ -42,7 +42,7 @@ func (w *World) unleash() {
 	w.every(f.FreezeEvery, func() { w.freeze(w.randomNode()) })
 	w.every(f.HaltEvery, w.toggleHalt)
 	w.every(f.LeapEvery, w.leapClocks)
-	// The late node has just started with the others, so stop it before it does anything.
+	// The late node has just started with the others, so stop it before any time passes.
 	if f.Late > 0 {
 		n := w.honest[w.rng.IntN(len(w.honest))]
 		n.crash(false)

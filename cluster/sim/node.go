@@ -45,7 +45,8 @@ type node struct {
 	observe   bool       // it lost its disk and may not vote under its key
 	corrupt   juno.Index // its states are wrong from this entry on; 0 for never
 	copied    bool       // its disk was replaced by an older copy, or a copy of it is running
-	// lostKey is the key that it had when it lost its disk.
+	// lostKey is the key that it had when it lost its disk. loseDisk also sets it if it then spares
+	// the node because the cluster cannot bear the fault.
 	lostKey juno.PublicKey
 	lostIn  uint32 // newest epoch in which it may have made a promise that it lost
 	spread  bool   // it has passed on the permanent halt

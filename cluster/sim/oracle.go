@@ -226,7 +226,7 @@ func (o *oracle) status(n *node, before, now *consensus.Status) {
 }
 
 // proven checks that the certificate of committed entries is valid for anyone who knows the
-// members.
+// members. It does not verify the signatures.
 func (o *oracle) proven(id juno.NodeID, c *consensus.Committed) {
 	cert := c.Certificate
 	if cert == nil {

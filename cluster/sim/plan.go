@@ -42,7 +42,8 @@ type Plan struct {
 	atomic bool // clients also send atomic batches; it needs the rules that come with Contracts
 
 	textBytesMax int // the length up to which clients pad their commands; 0 for none
-	// rotEvery is the mean interval between two damages to the logs, which then use package wal.
+	// rotEvery is the mean interval between two damages to the logs, which then use package wal. It
+	// has no effect in some plans; see rots.
 	rotEvery Micros
 }
 
@@ -86,8 +87,8 @@ type Faults struct {
 	// LoseDisk lets one correct node lose its disk. Corrupt lets one compute wrong states from some
 	// moment on. Either node counts as faulty.
 	LoseDisk, Corrupt bool
-	// PutBack replaces the disk of a voter by an older copy. Twin starts a second process on such a
-	// copy.
+	// PutBack replaces the disk of a correct node by an older copy. Twin starts a second process on
+	// such a copy.
 	PutBack, Twin bool
 }
 
@@ -163,7 +164,7 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 	return p
 }
 
-// fillLimits draws limits that are much smaller than the defaults, so that a short run reaches
+// fillLimits draws limits, many of them much smaller than the defaults, so that a short run reaches
 // them.
 func (p *Plan) fillLimits(rng *rand.Rand) {
 	l := consensus.DefaultLimits()
@@ -197,7 +198,8 @@ func (p *Plan) fillLimits(rng *rand.Rand) {
 		l.SearchTimeouts = 0
 	}
 	p.Limits = l
-	// In a third of the plans the interval is so long that there are no checkpoints.
+	// In a third of the plans the interval is so long that there are no checkpoints. fillFaults and
+	// fillNodeFault may shorten it afterwards.
 	p.CheckpointEvery = 1 << 40
 	if rng.IntN(3) > 0 {
 		p.CheckpointEvery = uint64(4 << rng.IntN(4))

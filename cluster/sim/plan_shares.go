@@ -7,9 +7,10 @@ import (
 )
 
 // nodeFaults are the faults that make one correct node faulty. A plan can have only one of them,
-// because the cluster tolerates only f faulty nodes. If they were drawn at random, every new kind
-// would make the older ones rarer. So each has a fixed share of the seeds: element i belongs to the
-// seeds whose remainder by nodeFaultShares is i.
+// because the cluster tolerates only f faulty nodes. If they were only drawn at random, every new
+// kind would make the older ones rarer. So each also has a fixed share of the seeds: element i
+// belongs to the seeds whose remainder by nodeFaultShares is i, unless their plan has a disaster or
+// tolerates no faulty node.
 //
 // The first three are a lost disk, a log with a flipped bit, and a log that loses its end. Then
 // come a wrong state, a disk that is replaced by an older copy, and a second process on a copy.
@@ -22,8 +23,8 @@ var nodeFaults = []func(*Plan){
 	func(p *Plan) { p.Faults.Twin, p.Recall = true, true },
 }
 
-// nodeFaultShares is the number of shares, most of which have no fault. It is a prime, so that
-// every kind occurs with every cluster size.
+// nodeFaultShares is the number of shares, most of which leave the plan as it was drawn. It is a
+// prime, so that every kind occurs with every cluster size.
 const nodeFaultShares = 19
 
 // fillNodeFault gives a plan the fault of its share, if any, in place of a Byzantine node.

@@ -56,8 +56,8 @@ func (o *oracle) signed(n *node, m consensus.Message, to []juno.NodeID) {
 	}
 }
 
-// left checks I5: after a new-term message for a term, a node signs nothing for an older one, even
-// across restarts.
+// left checks I5: after a new-term message for a term, a node signs no vote, append or new-term
+// message for an older one, even across restarts.
 func (o *oracle) left(id juno.NodeID, t juno.Term, m consensus.Message) {
 	if newest := o.promises[id-1].newTerm; t < newest {
 		o.fail("I5", "%s left for term %s and signs: %s", id, newest, consensus.Describe(m))

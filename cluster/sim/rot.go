@@ -17,7 +17,7 @@ import (
 // This file damages the log files of all correct nodes, whether they are running or not (X1 to X5).
 // The code calls such damage rot, and one instance of it a blow. Each blow is first tried on a copy
 // of the disk, and is skipped if it would destroy the last intact copy of an entry or of an epoch
-// record.
+// record. bearableGaps makes an exception for some uncommitted entries.
 
 // fillRot draws whether logs are damaged. A test sets always to force the damage. It has its own
 // random generator, so that it does not change the rest of the plan of a seed. Runs on the real log
@@ -332,8 +332,8 @@ func (w *World) beyondRepair() bool {
 	})
 }
 
-// verifyLogs checks I21: in the end every correct node has an intact log, with the records of all
-// its epochs.
+// verifyLogs checks I21: at the end of a run with rot, every correct node has an intact log, with
+// the records of all its epochs.
 func (w *World) verifyLogs() {
 	for _, n := range w.honest {
 		d, ok := n.disk.(*walDisk)

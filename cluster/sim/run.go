@@ -70,7 +70,7 @@ func (w *World) run() {
 		w.oracle.fail("live", "%s after healing: %s", w.plan.Limit, w.stragglers())
 	}
 	// Make the final checks: nodes with wrong states are quarantined, logs are intact, and the
-	// certificates of a successor and its predecessor do not verify for each other.
+	// certificates of a successor and its predecessor verify only as pinned describes.
 	for _, n := range w.honest {
 		w.oracle.damaged(n)
 	}

@@ -36,7 +36,7 @@ type Handshaker interface {
 	) (Channel, wire.HandshakeKey, error)
 	// Connect performs the handshake on an outbound connection to the holder of the key server. The
 	// error wraps wire.ErrWrongKey if the other end has another key, and ErrRefused if it refuses
-	// the local key.
+	// the local key. With TLS, a refusal shows only at the first Read.
 	Connect(
 		ctx context.Context, conn net.Conn, wake Wake, server wire.HandshakeKey,
 	) (Channel, error)
