@@ -62,23 +62,24 @@ type Config struct {
 	// Deliver is called with every frame of a peer, and must return soon. The executor makes the
 	// calls, one at a time, but from several goroutines. Deliver owns the frame.
 	Deliver func(from juno.NodeID, frame []byte)
-	// Serve is called with every request of a client, by the executor, like Deliver. reply may be
-	// called from any goroutine, at any time, any number of times. It never blocks, and does
+	// Serve is called with every accepted request of a client, by the executor, like Deliver. reply
+	// may be called from any goroutine, at any time, any number of times. It never blocks, and does
 	// nothing once the client has disconnected. A response must not change afterwards. If Serve is
 	// nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// ServeLegacy, if not nil, is called instead of Serve for clients that connect in the way of
 	// release 0.1.0. The Line of such a client has a method Legacy that returns true.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks, and
-	// when one fails for a new reason. The executor calls it, like Deliver.
+	// OnChange, if not nil, is called when both connections to a peer are up, when
+	// PeerStatus.Problem changes, and when two processes with the peer's key are noticed. The
+	// executor calls it, like Deliver.
 	OnChange func(PeerStatus)
 
 	FrameBytesMax int // 0 means FrameBytesDefault; a longer frame ends its connection
 	// RequestBytesMax is the same limit for the frames of clients. 0 means FrameBytesMax.
 	RequestBytesMax int
-	// RequestRateMax is how many bytes per second the clients of one key may send, and also the
-	// largest burst after a pause. A connection that exceeds it is closed. 0 means
+	// RequestRateMax is how many bytes per second the clients of one key may send. A burst after a
+	// pause may be up to twice as large. A connection that sends more is closed. 0 means
 	// RequestRateDefault.
 	RequestRateMax int
 	LaneBytesMax   [LaneCount]int // 0 means the lane's default, from 1 to 64 MiB
@@ -128,8 +129,8 @@ func withDefaults(frame int, lanes [LaneCount]int) (int, [LaneCount]int) {
 	return frame, lanes
 }
 
-// These errors give the reason why there is no connection. The errors that wrap them name the peer,
-// its address, what was expected, what was found, and what to do.
+// These errors give the reason why there is no connection. The errors that wrap them name the peer
+// and its address. Many also say what was expected, what was found, and what to do.
 var (
 	// ErrUnreachable: there is no TCP connection, or the remote end is not a Juno node.
 	ErrUnreachable = errors.New("unreachable")
@@ -137,8 +138,8 @@ var (
 	ErrWrongKey = errors.New("wrong key")
 	// ErrNotAdmitted: the remote node does not admit the local key.
 	ErrNotAdmitted = errors.New("not admitted")
-	// ErrVersion: the remote node speaks another version of the protocol, or its answer to the
-	// hello is invalid.
+	// ErrVersion: the remote node speaks another version of the protocol, its answer to the hello
+	// is invalid, or a peer sent an invalid frame after that answer.
 	ErrVersion = errors.New("other protocol version")
 	// ErrCluster: the remote node belongs to another cluster.
 	ErrCluster = errors.New("other cluster")

@@ -9,8 +9,8 @@ import (
 // Refusals counts the voters that cannot be reached because of a key or the transport. Voters are
 // the nodes whose votes commit entries, and a cluster tolerates f Byzantine ones. A single refusal
 // proves little: that voter may be Byzantine, or may not have learned of a change yet. If more than
-// f voters agree, at least one of them is correct. Then the membership or a key has changed, and
-// one side does not know it.
+// f voters agree, at least one of them is correct. The cause may then be that the membership or a
+// key has changed, and one side does not know it.
 type Refusals struct {
 	NotAdmitted int // voters that do not admit our key (ErrNotAdmitted)
 	WrongKey    int // voters with another key than the membership gives them (ErrWrongKey)

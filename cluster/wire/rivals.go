@@ -5,7 +5,7 @@ import "time"
 // This file detects two processes that run with one node's key. A node may have only one connection
 // for each purpose, and both processes reconnect, so they replace each other's connections for
 // ever. A node that restarts, or whose connection broke, also replaces its old connection. The
-// difference is that its old connection has been silent.
+// difference is that its old connection has usually ended or been silent.
 
 const (
 	// rivalWithin is how recently a connection must have sent a frame to count as alive. It is less

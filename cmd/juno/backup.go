@@ -90,7 +90,7 @@ func warnOfRemote(c cli.Console, path string) {
 }
 
 // warnOutdated prints a warning if a directory is retired or fenced, has a damaged control file, or
-// has recorded a loss of history.
+// has recorded a loss of history or another problem with its archive.
 func warnOutdated(c cli.Console, path string) {
 	printWarnings(c, takeover.DamagedFiles(vfs.OS{}, path))
 	if text := takeover.Outdated(vfs.OS{}, path); text != "" {

@@ -53,8 +53,8 @@ func (a *booksArchiver) round(ctx context.Context) error {
 	}
 	a.closeExcept(books)
 	return eachBook(ctx, a.c, books, func(c cli.Console, b bookroot.Book) error {
-		// Skip a book that cannot be served under its name. It may be a copy of another book, whose
-		// entries must not get into the archive of the original.
+		// Report a book that has a problem, such as the wrong name, and do not archive it. It may
+		// be a copy of another book, whose entries must not get into the archive of the original.
 		if b.Problem != nil {
 			return b.Problem
 		}

@@ -109,9 +109,9 @@ func backupBook(
 	return nil
 }
 
-// finishBookBackup adds the tokens to the copy of a ledger, and gives the copy its final path. It
-// binds the tokens by a line with the ledger's hash, so that a gateway accepts them for no other
-// ledger.
+// finishBookBackup adds the tokens to the copy of a ledger, and gives the copy its final path.
+// Unless the book has a problem, it binds the tokens by a line with the ledger's hash, so that a
+// gateway accepts them for no other ledger.
 func finishBookBackup(b bookroot.Book, partial, path string) (*datadir.Directory, error) {
 	if tokens := b.Tokens; tokens != nil {
 		if b.Problem == nil { // otherwise it is not certain that the tokens belong to this ledger

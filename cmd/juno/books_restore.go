@@ -29,8 +29,8 @@ var singleRestoreFlags = []string{
 	"trust-state", "update", "writer",
 }
 
-// restoreBooks restores every book of a backup that a root lacks. o.Sources[0] is the root of the
-// backup, and the other sources come from --from.
+// restoreBooks restores every book of a backup that a root lacks, and may update the others.
+// o.Sources[0] is the root of the backup, and the other sources come from --from.
 func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Options) error {
 	source, others := o.Sources[0], o.Sources[1:]
 	if salvage.KindOf(source) == salvage.Archive {
@@ -203,7 +203,8 @@ func installTokens(c cli.Console, waiting, path string) error {
 	return os.Remove(waiting)
 }
 
-// restoreLedgerOfBook writes a book's tokens to the path waiting, and then restores its ledger.
+// restoreLedgerOfBook writes a book's tokens to the path waiting, unless the book is closed, and
+// then restores its ledger.
 func restoreLedgerOfBook(
 	ctx context.Context, c cli.Console, b bookroot.Book, path, waiting string, o restore.Options,
 ) error {

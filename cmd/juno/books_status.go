@@ -22,7 +22,7 @@ import (
 )
 
 // bookStatus is one row of juno status --books. docs/TENANTS.md explains the names, which do not
-// change. An age is -1 if the job has never succeeded.
+// change. An age is -1 if no run of the job is recorded.
 type bookStatus struct {
 	Book   string `json:"book"`
 	Ledger string `json:"ledger"`

@@ -83,7 +83,8 @@ func (t *terms) write(
 
 // sign signs a command as its sender, and returns the cosigners whose signatures are missing. The
 // command is a deal if it has cosigners and no request number, and the ledger's rules allow a deal
-// with this text. Otherwise it is an ordinary command with a request number.
+// with this text. Otherwise it is an ordinary command with a request number, or an error if --until
+// is given.
 func (t *terms) sign(
 	ctx context.Context, c cli.Console, l cosign.Ledger, request juno.RequestID, text string,
 ) (_ *juno.Command, missing []string, _ error) {
@@ -213,9 +214,10 @@ func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
 	return texts.Set(text)
 }
 
-// resume continues with the command in the file of --with. If the signer is its sender and no
-// signature is missing, resume puts the command into texts for the shell to submit, and done is
-// false. Otherwise it writes the command back to the file.
+// resume continues with the command in the file of --with. If the signer is its sender, resume
+// fails while a signature is missing. Otherwise it puts the command into texts for the shell to
+// submit, and done is false. For a cosigner, resume signs the command and writes it back to the
+// file.
 func (t *terms) resume(ctx context.Context, c cli.Console, texts *texts) (done bool, err error) {
 	payload, err := readChange(t.with)
 	if err != nil {

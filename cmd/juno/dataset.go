@@ -89,8 +89,8 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if o.To, err = objects.Open(d.to, vfs.OS{}); err != nil {
 			return err
 		}
-		// An export or an archive is restored into a temporary ledger first. No key signs such a
-		// dataset.
+		// Without --follow, an export or an archive is restored into a temporary ledger first. No
+		// key signs such a dataset.
 		if d.connect == "" && salvage.KindOf(path) != salvage.Directory && !d.follow {
 			write := func(l *embedded.Ledger) error {
 				o.ID = l.Directory().Genesis.ID()

@@ -253,8 +253,8 @@ func reportDeployed(
 	return nil
 }
 
-// warnOfUsers warns of the modules that use a module and no longer load after its upgrade, because
-// they are pinned to another version of it.
+// warnOfUsers warns of the modules that use a module and no longer load after its upgrade, for
+// example because they are pinned to another version of it.
 func warnOfUsers(ctx context.Context, c cli.Console, to shell.Ledger, module string) error {
 	// The column uses is a list such as "a, b". The query adds the separators at both ends, so that
 	// only a whole name matches.

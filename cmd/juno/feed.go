@@ -114,7 +114,7 @@ func feedSources(urls []string, token string) (all []feed.Source, _ error) {
 	return all, nil
 }
 
-// readSecret returns the text of a file, without the final line end that an editor adds. It returns
+// readSecret returns the text of a file, without final line ends such as an editor adds. It returns
 // "" if path is empty.
 func readSecret(path string) (string, error) {
 	if path == "" {

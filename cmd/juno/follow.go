@@ -62,9 +62,9 @@ func repeat(
 }
 
 // refreshReader makes the new entries of a followed ledger visible to its reader. It fails if the
-// directory was removed, or now has another ledger. If the refresh itself fails, the log is either
-// damaged or was replaced, which looks the same to an open reader. refreshReader then opens the
-// directory again to tell the two apart.
+// directory was removed, or now has another ledger. If the refresh itself fails, the log may be
+// unreadable or may have been replaced, which looks the same to an open reader. refreshReader then
+// opens the directory again to tell the two apart.
 func refreshReader(c cli.Console, ledger *embedded.Ledger) error {
 	dir := ledger.Directory()
 	now, err := datadir.Open(dir.Path)

@@ -46,7 +46,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 				return err
 			}
 			// juno resume on a single-node ledger that is not running has no node to connect to, so
-			// the directory is resumed in this process.
+			// the directory is resumed in this process. A single-node ledger without administrators
+			// always takes this path.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
 				return resumeDirectory(ctx, c, party, s, change)
 			}
@@ -85,7 +86,8 @@ func changeMode(
 
 // approveMode signs a mode change: a new one, or the change in the file of --with if that matches
 // the command line. It returns the change if it is to be submitted now. Otherwise it writes the
-// change to a file for the other administrators, and returns nil.
+// change to a file for the other administrators, and returns nil. That fails if the command line
+// names no file.
 func (s *signing) approveMode(
 	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
 ) (*juno.ModeChange, error) {

@@ -25,7 +25,7 @@ func readDecisions(path string) (*importer.Decisions, error) {
 
 // writePlan implements --plan. A plan is a CSV file with the verdict on each row of the input, such
 // as post, skip, or link to an existing entry. writePlan writes it to the path of that flag, or to
-// standard output for "-". It does not overwrite a file that is not a plan.
+// standard output for "-". It does not overwrite a file whose content is not a plan.
 func (i *importCall) writePlan(
 	ctx context.Context, c cli.Console, ledger importer.Ledger, file *bookfile.File, client string,
 	o importer.Options,

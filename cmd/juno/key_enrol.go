@@ -234,7 +234,8 @@ func (k *keyOpCall) send(ctx context.Context, change keyChange) error {
 }
 
 // approve signs a change with the administrators' keys in the directory. complete reports whether
-// the change is to be submitted now. If it is not, approve writes it to a file.
+// the change is to be submitted now. If it is not, approve writes it to a file, or fails if the
+// command line names none.
 func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool, err error) {
 	party, err := k.s.open(ctx, k.c, k.path)
 	if err != nil {
