@@ -17,7 +17,7 @@ var ErrMalformed = errors.New("malformed bytes")
 
 // ErrNewer marks input that names a later version of a format, or of the rules, than this program
 // knows. It is no evidence of a forgery, but no evidence against one either: a forger can name any
-// version. When a parser returns it, the error also wraps ErrMalformed.
+// version. When a Decoder returns it, the error also wraps ErrMalformed.
 var ErrNewer = newer.Err
 
 // Decoder reads canonical bytes strictly: integers are big-endian or minimal LEB128, lengths are

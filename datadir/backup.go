@@ -23,9 +23,9 @@ import (
 )
 
 // Backup copies a directory, with its keys, to a path that is empty or absent. The source may be
-// open in another process. The copy has every command that was acknowledged before the call. Backup
-// returns the index of the copy's last entry, or 0 for a clients' directory, which has no log. It
-// leaves out the state, which can be rebuilt from the log.
+// open in another process. The copy has every command that the source's own node had acknowledged
+// before the call. Backup returns the index of the copy's last entry, or 0 for a clients'
+// directory, which has no log. It leaves out the state, which can be rebuilt from the log.
 func Backup(from, to string) (*Directory, juno.Index, error) {
 	return backupOn(vfs.OS{}, from, to)
 }
@@ -55,8 +55,8 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 	last, err := d.fill(source, counted)
 	// Mark the copy as a backup, so that it is not started as if it were the original: a voter that
 	// runs from a copy has forgotten its later votes. The exceptions are a clients' directory, and
-	// a cluster's node whose log is empty. The copy of such a node has forgotten no vote, and may
-	// run. The new mark keeps the notes of the source's mark, if the source is a copy too.
+	// a cluster's node whose log is empty. The copy of such a node gets no mark, and may run. The
+	// new mark keeps the notes of the source's mark, if the source is a copy too.
 	_, errLog := fsys.Stat(d.LogPath())
 	singleNode := errLog == nil && recovery.Alone(d.Genesis)
 	if err == nil && (last > 0 || singleNode) {

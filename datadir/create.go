@@ -148,8 +148,9 @@ func (c *creation) paths() (paths []string) {
 
 // resume handles an earlier call that was interrupted after it had finished some directories, but
 // not all. One of them may be in use, so it finishes the others, and returns the nodes' directories
-// of that call's ledger. It returns nil in every other case, for example if that call asked for
-// other members or rules.
+// of that call's ledger. A directory inside another one has no file UNFINISHED, so it counts as
+// finished once it has its genesis. resume returns nil in every other case, for example if that
+// call asked for other members or rules.
 func (c *creation) resume() (all []*Directory) {
 	finished := 0
 	var unfinished []*unfinishedDir

@@ -117,8 +117,8 @@ func (d *Directory) nextKey(name string, create func(path string) (*keyfile.File
 	return key, true, f.Save(d.fsys, path)
 }
 
-// SharedKeys returns the paths of the files in keys/ that users other than their owner may read.
-// Whoever can read a key can act as its client, or as the node.
+// SharedKeys returns the paths of the files in keys/ on which users other than their owner have any
+// permission. Whoever can read a key can act as its client, or as the node.
 func (d *Directory) SharedKeys() (paths []string, err error) {
 	files, err := d.fsys.List(filepath.Join(d.Path, keysName))
 	if errors.Is(err, fs.ErrNotExist) {

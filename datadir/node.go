@@ -20,8 +20,9 @@ import (
 //	id 3
 //
 // Older releases did not write it for a ledger of one voter. If it is missing in any other node's
-// directory, it was lost or left out of a copy. The id is then not guessed, because a node that
-// takes itself for another one could contradict that node's votes.
+// directory, it was lost or left out of a copy. If the directory has an intact node key, the id is
+// then not guessed, because a node that takes itself for another one could contradict that node's
+// votes.
 const (
 	nodeFileHeader   = "juno node 1\n"
 	nodeFileBytesMax = 256

@@ -19,7 +19,7 @@ var errDamagedRequests = errors.New("damaged file of request numbers; the next c
 	"automatic number repairs it, if its program may write the file")
 
 // repairRequests rewrites a damaged file, which the caller has locked, and returns its new end,
-// which is the first number that no program has taken. unused is above the numbers in the log.
+// which is the first number that no program has taken. unused must be above the numbers in the log.
 // After a crash the file may still be damaged, and is then repaired again.
 func repairRequests(f vfs.File, unused juno.RequestID) (juno.RequestID, error) {
 	end := unused + repairGap

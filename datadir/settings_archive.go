@@ -57,8 +57,7 @@ func (d *Directory) archiveFolder(value string) string {
 	// directory records under that name whether it is fenced, which means that another directory
 	// has replaced it as the writer. Under another name, it would forget that.
 	//
-	// The error is ignored, because a damaged record keeps the directory from writing under any
-	// name.
+	// The error is ignored, because a damaged record is treated alike under any name.
 	known, _ := lineage.ReadKnown(d.fsys, d.Path)
 	chosen := folders[0]
 	for _, folder := range folders {

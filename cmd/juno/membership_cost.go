@@ -14,7 +14,7 @@ import (
 
 // confirmCosts warns if a change of the membership costs the cluster its quorum or its tolerance of
 // a Byzantine node. At a terminal, it then asks for a confirmation. It runs before the change is
-// signed, so that every administrator sees the warning, and not only the one who submits.
+// signed, so that it can warn every administrator, and not only the one who submits.
 func (m *membershipCall) confirmCosts(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
 ) error {

@@ -11,10 +11,11 @@ import (
 	"juno/internal/health"
 )
 
-// inheritRetention copies the setting archive of the voters to the directory of a new node, unless
-// that has its own. Without that archive, the node would lack the entries that its peers have
-// dropped. The setting log_kept, which says when a node drops entries, is not copied. A different
-// value gives only a warning, because the new node may be meant to keep every entry.
+// inheritRetention copies the setting archive to the directory of a new node, if enough voters
+// share one (see health.SharedArchive) and the directory has none. Without that archive, the node
+// could lack the entries that its peers have dropped. The setting log_kept, which says when a node
+// drops entries, is not copied. A different value gives only a warning, because the new node may be
+// meant to keep every entry.
 func inheritRetention(
 	c cli.Console, dir *datadir.Directory, members *juno.EpochConfig, peers []client.NodeStatus,
 ) error {

@@ -23,8 +23,8 @@ func backendOptions(c cli.Console) backend.Options {
 	return backend.Options{Version: version, Err: c.Err}
 }
 
-// unlimitedOptions is backendOptions without the limits on queries, for a subcommand that runs no
-// query of a user.
+// unlimitedOptions is backendOptions with the highest limits on a query's time and rows, for a
+// subcommand that runs no query of a user.
 func unlimitedOptions(c cli.Console) backend.Options {
 	o := backendOptions(c)
 	o.Lookup = unpack.Unlimited
@@ -67,8 +67,9 @@ func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
 	return warnOfBooks(c, ledger)
 }
 
-// warnOfBooks warns if a reader's ledger is out of date or has overdue pending entries, and returns
-// the reader. If that check fails, it closes the reader.
+// warnOfBooks warns if the cluster's node in a reader's directory may be out of date, warns of
+// overdue pending entries, and returns the reader. If the check for those entries fails, it closes
+// the reader.
 func warnOfBooks(c cli.Console, ledger *embedded.Ledger) (*embedded.Ledger, error) {
 	backend.WarnStale(backendOptions(c), ledger)
 	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
@@ -97,7 +98,7 @@ func checkReader(set *flag.FlagSet) error {
 	return refuseEmpty(set, "as")
 }
 
-// actAs returns the named client of a ledger. backend.SignerName chooses one if name is empty.
+// actAs returns the named client of a ledger. An empty name stands for the directory's only client.
 func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
 	name, err := backend.SignerName(ledger.Directory(), name)
 	if err != nil {

@@ -145,7 +145,7 @@ func (p *promotion) checkDirectory() error {
 }
 
 // useArchive stores the address of --archive as the directory's setting archive. It does nothing if
-// the address is empty.
+// the address is empty, and fails if the setting names another archive.
 func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if address == "" {
 		return nil

@@ -212,8 +212,8 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 
 // planRecovery returns the plan of a recovery, which is the successor's genesis with the approvals
 // so far, and the verified sources. The argument with is the value of --with. If it is empty, the
-// plan is a new one. Otherwise it is read from that file, and must match the sources in from and
-// the key requests in members.
+// plan is a new one. Otherwise it is read from that file, and must match the key requests in
+// members. The best source in from must neither go beyond the plan's head nor contradict it.
 func planRecovery(
 	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
 	mode *recoveryMode,
@@ -338,7 +338,8 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 }
 
 // setupFence is the setup of juno recover fence. It sends the permanent halt that the successor's
-// genesis contains to the predecessor's nodes, and fails if one of them goes on running.
+// genesis contains to the predecessor's nodes, and fails if one of them responds without reporting
+// that halt.
 func setupFence(set *flag.FlagSet) cli.Action {
 	by := set.String("by", "", "connect as the administrator with this `name`")
 	wait := set.Duration("wait", 5*time.Second, "keep trying for this `duration`")

@@ -47,8 +47,9 @@ func (m *recoveryMode) choose(
 		o, err = findOverdue(ctx, c, l)
 		return err
 	})
-	// The successor begins halted if the newest halt or resume among the sources is a halt, unless
-	// --resume is given.
+	// The recovery asks for a halt if the newest halt or resume that the sources have noted is a
+	// halt, unless --resume is given or the rules are too old (see below). A halt in the log needs
+	// no flag, because the successor inherits it with the entries.
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
 	if warning := newest.Warning(); warning != "" {

@@ -244,8 +244,7 @@ func restoreOnce(
 	o.Confirm = func(warning string) error { return confirmTakeover(c, warning) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
-		// An update lists no overdue entries, because the source ledger still runs and ends them
-		// itself.
+		// An update lists no overdue entries, because it is for the source ledger to end them.
 		if !o.Import.Update {
 			r.overdue, err = findOverdue(ctx, c, l)
 		}

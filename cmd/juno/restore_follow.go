@@ -82,9 +82,9 @@ type follower struct {
 	announced []string // the warnings of the previous update, which are not printed again
 }
 
-// followArchive updates a standby until it is promoted or resumed, its history differs from the
-// archive's, or ctx ends. Each update takes the directory's lock and releases it, so juno promote
-// or juno resume can run between two updates.
+// followArchive updates a standby until it is promoted or resumed, ctx ends, or step returns an
+// error, as it does if the history differs from the archive's. Each update takes the directory's
+// lock and releases it, so juno promote or juno resume can run between two updates.
 func followArchive(
 	ctx context.Context, c cli.Console, path string, o restore.Options, every time.Duration,
 	metricsAddress string,

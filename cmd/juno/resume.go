@@ -150,9 +150,9 @@ func prepareResume(
 // no node key. obstacle is that error. It is returned if the resume would have to hold or release
 // deadlines, which takes an entry in the log, or to make a copy take over.
 //
-// Otherwise, a directory that is in use is a running primary. resumeUnopened then records in its
-// files that an operator has confirmed it as the only writer, which needs no lock. A directory
-// without a node key is not changed.
+// Otherwise, a directory that is in use is taken for a running primary. resumeUnopened then records
+// in its files that an operator has confirmed it as the only writer, which needs no lock. A
+// directory without a node key is not changed.
 func resumeUnopened(
 	ctx context.Context, c cli.Console, path string, holds bool, obstacle error,
 ) (err error) {

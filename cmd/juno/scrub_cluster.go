@@ -80,7 +80,7 @@ func startNodeScrub(ctx context.Context, k *backend.Remote, s *client.NodeStatus
 }
 
 // follow records the newest status of the node. A scrub that has found damage does not end with its
-// pass, because only then does the node repair its log from its peers.
+// pass, because the node may still be repairing its log from its peers.
 func (n *nodeScrub) follow(s *client.NodeStatus) {
 	if n.ended {
 		return

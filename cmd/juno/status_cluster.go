@@ -13,8 +13,8 @@ import (
 const statusPoll = 200 * time.Millisecond
 
 // statusOfCluster prints the status of all nodes, and returns the exit code of the worst problem.
-// While there is a problem that can end by itself, such as a lagging node, it first polls the nodes
-// for up to the duration wait.
+// While a node lags or cannot reach a responding peer, or any problem is worse than a warning, it
+// first polls the nodes for up to the duration wait.
 func statusOfCluster(
 	ctx context.Context, c cli.Console, path, name, format string, wait time.Duration,
 ) error {

@@ -229,8 +229,9 @@ func (v *verifyCall) verdict(
 	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
 	verdict, err := verifyPath(ctx, c, kind, path, o)
 	bar.stop()
-	// These errors mean that the input is invalid or is not the expected one, which is a failed
-	// verification. An error that merely prevents reading it has another exit code.
+	// These errors mean that the input is invalid, incomplete, too new or not the expected one,
+	// which is a failed verification. An error that merely prevents reading it has another exit
+	// code.
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
 		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) ||
@@ -428,8 +429,8 @@ func report(
 					"certified the state. %s\n", unprovenExportAdvice)
 			}
 			fmt.Fprint(c.Out, v.Recoveries)
-			// The verdict rests on an assumption unless the history contains a known entry. The
-			// hint names the flag that removes it.
+			// The verdict rests on an assumption unless the history contains a known entry. Without
+			// witnesses, the hint names the flag that removes it.
 			if assumed := v.Assumed(); assumed != "" {
 				if v.Witnessed == nil {
 					assumed += " (--known)"
