@@ -57,9 +57,9 @@ type Table struct {
 
 // WriteParquet writes the result of a query as a Parquet file, and returns the number of rows.
 // Every column is optional. An exact amount is written as text, because no number type of Parquet
-// holds a fraction such as 1%3. An additional column NAME_decimal has the same amounts as
-// DECIMAL(38, Decimals), or NULL where an amount does not fit exactly. The file's metadata names
-// the ledger and the entry.
+// holds a fraction such as 1%3. Unless t.Decimals is negative, an additional column NAME_decimal
+// has the same amounts as DECIMAL(38, Decimals), or NULL where an amount does not fit exactly. The
+// file's metadata names the ledger and the entry.
 func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error) {
 	return newTableWriter(w, t, rows, 0).finish(rows)
 }

@@ -275,7 +275,8 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 	defer func() { rows.Close() }()
 	fields, schema := parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
 	// If the file has other columns than the current query, try the queries of releases 0.3.0 and
-	// 0.2.0, in that order. A function returns nil if its release cannot have written the file.
+	// 0.2.0, in that order. A function returns nil if its release cannot have written the file, or
+	// if it has no query for the table.
 	for _, earlier := range []func() (juno.Rows, error){
 		func() (juno.Rows, error) { return fewerColumns(ctx, v.Against, f, transit) },
 		func() (juno.Rows, error) { return released(ctx, v.Against, f) },

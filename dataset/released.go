@@ -55,7 +55,8 @@ FROM o ORDER BY 1, 2, 6 DESC`
 
 // releasedAccount selects the columns of an account a, with the guard (the rule for who may debit
 // it) that it has at the end of the file. For an account with a guard or without an owner's key,
-// owner_key is the key that its creator had at an entry. The caller replaces @at by that entry.
+// owner_key is the key that its creator had at the entry @at, if the ledger knows which entry
+// opened the account. The caller replaces @at by an expression for that index.
 const releasedAccount = `WITH k AS MATERIALIZED (SELECT * FROM keys)
 SELECT a.name, a.currency, a.balance, a.balance_minor,
 	iif(a.guard IS NULL AND a.owner_key IS NOT NULL OR a.opened_index IS NULL, a.owner_key,

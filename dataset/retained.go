@@ -37,8 +37,8 @@ const fullLedger = "a node that holds the whole log, or a ledger made by juno re
 var historyColumns = []string{"opened_index", "opened_at", "updated_index", "updated_at"}
 
 // beforeSnapshot reports whether a NULL in a column may stand for an entry that the ledger or the
-// writer of the dataset did not retain. That cannot happen in a dataset that begins with entry 1,
-// because both then have every entry.
+// writer of the dataset did not retain. For a dataset that begins with entry 1, it assumes that
+// both have every entry.
 func (m *Manifest) beforeSnapshot(f *File, column string) bool {
 	return m.From > 1 && f.Table == "accounts" && slices.Contains(historyColumns, column)
 }

@@ -12,7 +12,8 @@ import (
 // vouched checks that somebody is accountable for the values outside the hash chain. Anybody can
 // remove a signature or sign with a new key, so a manifest without a known signer passes only if
 // every row was compared with a ledger, and the dataset begins with entry 1 and has all default
-// tables. The result wrong describes a fault of the dataset, and err a failure to check.
+// tables (for the table journal, see below). The result wrong describes a fault of the dataset, and
+// err a failure to check.
 func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 	m := v.report.Manifest
 	if v.report.Signer != "" {

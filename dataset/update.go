@@ -78,7 +78,8 @@ type Options struct {
 }
 
 // Update adds the entries that the dataset lacks, up to the ledger's newest proven entry, and
-// returns the manifest. If it is interrupted at any point, the next call resumes.
+// returns the manifest. If it is interrupted, the next call resumes. The exception is a call that
+// must first verify the dataset (see adopt), and finds files that are ahead of the manifest.
 func Update(ctx context.Context, o Options) (*Manifest, error) {
 	certified, err := o.Ledger.Certified(ctx)
 	if err != nil {

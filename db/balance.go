@@ -11,10 +11,10 @@ import (
 
 // Balance returns the balance of an account in a currency right after the entry at. The balance is
 // zero if the account had none or did not exist yet. An index inside an atomic batch stands for the
-// end of that batch. The error is ErrRange if the state at the index is not retained.
+// end of that batch. The error is ErrRange if the state at the index does not exist yet or is not
+// retained.
 //
-// Balance waits until the entry is projected. It then takes one or two reads of the store, a few
-// microseconds.
+// Balance waits until the entry is projected. It then takes a few reads of the store.
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {

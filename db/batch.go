@@ -9,12 +9,14 @@ import (
 
 const (
 	// batchEntriesMin is the number of entries at which a batch is handed to the projector while
-	// Apply still has entries to execute. It makes the store's fixed cost per batch negligible.
+	// Apply still has entries to execute, as soon as a client's batch ends. It makes the store's
+	// fixed cost per batch negligible.
 	batchEntriesMin = 2048
 	// batchBytesMax is the size at which a batch is handed over even inside a client's batch.
 	batchBytesMax = 2 << 20
-	// batchArenaMin and batchArenaMax bound the size of one allocation for a batch's arena. The
-	// minimum is enough for one entry, and the maximum for batchEntriesMin transfers.
+	// batchArenaMin and batchArenaMax bound the size of the arena that keep allocates, unless a
+	// single key or value is longer. The minimum is enough for one entry, and the maximum for
+	// batchEntriesMin transfers.
 	batchArenaMin = 1 << 10
 	batchArenaMax = batchEntriesMin * 160
 )
@@ -60,7 +62,8 @@ type batch struct {
 	sessions []state.Element
 
 	// sample, if not nil, marks an empty batch that only asks for the state hash. The projector
-	// calls it after it has projected all earlier batches.
+	// calls it after it has projected all earlier batches, unless they end inside an atomic batch
+	// or the log cannot give their position.
 	sample func(juno.Pos, juno.Hash)
 	// point, if not nil, marks an empty batch that only asks for a sync point at the last entry of
 	// the batch before it.

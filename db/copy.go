@@ -11,7 +11,7 @@ import (
 
 // CopyTables copies a store, which may be open in another process, to a directory that does not
 // exist yet. It writes nothing to the source. The copy lacks what that process has only in memory,
-// so it is the state of a few seconds ago, and Open and Replay bring it up to date.
+// so it may be an earlier state, and Open and Replay bring it up to date.
 //
 // CopyTables returns an error if the store does not exist, or changes faster than it can be copied.
 // The caller must then rebuild the state from the log.

@@ -13,8 +13,8 @@ var (
 	// the directory.
 	ErrVersion = store.ErrVersion
 	// ErrDiverged means that the state in the directory does not result from the log: the log is
-	// shorter than the state, or has another hash at the state's position. One of the two was
-	// restored from a backup.
+	// shorter than the state, or has another hash at the state's position. One of the two may have
+	// been restored from a backup.
 	ErrDiverged = store.ErrDiverged
 	// ErrBehind means that the log no longer has the entries that follow the stored state.
 	ErrBehind = store.ErrBehind
@@ -29,14 +29,15 @@ var (
 	// snapshot.
 	ErrNoBase = errors.New("db: the log does not begin with the genesis, and there is no " +
 		"snapshot of where it begins: put the folder snapshots back from where the log comes from")
-	// ErrBase means that a snapshot does not match its own elements, or that the log does not
-	// continue it.
+	// ErrBase means that a snapshot is unreadable, is invalid or does not match its own elements,
+	// or that the log does not continue it.
 	ErrBase = errors.New("db: snapshot refused")
-	// ErrFailed wraps the first failure of a ledger, such as a failed write. Every later call that
-	// writes returns it. The process must stop. All acknowledged entries are in the log.
+	// ErrFailed wraps the first failure of a ledger, such as a failed write, unless the ledger is
+	// temporary. Every later call that writes returns it. The process must stop. All acknowledged
+	// entries are in the log.
 	ErrFailed = store.ErrFailed
-	// ErrFull means that the disk has too little free space to go on writing. For an open ledger it
-	// is wrapped in ErrFailed.
+	// ErrFull means that the disk has too little free space to go on writing. For an open ledger
+	// that is not temporary, it is wrapped in ErrFailed.
 	ErrFull = store.ErrFull
 	// ErrRange means that the state at an index does not exist yet, or is no longer retained.
 	ErrRange = store.ErrRange

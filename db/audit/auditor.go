@@ -31,9 +31,10 @@ type Options struct {
 	// only the chain and the certificates are verified.
 	StateAt juno.Pos
 	// From and To bound the entries that are reported on: [From, To). Earlier entries are still
-	// validated and executed, but their signatures are not verified. For later entries only the
-	// chain and the certificates are verified, which may prove the entries inside the range. A From
-	// of 0 stands for the first entry, and a To of 0 for the end of the entries that will come.
+	// validated and executed, but the signatures of their commands and batches are not verified.
+	// For later entries only the chain and the certificates are verified, which may prove the
+	// entries inside the range. A From of 0 stands for the first entry, and a To of 0 for the end
+	// of the entries that will come.
 	From, To juno.Index
 
 	Signatures bool // check signatures, and that every entry is valid at its position
@@ -55,8 +56,8 @@ type Options struct {
 	// StateBytesMax limits the memory of each state that the audit builds for a Replay; 0 means no
 	// limit.
 	StateBytesMax int64
-	// Reserve, unless nil, is called before those states grow by some bytes. Its error ends the
-	// audit.
+	// Reserve, unless nil, is called before those states, or the sums of the postings, grow by some
+	// bytes. Its error ends the audit.
 	Reserve func(bytes int64) error
 }
 
@@ -253,8 +254,8 @@ func (a *Auditor) link(e *juno.Chained, link *juno.EntryHeader) {
 	a.at, a.before = e.Pos(), *link
 }
 
-// outOfOrder reports whether an entry's term or time goes back, or its epoch has not begun. It
-// records that as a fault.
+// outOfOrder reports whether an entry's term or time goes back, or its epoch has not begun or has
+// ended. It records that as a fault.
 func (a *Auditor) outOfOrder(header juno.EntryHeader, index juno.Index) bool {
 	err := verify.CheckOrder(a.before, header, index)
 	if err != nil { // rule: chain-order
@@ -275,7 +276,7 @@ func (a *Auditor) known(p juno.Pos, hash juno.Hash) {
 }
 
 // Certificate checks a commit certificate, either now or once the entries that it refers to have
-// been given.
+// been given. It skips a certificate for an entry before From, or too far back (see windowEntries).
 func (a *Auditor) Certificate(c *juno.QuorumCertificate) {
 	if a.proofs != nil {
 		a.proofs.certificate(c)

@@ -16,7 +16,7 @@ const CheckProofs = "proofs"
 const (
 	// windowEntries is how far behind the newest entry a certificate may refer to entries. It is
 	// twice the number of uncommitted entries that consensus allows by default. The window
-	// (window.go) takes 81 bytes for each.
+	// (window.go) takes 88 bytes for each on a 64-bit machine.
 	windowEntries = 128 << 10
 	// waitingMax bounds the votes and headers, of some 200 bytes each, in the certificates that
 	// wait for entries or for a membership. An honest node has only a few such certificates, but a

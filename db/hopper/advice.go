@@ -8,8 +8,8 @@ import (
 )
 
 // advise sets e.Advice, a hint that tells the author of the program how to fix the error, and
-// corrects the grammar of e.Message. It may parse the text again, which costs no more than the
-// first parse. The advice is not part of the outcome that nodes agree on.
+// corrects the grammar of e.Message. It may parse source texts again. The advice is not part of the
+// outcome that nodes agree on.
 func (m *machine) advise(e *Error) {
 	if e.Code == CodeRequire || e.Code == CodeFail {
 		// The program has given its own message.

@@ -19,7 +19,8 @@ func numberForm(name string) special {
 func (c *checker) arithmetic(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 2, -1)
 	op := f.head()
-	// The wanted type is passed on to the operands as a hint, unless the result cannot have it.
+	// The wanted type is passed on to the operands as a hint, unless it is no number type, or is
+	// Nat for a subtraction.
 	hint := want
 	if want != nil && (!want.number() || op == "-" && want.kind == kindNat) {
 		hint = nil
