@@ -17,7 +17,7 @@ type Effects struct {
 const effectsVersion = 1
 
 // EffectsBytesMax is the largest size of the encoded Effects of a command. They are stored in one
-// piece and never deleted.
+// piece.
 const EffectsBytesMax = 768 << 10
 
 // AppendEffects appends the canonical bytes of e: the version of the format (1 byte), the number of

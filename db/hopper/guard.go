@@ -62,7 +62,7 @@ func OperatorGuard() *Guard { return guardOps }
 func ClientGuard(name string) *Guard { return &Guard{Kind: GuardClient, Name: name} }
 
 // Signer is a key that signed a command, with the client that owns the key and whether that client
-// is an operator of the ledger.
+// has the rights of an operator.
 type Signer struct {
 	Key      Key
 	Client   string

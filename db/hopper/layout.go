@@ -93,7 +93,7 @@ func (r *layoutReader) node() *node {
 }
 
 // flat returns the node on one line. It returns false if the node contains a comment, an empty
-// line, or a body of several forms, each of which needs its own line.
+// line, a text of several lines, or a body of several forms.
 func (n *node) flat() (string, bool) {
 	if n.open == 0 {
 		return n.text, !n.comment
@@ -119,7 +119,7 @@ func closing(open byte) byte {
 	return ')'
 }
 
-// heads gives, for a form that is broken into lines, the number of parts that stay on its first
+// heads gives, for a form that is broken into lines, the number of parts that may stay on its first
 // line, including its name.
 var heads = map[string]int{
 	"module": 3, "defrecord": 2, "defresource": 2, "defsum": 2, "deftable": 3, "defconst": 2,

@@ -54,8 +54,8 @@ func lintGuard(g *Form, guards []string) string {
 	return ""
 }
 
-// nobody reports whether no set of signers can satisfy the guard g. A module guard counts as such,
-// because the code of a module cannot deploy modules.
+// nobody reports whether the form g shows that no set of signers can satisfy that guard. A module
+// guard counts as such, because the code of a module cannot deploy modules.
 func nobody(g *Form) bool {
 	switch g.head() {
 	case "module-guard":

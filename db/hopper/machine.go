@@ -27,8 +27,8 @@ type Env struct {
 	Data    string    // the memo: the part of the command before the mark ##CODE
 	Args    map[string]Value
 	Gas     int64 // the limit; 0 is GasDefault
-	// AnyAmount also allows amounts that are not juno.Amount.Movable. It is set for ledgers that
-	// were created before that rule.
+	// AnyAmount also allows amounts that are not juno.Amount.Movable. It is set for ledgers whose
+	// rules version is below juno.ContractsMovable.
 	AnyAmount bool
 	// Rules is the rules version of the ledger, and Limited says that the command has a scope,
 	// which restricts the accounts that it may use. Exec returns an error if the State lacks the
@@ -64,7 +64,7 @@ func (m *machine) frame(pos Pos, up *frame, slots int) *frame {
 // frameBytes is the memory that is counted for a frame in addition to its variables.
 const frameBytes = 112
 
-// leave releases the memory counted for the frame, unless a closure still refers to it.
+// leave releases the memory counted for the frame, unless a closure was made in it.
 func (f *frame) leave() {
 	if !f.kept {
 		f.m.memory -= frameBytes + 16*int64(len(f.slots))

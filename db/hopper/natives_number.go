@@ -2,8 +2,8 @@ package hopper
 
 import "math/big"
 
-// power returns x to the power of n. It checks and charges for the size of the result before it
-// computes it.
+// power returns x to the power of n. It checks and charges for the estimated size of the result
+// before it computes it.
 func (m *machine) power(pos Pos, x Rat, n Int) Rat {
 	times, ok := n.Int64()
 	// The powers of 0, 1 and -1 stay small, so any exponent is allowed for them.

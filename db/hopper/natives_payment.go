@@ -34,8 +34,8 @@ func availableOf(m *machine, pos Pos, _ context, args []Value) Value {
 
 // origin records which code withdrew or minted an asset. as-payer tests the guard of an account
 // against it, so that a module can check that money comes from somebody who may debit that account.
-// The origin is part of the asset, so a module learns nothing about the signers unless they pass it
-// money.
+// The origin is part of the asset, so as-payer tells a module nothing about the signers unless they
+// pass it money.
 type origin struct {
 	command bool   // the command itself withdrew or minted some of the asset
 	module  string // a module that did; after a merge, the first of them

@@ -40,7 +40,8 @@ func (m *machine) transfer(pos Pos, in context, from, to, currency string, amoun
 }
 
 // admitPayer returns the named account, or fails unless the running code, whose context is in, may
-// debit it by the amount. It does not check the funds; take does.
+// debit it by the amount. It may create the account (see party). It does not check the status or
+// the funds; take does.
 func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount Rat) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	if m.hides(name) {
@@ -59,7 +60,8 @@ func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount 
 }
 
 // admitPayee returns the named account, or fails unless the running code may credit it. It creates
-// the account if it is a new vault, or as party does.
+// the account if it is a new vault, or as party does. It does not check the account's status or
+// ceiling.
 func (m *machine) admitPayee(pos Pos, in context, name string) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	m.openVault(pos, name)
@@ -67,7 +69,8 @@ func (m *machine) admitPayee(pos Pos, in context, name string) *Account {
 }
 
 // party returns the payer or the payee of a payment. If the account does not exist and the ledger
-// opens accounts on first use, party creates it without a floor.
+// opens accounts on first use, party creates it without a floor. It fails instead if the command
+// may not create an account of that name.
 func (m *machine) party(pos Pos, in context, name string) *Account {
 	item := Item{Kind: ItemAccount, Name: name}
 	if a, ok := m.read(pos, item).(*Account); ok {

@@ -53,9 +53,9 @@ const (
 	// claimGas is charged for each colon in a new name, because the State may look up the account
 	// before each colon to see whether it reserves the name.
 	claimGas = 40
-	// overdraftGas is charged for a debit that leaves an account with a floor below zero, unless
-	// operators issue the currency. The State may then have to test the guard of the currency,
-	// because the setting "floor none" counts only if its author may issue that currency.
+	// overdraftGas is charged for a debit that leaves a negative balance in an account that has a
+	// floor, unless operators issue the currency. The State may then have to test the guard of the
+	// currency, because the setting "floor none" counts only if its author may issue that currency.
 	overdraftGas = 4_000
 )
 

@@ -21,7 +21,8 @@ func limitsOf(s State) limits {
 	return nil
 }
 
-// hides reports whether an account is outside the scope, so that the command may only credit it.
+// hides reports whether an account is outside the scope, so that the command may credit it, but not
+// debit it or read its balance.
 func (m *machine) hides(account string) bool {
 	return m.limits != nil && m.limits.Hides(Item{Kind: ItemAccount, Name: account})
 }

@@ -2,8 +2,9 @@ package hopper
 
 import "slices"
 
-// compatible fails unless the module after can replace the module before: existing callers must
-// still compile, and stored rows must still be readable.
+// compatible fails unless the module after can replace the module before: public functions must
+// keep their signatures, and stored rows must still be readable. It does not check whether other
+// modules pin the old text.
 func (m *machine) compatible(pos Pos, before, after *module) {
 	for _, fn := range inOrder(before.functions) {
 		if !fn.public {

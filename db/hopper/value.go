@@ -256,8 +256,8 @@ func quote(b *strings.Builder, s string) {
 	b.WriteByte('"')
 }
 
-// size returns the approximate size of a value in bytes, for charging its allocation. It does not
-// count nested values, which were charged when they were made.
+// size returns the approximate size of a value in bytes, for charging work on it. It does not count
+// nested values.
 func size(v Value) int64 {
 	switch v := v.(type) {
 	case Int:

@@ -76,8 +76,8 @@ func (s *session) withKeys(text string) string {
 
 var keyText = regexp.MustCompile(`k:[0-9a-f]{64}`)
 
-// written undoes the replacement of names by keys in a line. It returns the line as its author
-// wrote it, and the corresponding column.
+// written undoes the replacement of names by keys in a line. It returns the line with the names,
+// and the corresponding column. Sign forms stay replaced by their signatures.
 func (s *session) written(line string, column int) (string, int) {
 	before := line[:min(max(column-1, 0), len(line))]
 	names := func(text string) string {

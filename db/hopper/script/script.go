@@ -93,7 +93,7 @@ type Command struct {
 const loadsMax = 16
 
 // Run runs the text of a file and returns the failures of its tests. An error means that the text
-// or the prelude is not a valid script.
+// or the prelude is not a valid script, or that Load, Signer or Base has failed.
 func (r *Runner) Run(name, text string) ([]Failure, error) {
 	s, err := r.begin()
 	if err != nil {
@@ -326,7 +326,7 @@ func (s *session) load(f, name *hopper.Form) error {
 var moduleName = regexp.MustCompile(`^\(module\s+([a-z0-9/-]+)\s`)
 
 // run runs a command and applies its changes if it succeeds. pos is where the command begins in the
-// file; the positions in an error are converted to positions in the file.
+// file; an error's positions within the command are converted to positions in the file.
 func (s *session) run(pos hopper.Pos, text string) (*hopper.Outcome, error) {
 	out, err := s.exec(text)
 	if err != nil {

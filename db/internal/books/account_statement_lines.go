@@ -20,8 +20,9 @@ import (
 // usually has several days, but a busy day may be spread over several parts.
 
 const (
-	// statementPartShare limits the lines of one part to an eighth of the query's work memory.
-	// Other reports limit their caches to the same fraction of its total memory.
+	// statementPartShare limits the lines of one part to an eighth of the query's work memory,
+	// unless a single place is larger. Other reports limit their caches to the same fraction of its
+	// total memory.
 	statementPartShare = 8
 	// sliceEntries is the least number of log entries in a slice. Slices divide the postings of one
 	// date, so that a busy day can be read in several parts.

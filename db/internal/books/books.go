@@ -26,7 +26,7 @@ type EntryScan struct {
 	NoReversedBy bool
 	// NoRefunded is set if the caller does not read Entry.Refunded.
 	NoRefunded bool
-	// NoTags is set if the caller does not read Entry.Tags.
+	// NoTags is set if the caller does not read Entry.Tags, Entry.Original or Entry.Taggings.
 	NoTags bool
 	// Lists, if not nil, is a further restriction that every wanted entry satisfies.
 	Lists *Lists
@@ -39,13 +39,14 @@ type EntryScan struct {
 type ChangeScan struct {
 	Names Keys // other accounts may be left out
 	// With NoDetails, the caller reads only an account's name, currency, balance and version. With
-	// NoBalance, it does not read the balance.
+	// NoBalance, it reads neither the balance nor the version.
 	NoDetails, NoBalance bool
 	NoEntry              bool // neither the actor nor the commit time is read
 }
 
-// Lists restricts a scan to short lists of log entries or accounts. It is the result of looking up
-// a range of references or of account names that has few members.
+// Lists restricts a scan to short lists of log entries or accounts. They are the result of looking
+// up a range of references or of account names that has few members. It can also ask for reversed
+// or tagged entries.
 type Lists struct {
 	// Entries lists log indexes, in any order. Accounts lists names, of which a posting must have
 	// one. A nil list does not restrict the scan.
@@ -68,7 +69,8 @@ type Entry struct {
 	Memo      string
 	Tags      []journal.Tag
 	// The log index and the reference of the entry that this one reverses, and the log index of the
-	// entry that reverses this one. An index of 0 means none.
+	// entry that has reversed all of this one, or all that was left of it. An index of 0 means
+	// none.
 	Reverses          juno.Index
 	ReversesReference string
 	ReversedBy        juno.Index

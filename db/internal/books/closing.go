@@ -50,8 +50,8 @@ func (r *Reader) ClosingPostings(p Period) (rows []ClosingPosting, _ error) {
 	return rows, err
 }
 
-// Closing returns the postings of the closing entries of a period, and of their reversals. It may
-// return postings with other dates too.
+// Closing returns the postings of the closing entries and their reversals, as far as each is dated
+// in a period. It may return postings with other dates too.
 func (l *reportLedger) Closing(p Period) (all []Movement, _ error) {
 	entries, err := l.closingEntries(p)
 	for _, c := range entries {
@@ -112,8 +112,8 @@ func (s *closingSearch) find() error {
 }
 
 // addTagged adds the entries that count as closing entries. Having the tag is not enough, because
-// the tag counts only if its author had authority over the entry's accounts. For an entry whose tag
-// was set or removed later, Source.CountedClosing has the answer. For any other entry with the tag,
+// the tag counts only if its author had the authority to set it. For an entry whose tag was set or
+// removed later, Source.CountedClosing has the answer. For any other entry with the tag,
 // Source.PostedClosing has it.
 func (s *closingSearch) addTagged() error {
 	counted, err := s.Source.CountedClosing()

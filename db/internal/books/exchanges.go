@@ -50,8 +50,8 @@ func (s *side) isOpenOn(day journal.Date) bool {
 }
 
 // pairing decides which sides belong to one exchange. It takes the sides in order of date, and
-// settles an open side when a later one cancels it. No later entry changes the outcome of a day, so
-// the results of successive periods add up.
+// settles an open side when a later one cancels it. No entry with a later date changes the outcome
+// of a day, so the results of successive periods add up.
 type pairing struct {
 	all, open []*side
 	// transit is the total value of the open sides, and margin is the total value of all other
@@ -106,7 +106,7 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 //   - the consecutive sides that leave the smallest remainder, if isMargin accepts it and it is
 //     less than half the value of s.
 //
-// The last two look only at the latest SidesMax open sides.
+// The last two look only at the latest SidesMax open sides, and the last one needs p.exchanges.
 func (p *pairing) otherSides(s *side) (from, to int) {
 	if gap(&p.transit, s.value).Sign() == 0 {
 		return 0, len(p.open)
@@ -148,7 +148,8 @@ func gap(a, b *big.Rat) *big.Rat {
 }
 
 // sides reads and pairs the conversions on first use. It returns the sides, which are the movements
-// with the roles OneSide and Adjustment, in order of date.
+// with the roles OneSide and Adjustment, in order of date. Movements without a price or with the
+// value zero are left out.
 func (r *Reporter) sides() ([]*side, error) {
 	if r.pairing == nil {
 		all, err := r.ledger.Conversions()

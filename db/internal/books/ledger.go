@@ -56,8 +56,8 @@ func (l *reportLedger) Balances(date journal.Date) ([]Balance, error) {
 	return l.remembered(balancesKey{date, false}, anyKind)
 }
 
-// Results is like Balances, but returns only the accounts of income and expenses, which are far
-// fewer.
+// Results is like Balances, but returns only the accounts of income and expenses, which are usually
+// far fewer.
 func (l *reportLedger) Results(date journal.Date) (results []Balance, _ error) {
 	if l.series != nil && slices.Contains(l.series.ends, date) {
 		return l.series.at(date)

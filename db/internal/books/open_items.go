@@ -22,9 +22,9 @@ type OpenItem struct {
 }
 
 // clearing computes open_items. An entry is cleared if an import of a bank statement has posted it,
-// has linked it to a row of the statement, or has recorded balances that include it. imports.Book
-// makes these decisions, for the importer too. clearing reads the ledger into one Book for each
-// currency of the bank account.
+// has linked it to a row of the statement, or has recorded balances that include it. It may also be
+// presumed cleared (see imports.Status). imports.Book makes these decisions, for the importer too.
+// clearing reads the ledger into one Book for each currency of the bank account.
 type clearing struct {
 	*Reader
 	account   string
@@ -139,7 +139,7 @@ func (c *clearing) retained() Range {
 }
 
 // readReversals fills c.reversals, which tells eachItem which entries were wholly reversed. It
-// first reads all reversals, and then the held commands that they reverse.
+// first reads all held reversals, and then the held commands that they reverse.
 func (c *clearing) readReversals() error {
 	var targets []juno.Index
 	entries, err := c.Source.Journal(c.retained(), EntryScan{NoReversedBy: true, NoTags: true})
@@ -202,8 +202,8 @@ func (c *clearing) settle(b *imports.Book) error {
 	return b.Err
 }
 
-// eachItem calls use once for each journal entry that posts to the book's balance, with the net
-// amount of its postings there.
+// eachItem calls use once for each held journal entry that posts to the book's balance and is dated
+// b.From() or later, with the net amount of its postings there.
 func (c *clearing) eachItem(b *imports.Book, use func(*imports.Item, imports.Origin) error) error {
 	var it *imports.Item
 	var origin imports.Origin

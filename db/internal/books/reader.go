@@ -19,7 +19,7 @@ type Reader struct {
 	Limited   bool // the source shows only some accounts
 	NoKind    bool // the query reads no column of balances that depends on an account's kind
 	// BytesMax is the memory limit of the whole query, and WorkBytes is the memory that it may use
-	// for sorting.
+	// for work such as sorting.
 	BytesMax, WorkBytes int64
 	// Source.EachTurnover pays off only if the log has at least EntriesMin entries, and for more
 	// than RowsMin postings.

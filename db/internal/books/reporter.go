@@ -32,9 +32,10 @@ type Reporter struct {
 }
 
 // BalanceSheet returns the balance sheet at the end of year.To. Its sections are assets,
-// liabilities, equity, retained earnings (income less expenses), accounts without a kind, and the
-// sum of all but the assets, which equals the assets. If year.From is not 0, the result of that
-// period is shown apart from the retained earnings. With rates, year.From must not be 0.
+// liabilities, equity, retained earnings (income less expenses), the exchange difference if there
+// are rates, accounts without a kind, and the sum of all but the assets. That sum equals the assets
+// unless the reader is limited to some accounts. If year.From is not 0, the result of that period
+// is shown apart from the retained earnings. With rates, year.From must not be 0.
 func (r *Reporter) BalanceSheet(year Period) ([]Line, error) {
 	balances := r.sheet
 	if r.Rates != nil {

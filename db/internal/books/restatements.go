@@ -99,7 +99,7 @@ type Inputs struct {
 	// Kinds has the days whose postings to Accounts the report classifies by kind of account.
 	Kinds    Period
 	Accounts Keys
-	// OnlyResults is set if the report shows only income and expenses.
+	// OnlyResults is set if the report depends only on accounts of income and expenses.
 	OnlyResults bool
 }
 
@@ -125,7 +125,8 @@ func (in Inputs) has(r *Restatement) bool {
 }
 
 // ChangedSince returns the restatements that changed the inputs after the close c. It leaves out
-// subjects that have returned to the value they had at the close. all must be in log order.
+// subjects that have returned to the value they had at the close, unless the restatement is
+// uncertain. all must be in log order.
 func (in Inputs) ChangedSince(c Close, all []Restatement) (changes []Restatement) {
 	// closed has the value that each subject had at the close, and now its newest value.
 	closed, now := map[Subject]string{}, map[Subject]string{}
