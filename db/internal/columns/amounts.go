@@ -19,9 +19,9 @@ var powersOfTen = func() (p [juno.MinorScaleMax + 1]int64) {
 	return p
 }()
 
-// decimal is an amount as units / 10^places. A block stores all amounts in minor units of one
-// scale, its number of decimal places. The amount fits a scale from places to scaleMax; above that,
-// its units might exceed unitBitsMax.
+// decimal is an amount as units / 10^places. A block has one scale, its number of decimal places,
+// and stores the amounts that fit it in minor units. The amount fits a scale from places to
+// scaleMax; above that, its units might exceed unitBitsMax.
 type decimal struct {
 	units            int64
 	places, scaleMax int8

@@ -56,7 +56,8 @@ func (s *Store) segmentPath(from juno.Index) string {
 }
 
 // list brings s.blocks up to date with the log, and returns the log's first entry. On first use it
-// reads the headers. It drops the blocks that lie wholly before the log, and removes their files.
+// reads the headers. It drops the blocks that lie wholly before the log. If the store is writable,
+// it removes each file that is left without a block.
 func (s *Store) list(ctx context.Context) (juno.Index, error) {
 	if err := ctx.Err(); err != nil {
 		return 0, err
@@ -83,8 +84,8 @@ func (s *Store) list(ctx context.Context) (juno.Index, error) {
 	return first, nil
 }
 
-// readHeaders returns the consecutive stored blocks that begin at the start of the log [first, end)
-// and whose chain hashes match that log.
+// readHeaders returns the consecutive stored blocks that begin at or before the start of the log
+// [first, end) and whose chain hashes match that log.
 func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*block, error) {
 	names, err := s.o.FS.List(s.o.Dir)
 	if err != nil {
@@ -92,8 +93,8 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 	}
 	var blocks []*block
 	var hashes []juno.Hash // after each block
-	// follows adds a block to blocks, unless it lies beyond the log, is in the wrong file, or does
-	// not continue the previous block.
+	// follows adds a block to blocks, unless it lies beyond the log, is in the wrong file, or
+	// begins after first without continuing the previous block.
 	follows := func(b *block, c *chain) bool {
 		n := len(blocks)
 		switch {

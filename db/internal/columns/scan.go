@@ -189,7 +189,7 @@ type Cursor interface {
 }
 
 // Batch holds the decoded rows of a block, in the order of their table. The arrays are indexed by
-// Column, and only the requested columns are filled.
+// Column, and only the requested columns are valid.
 type Batch struct {
 	Rows    int
 	Ints    [Count][]int64

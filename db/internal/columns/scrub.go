@@ -29,9 +29,9 @@ func (s *Store) Bytes() (sum int64) {
 // The caller begins with from 0, and passes each result to the next call until it gets 0.
 //
 // If from is 0, Scrub rereads the dictionary file and returns 1. Otherwise it rereads from the disk
-// the first block that ends after the log entry from, and returns the index after that block, or 0
-// if there is no such block. Damaged data is rebuilt from the log. pace is called before each read,
-// and may wait or cancel.
+// the block that blockAfter finds for the log entry from, and returns the index after that block,
+// or 0 if there is no such block. Damaged data is rebuilt from the log. pace is called before each
+// of these reads, but not during a rebuild. It may wait or cancel.
 func (s *Store) Scrub(
 	ctx context.Context, from juno.Index, pace func(bytes int64) error,
 ) (next juno.Index, err error) {

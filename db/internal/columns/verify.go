@@ -94,8 +94,9 @@ func (s *Store) Verify(ctx context.Context) error {
 func (s *Store) trustsOnly(d *decoder, b, good *block) bool {
 	if d.begin(b); d.err != nil {
 		s.noteDamage(b.file)
-		// The header was valid when the blocks were listed, so the file has changed since. Scans
-		// still use the summary in that header, so its checksum is compared.
+		// The header was valid when the blocks were listed, so the file has changed since, or
+		// cannot be read now. Scans still use the summary in that header, so its checksum is
+		// compared.
 		return b.headerSum == good.headerSum
 	}
 	if !bytes.Equal(d.header, good.data[:good.headerBytes]) {

@@ -57,10 +57,12 @@ type Options struct {
 	// Open opens the ledger in a directory, or creates one.
 	Open func(dir string) (Ledger, error)
 	// Stops lists log entries, ascending. After replaying each, Run calls Reached with the replay's
-	// state. Once the replay has begun, it goes on to the last stop even after a difference.
+	// state. A stop that the replay has already passed is skipped. Once the replay has begun, it
+	// goes on to the last stop within the log even after a difference.
 	Stops   []juno.Index
 	Reached func(store.Point)
-	// Executed, unless nil, is called often with the last entry that the replay has applied.
+	// Executed, unless nil, is called often with the last entry that the replay has applied, while
+	// the replay advances to a stop or a sync point.
 	Executed func(juno.Index)
 }
 
@@ -274,8 +276,8 @@ var pointSpaces = []byte{
 }
 
 // points replays to each entry at which a stored ledger has records of a sync point, and checks
-// those records. The log does not determine where sync points lie, so the replay has none of its
-// own.
+// those records. The log does not determine where sync points lie, so the replay need not have a
+// sync point at the same entry.
 func (c *comparison) points() error {
 	stops := map[juno.Index]bool{}
 	for _, l := range c.stored {

@@ -7,7 +7,8 @@
 // store was made durable; its records hold the state hash and the log position. The log does not
 // determine everything in a store, for example where sync points lie or which changes of an element
 // are stored under keys of their own (see store.Spiller). Such records are checked for their
-// content, and not for their location. A comparison reports at most one difference.
+// content, and not for their location. The history before the later of the two bases is not
+// compared. A comparison reports at most one difference.
 //
 // A stored ledger is such a copy, opened as a Ledger. An atomic batch is a range of log entries
 // that take effect together, so a replay cannot stop inside it. A result is the outcome of a

@@ -13,8 +13,8 @@ import (
 // encoding is never stored or sent. A log entry that has moved no money needs no record.
 //
 // A record has the log index (8 bytes), the length of the rest (4), the commit time (8), the actor
-// who signed the command, and the output of AppendEntry for each journal entry. A record with an
-// empty rest means that the entry must be read from the log.
+// (usually the client that signed the command), and the output of AppendEntry for each journal
+// entry. A record with an empty rest means that the entry must be read from the log.
 type Records []byte
 
 const recordHeadBytes = 8 + 4

@@ -257,8 +257,8 @@ func (c *compiler) listOf(t *side, conditions []*tree.Expr, repeated bool) (best
 		switch l := c.asList(t, e); {
 		case l == nil, best != nil && l.strength <= best.strength:
 		case l.strength == parameterStrength, !repeated && e.Op != tree.OpAny:
-			// A list that sets a parameter is always used, and so is a written list on a side that
-			// is read once.
+			// A list that sets a parameter need not be stronger than the other conditions. Nor need
+			// a written list on a side that is read once.
 			best = l
 		case repeated && c.isOwn(t, e): // the join applies it once, not for each outer row
 		case l.strength > c.strength(t, conditions, repeated):
@@ -268,9 +268,9 @@ func (c *compiler) listOf(t *side, conditions []*tree.Expr, repeated bool) (best
 	return best
 }
 
-// accessByLists compiles the reading of a side without splitting an OR. If there is a list, its
-// sorted values are joined with the side. Otherwise a repeated side is joined with the outer row,
-// and any other side is scanned once.
+// accessByLists compiles the reading of a side without splitting an OR. If there is a list and the
+// side is not ordered, the list's sorted values are joined with the side. Otherwise a repeated side
+// is joined with the outer row, and any other side is scanned once.
 func (c *compiler) accessByLists(t *side, conditions []*tree.Expr, repeated bool, next step) step {
 	switch l := c.listOf(t, conditions, repeated); {
 	case l != nil && !t.ordered:
@@ -282,9 +282,9 @@ func (c *compiler) accessByLists(t *side, conditions []*tree.Expr, repeated bool
 	return c.stream(t, conditions, next)
 }
 
-// listsBeside returns all lists by which a side is read, in their written order: best, every list
-// that sets a parameter, and further written lists as long as the combinations of their values stay
-// few.
+// listsBeside returns all lists by which a side is read, in their written order: best, and every
+// list that sets a parameter. If best is a written list and the side is read once, further written
+// lists are included as long as the combinations of their values stay few.
 func (c *compiler) listsBeside(
 	t *side, best *list, conditions []*tree.Expr, repeated bool,
 ) (all []*list) {
@@ -315,8 +315,9 @@ func (c *compiler) joinLists(t *side, lists []*list, conditions []*tree.Expr, ne
 	// item is the only column of a made-up source, whose slot holds the current value of the list.
 	item := columnOf(&tree.Source{Columns: []tree.Column{{Type: l.column.Type}}}, 0)
 	c.declare(item.Source)
-	// The equality with item replaces an IN with a subquery, or on a parameter. Any other written
-	// list stays a condition, so that a hash table gets only the rows in the list.
+	// The equality with item replaces an IN with a subquery of one column, or a written IN on a
+	// parameter. Any other list stays a condition, so that a hash table gets only the rows in the
+	// list.
 	isSubquery := l.condition.Op == tree.OpAny && len(l.condition.Args) == 1
 	isParameterList := l.condition.Op == tree.OpIn && l.strength == parameterStrength
 	if isSubquery || isParameterList {

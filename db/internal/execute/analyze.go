@@ -23,9 +23,9 @@ func (c *compiler) newActual() *actual {
 	return &actual{}
 }
 
-// hidesHandovers reports whether the plan must keep reading rows instead of handing over to another
-// method. The moment of a handover depends on rows outside the reader's scope, and the counts of
-// EXPLAIN ANALYZE would reveal it.
+// hidesHandovers reports whether the plan must keep reading rows instead of handing over to a
+// method that hasBlocks or driveByExists offers. The moment of a handover depends on rows outside
+// the reader's scope, and the counts of EXPLAIN ANALYZE would reveal it.
 func (c *compiler) hidesHandovers() bool { return c.Scoped && c.plan.statement.Analyze }
 
 func (a *actual) resume() { a.since = time.Now() }

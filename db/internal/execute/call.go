@@ -119,8 +119,8 @@ func (c *compiler) call(e *tree.Expr) eval {
 	if e.Func.Name == types.WatchedAmount {
 		apply = c.watchOnce(args, apply)
 	}
-	// A shortcut computes common operations on short numbers directly. It returns NULL if it cannot,
-	// and the general implementation then runs.
+	// A shortcut computes common operations on short numbers and dates directly. It returns NULL if
+	// it cannot, and the general implementation then runs.
 	quick := c.shortcutOf(e)
 	return func() value {
 		fill(args, operands)
@@ -147,7 +147,7 @@ func currencyUnlessZero(amount, currency eval) eval {
 // watchOnce wraps a call of types.WatchedAmount. Its arguments are an amount, a number that
 // identifies the call, a currency, and any keys. It returns the amount, and warns if it has had two
 // currencies under the same keys. A repeated call with the same currency and keys cannot warn of
-// anything new, so watchOnce skips it.
+// anything new, so watchOnce skips it if it has remembered them.
 func (c *compiler) watchOnce(args []value, watch eval) eval {
 	const keysMax = 1 << 14
 	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))

@@ -15,7 +15,8 @@ import (
 // used. The error may interrupt a subquery that runs again later, so every operator must be able to
 // start again.
 
-// deferred compiles an expression that returns its error as a value instead of raising it.
+// deferred compiles an expression that returns an error about the data as a value, instead of
+// raising it.
 func (c *compiler) deferred(e *tree.Expr) eval {
 	if slot := c.inSlot(e); slot != nil {
 		return reading(slot)

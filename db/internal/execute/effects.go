@@ -16,7 +16,8 @@ import (
 //     never deferred, because a deferred error of an unread column would be lost.
 //   - It runs after the conditions, and after DISTINCT ON and the sort unless it is a key of those.
 //   - A WITH query runs once, and only as far as it is read; see materialize_lazily.go.
-//   - A statement with effects caches no call, since set_config changes what others return.
+//   - In a statement with effects, compiler.expr caches no call, since set_config changes what
+//     others return.
 
 func (a *analysis) hasEffects(e *tree.Expr) bool { return a.factsOf(e).has(hasEffects) }
 
