@@ -10,7 +10,8 @@ import (
 // Whether a condition such as memo::int > 0 is computed for a row depends on indexes and on the
 // order of the joins, but whether the query fails must not. So the error of a condition counts only
 // if the row meets all other conditions. This takes two steps: filter treats an error as true, and
-// after the last join confirm computes the condition again and raises the error.
+// after the last join confirm computes the condition again and raises the error. The ON clause of
+// an outer join is confirmed at that join.
 
 // mayFail reports whether an expression is pure, and may fail for some rows and not for others. It
 // may if it reads a column that can hold a deferred error, or if it reads a column and has a call
@@ -25,8 +26,8 @@ func (c *compiler) mayFail(e *tree.Expr) bool {
 		f.has(causes) && len(f.columns) > 0 && !vector.CannotFail(e))
 }
 
-// tolerant compiles a condition, or an operand of one, so that an error becomes a value. As a
-// condition, that value is true.
+// tolerant compiles a condition, or an operand of one, so that an error becomes a value if mayFail
+// holds for the expression. As a condition, that value is true.
 func (c *compiler) tolerant(e *tree.Expr) eval {
 	if !c.mayFail(e) {
 		return c.expr(e)
@@ -56,8 +57,8 @@ func (c *compiler) tolerantEquality(e *tree.Expr) eval {
 }
 
 // filter passes on the rows for which no condition is false or NULL. It checks conditions with
-// subqueries last, because they are costly. A row whose condition fails passes, so confirm must
-// follow.
+// subqueries last, because they are costly. A row passes a condition whose error is deferred (see
+// tolerant), so confirm must follow.
 func (c *compiler) filter(conditions []*tree.Expr, next step) step {
 	costly, cheap := partition(conditions, c.hasSubquery)
 	for _, e := range slices.Backward(append(cheap, costly...)) {

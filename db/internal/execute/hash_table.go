@@ -7,10 +7,10 @@ import (
 	"sort"
 )
 
-// hashTable holds rows by the hashes of their keys, and the rows of one hash in their input order.
-// It is a spool that is sorted by hash, so a probe of a spilled table costs one read. Rows are
-// added, then seal is called, and then the table can be probed. The table compares only hashes, so
-// the caller must compare the keys.
+// hashTable holds rows by the hashes of their keys, and the rows of one hash in their input order,
+// unless sortBy sets another. It is a spool that is sorted by hash, so a probe of a spilled table
+// reads only one part of the file. Rows are added, then seal is called, and then the table can be
+// probed. The table compares only hashes, so the caller must compare the keys.
 //
 // A row may have a position, such as its log index or its date. A probe can then ask for only the
 // rows in a range of positions.

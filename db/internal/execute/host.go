@@ -112,9 +112,9 @@ type Host struct {
 	// Scoped is true if the reader has a limited scope. Even a scan without bounds may then be
 	// short, because an index can find the rows in the scope.
 	Scoped bool
-	// Memory is charged for everything that operators keep. An operator spills once it has its
-	// share of WorkBytes (see operatorShare). InUse counts the bytes of the operators of all
-	// running statements, since the share shrinks when that total is high.
+	// Memory is charged for everything that operators keep. An operator that can spill does so once
+	// it has its share of WorkBytes (see operatorShare). InUse counts the bytes of the operators of
+	// all running statements, since the share shrinks when that total is high.
 	Memory    *budget.Account
 	WorkBytes int64
 	InUse     *atomic.Int64
@@ -132,14 +132,14 @@ type Database interface {
 	Blocks(*Request) columns.Scan
 	// ScatteredReads counts how often the statement's scans have read the log at a new place.
 	ScatteredReads() int
-	// Prefix takes a condition that may be a pattern match, such as LIKE. It returns the text that
-	// is matched, and the value for a bound with the operator HasPrefix. Each result is nil if the
-	// condition has none.
+	// Prefix takes a condition that is a call, and may be a pattern match, such as LIKE. It returns
+	// the text that is matched, and the value for a bound with the operator HasPrefix. Each result
+	// is nil if the condition has none.
 	Prefix(condition *tree.Expr) (text, prefix *tree.Expr)
 	// Native returns a native scalar function. Texts that are JSON have types.JSONText.
 	Native(name string) types.Scalar
 	// Returned is called after each call of a function, with the function's error or nil. It
-	// returns the error to show to the user.
+	// returns the error to show to the user. Calls that the executor computes itself bypass it.
 	Returned(function string, err error) error
 	// Vector returns the environment for package vector, which may use at most the given number of
 	// workers until release is called.
@@ -195,7 +195,8 @@ type Column struct {
 	// lookup returns rows in the same order as a scan of the whole table.
 	Order []int
 	// KeepsTableOrder is true if an IN or an OR on this column leaves the rows in the order of the
-	// table, instead of being read value by value.
+	// table, instead of being read value by value. A side that is read for each outer row may still
+	// be split.
 	KeepsTableOrder bool
 	// Historic is true if reading this column can reveal that history is missing, so that reading
 	// it for more rows than necessary could change the result.

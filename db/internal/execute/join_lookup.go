@@ -175,8 +175,8 @@ func (j *join) lookUp() bool {
 }
 
 // positions returns the inclusive range of log indexes or dates that the outer row allows. held is
-// false if the range may need entries that the node no longer has, or if a bound is not a value of
-// the expected kind, such as NULL.
+// false if the beginning of the log is missing and a bound on the log index is at most First, or if
+// a bound is not a value of the expected kind, such as NULL.
 func (j *join) positions() (low, high int64, held bool) {
 	low, high, held = 0, unitsMax, true
 	for i := 0; j.position != nil && i < len(j.ranges); i++ {
@@ -212,8 +212,8 @@ func (j *join) probesPay() bool {
 	return !j.unselective || j.hashed.count*storedRowCost/2 <= j.spent/max(j.lookups, 1)
 }
 
-// build continues to fill the hash table, as far as buildPace allows, and reports whether the table
-// is complete.
+// build continues to fill the hash table, as far as buildPace and probesPay allow, and reports
+// whether the table is complete.
 func (j *join) build() bool {
 	j.scanned.begin()
 	defer j.scanned.pause()

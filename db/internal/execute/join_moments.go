@@ -61,7 +61,8 @@ func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.E
 	return append(others, links...)
 }
 
-// momentOf returns the side to which e belongs if e is an as_of column, and otherwise nil.
+// momentOf returns the side of f that is the table whose as_of column e is, or nil if there is
+// none.
 func (f *from) momentOf(e *tree.Expr) *side {
 	source := asOfSource(e)
 	if i := slices.IndexFunc(f.sides, func(t *side) bool { return t.source == source }); i >= 0 {

@@ -46,8 +46,8 @@ func compareRows(keys []sortKey, a, b []value) int {
 	return 0
 }
 
-// sorter is a stable external merge sort, which all operators use. Rows are added, then sort is
-// called, and then next until it returns nil.
+// sorter is a stable external merge sort. Rows are added, then sort is called, and then next until
+// it returns nil.
 type sorter struct {
 	memory
 	keys []sortKey

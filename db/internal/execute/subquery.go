@@ -8,8 +8,8 @@ import (
 )
 
 // subquery compiles an expression with a subquery. The copies of a pushed condition share one
-// compiled subquery: within the whole statement if it is uncorrelated, so that it runs once, and
-// otherwise within one SELECT.
+// compiled subquery if they compare alike: within the whole statement if it is uncorrelated, so
+// that it runs once, and otherwise within one SELECT.
 func (c *compiler) subquery(e *tree.Expr) eval {
 	all := &c.uncorrelated
 	if c.queryFacts(e.Query).isCorrelated() {
@@ -124,8 +124,8 @@ func (c *compiler) comparedCollations(e *tree.Expr) (all []*collation) {
 	return all
 }
 
-// membership compiles IN. A correlated subquery is searched row by row, and its results are cached.
-// An uncorrelated subquery is hashed once.
+// membership compiles IN. A correlated subquery is searched row by row, and its results may be
+// cached (see cached). An uncorrelated subquery is hashed once.
 func (c *compiler) membership(s *compiled) eval {
 	e, sought := s.expr, s.operands
 	row, collations := make([]value, len(sought)), c.comparedCollations(e)

@@ -21,8 +21,9 @@ var plainKey = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 // canonical spelling.
 var taggedTables = []string{"journal", "accounts", "transfers", "postings"}
 
-// tagOperands returns the operands of tags ->> 'key' or tags::jsonb ->> 'key', or nil for any other
-// expression. It requires a constant key, and the column tags of one of taggedTables.
+// tagOperands returns the operands of tags ->> 'key' or tags::jsonb ->> 'key', also with a cast to
+// json or as a call of tagValue, or nil for any other expression. It requires a constant key that
+// matches plainKey, and the column tags of one of taggedTables.
 func tagOperands(e *tree.Expr) (tags, key *tree.Expr) {
 	if e.Op != tree.OpCall || e.Func.Name != "->>" && e.Func != tagValue {
 		return nil, nil
