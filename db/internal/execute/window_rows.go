@@ -19,8 +19,8 @@ type partitionRows struct {
 
 const pageRows = 64
 
-// rowPage holds pageRows consecutive rows. values is nil while the page is only in the spool, at
-// stored.
+// rowPage holds up to pageRows consecutive rows. values is nil while the page is only in the spool,
+// at stored.
 type rowPage struct {
 	values []value
 	stored spoolReader

@@ -9,8 +9,8 @@ import (
 	"juno/db/internal/keysort"
 )
 
-// unsortedMax is the number of keys of a buffer that may be missing from its keyOrder. Each scan
-// filters and sorts those keys itself. If there are more, it extends the order.
+// unsortedMax is the number of keys of a buffer that may be missing from its keyOrder. Each scan of
+// a range of keys filters and sorts those keys itself. If there are more, it extends the order.
 const unsortedMax = 512
 
 // keyOrder lists the numbers of a buffer's older keys, sorted by the bytes of the keys. Readers

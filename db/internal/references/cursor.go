@@ -57,8 +57,8 @@ func (s *Set) cursor(c *Cursor) *Cursor {
 		c.err = ErrClosed
 	}
 	for _, r := range s.runs {
-		// A run that begins after the entry c.at has nothing to show. Only Changes, which reads
-		// every record, audits the runs.
+		// A run that begins after the entry c.at has nothing to show. Only Changes, which skips no
+		// older record, audits the runs.
 		if r.after.Index < c.at {
 			c.addRun(r, !c.newest)
 		}

@@ -20,8 +20,8 @@ type probe uint64
 // probeFor returns the probe of a key: the key's checksum, mixed by the finalizer of SplitMix64.
 // The highest six bits select the line, and the six bits from bit 6i on select the bit in word i.
 //
-// The hash need not resist attacks. A key that is crafted to pass the filter costs one read, and a
-// client can cause that anyway by repeating a reference.
+// The hash need not resist attacks. A key that is crafted to pass the filter costs a lookup in the
+// file, and a client can cause that anyway by repeating a reference.
 func probeFor(key []byte) probe {
 	h := uint64(checksum(key))
 	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9

@@ -41,7 +41,7 @@ func (s *Set) startMerges() {
 			switch err := s.merge(inputs, size); {
 			case err == nil:
 				s.startMerges()
-			// The merge is tried again after the next run is written.
+			// The merge can be tried again once another run has been written.
 			case errors.Is(err, errGivenUp), errors.Is(err, vfs.ErrNoSpace):
 			default:
 				s.o.Failed(fmt.Errorf("db: merge references: %w", err))

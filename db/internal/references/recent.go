@@ -7,8 +7,8 @@ const generationBytes = 128 << 10
 
 // Recent holds the changes that the ledger has executed and that may not be in the Set yet, so that
 // the next commands can find them. It keeps them in two buffers, the older and the newer
-// generation, and drops a whole generation at a time. So it stays small enough for the CPU's cache.
-// One goroutine uses it.
+// generation, and drops a whole generation at a time. So it usually stays small enough for the
+// CPU's cache. One goroutine uses it.
 type Recent struct {
 	older, newer *buffer
 	// olderEnd and newerEnd are the entries of their last changes.

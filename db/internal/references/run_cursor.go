@@ -21,8 +21,8 @@ type runCursor struct {
 	block      block  // the current block
 	records    []byte // the unread records of the current block
 
-	// window holds the bytes that were read at the offset windowAt. ahead is the size of the next
-	// read, which doubles while the cursor reads sequentially.
+	// window holds the bytes that were read at the offset windowAt. ahead is the desired size of
+	// the next read. It doubles, up to windowBytesMax, while the cursor reads sequentially.
 	window   []byte
 	windowAt int64
 	ahead    int

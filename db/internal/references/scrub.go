@@ -73,8 +73,8 @@ func (s *Set) runAt(p *Place) *run {
 		if first < p.First || first > p.Upto {
 			continue
 		}
-		// The place is not inside this run: the previous run has ended, or a merge has changed the
-		// runs.
+		// The place is not inside this run: the pass begins, the previous run has ended, or a merge
+		// has changed the runs.
 		if first != p.First || r.last.Index != p.Last || p.Partition >= uint64(len(r.partitions)) {
 			// The run that was being read has been merged with later ones, which has verified it.
 			if first == p.First && p.Last != 0 {

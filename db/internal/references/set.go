@@ -24,7 +24,8 @@ type Layout struct {
 }
 
 // LayoutFor returns the layout for about that many bytes of memory: two thirds for the filters, and
-// a sixth for each of the two buffers. 64 MiB hold the filters of 20 million references.
+// a sixth for each of the two buffers, which have a minimum and a maximum size. 64 MiB hold the
+// filters of 20 million references.
 func LayoutFor(memory int) Layout {
 	return Layout{
 		BlockBytes: 4 << 10, PartitionKeys: filterKeys,
@@ -102,8 +103,8 @@ func Open(o *Options, mark juno.Pos) (*Set, error) {
 }
 
 // setRuns replaces the runs, and divides the memory for filters among them. The newest runs get
-// their share first. They are the smallest, and a lookup tests one filter of each run, so their
-// filters save the most reads. The caller must hold s.mu, unless the set is being opened.
+// their share first. They are usually the smallest, and a lookup tests one filter of each run, so
+// their filters save the most reads. The caller must hold s.mu, unless the set is being opened.
 func (s *Set) setRuns(runs []*run) {
 	s.runs = runs
 	left := s.o.FilterBytes / filterBytes
@@ -139,8 +140,8 @@ func (s *Set) Add(changes []Record, last juno.Pos) error {
 }
 
 // Save begins to make the added changes durable. Once wait, which any goroutine may call, has
-// returned nil, Open accepts the mark. The mark is the position of the newest change, and so a
-// function of the log.
+// returned nil, Open accepts the mark. The mark is the position of the newest added change or, if
+// none was added, the mark given to Open. So it does not depend on where the runs end.
 func (s *Set) Save() (mark juno.Pos, wait func() error, err error) {
 	err = s.seal()
 	return s.mark, s.flushed, err

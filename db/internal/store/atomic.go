@@ -9,8 +9,8 @@ import (
 
 // The commands of an atomic batch are consecutive entries of the log, the first of which is the
 // batch's head. They are stored one by one, like other commands. Still no reader sees a part of the
-// batch: the ledger publishes no position inside it, and a read at an index inside it gets the
-// state at its end. The records in this file let the ledger find that end.
+// batch: the ledger publishes no position inside it, and a read at an index inside it, after the
+// head, gets the state at its end. The records in this file let the ledger find that end.
 
 // AppendAtomicKey appends the key of the atomic batch that ends with an entry.
 func AppendAtomicKey(b []byte, last juno.Index) []byte {

@@ -17,7 +17,8 @@ import (
 //
 // Badger appends to the manifest before it shows the new tables to readers. So if the manifest
 // shows no loss after a read, the read has met none (see Store.readWhole). After a loss, readers
-// wait until the records are restored (restore.go), and then read again.
+// wait until the records are restored (restore.go), and then read again. If the records cannot be
+// restored, the read fails.
 
 // A compaction also loses records if one of its inputs is damaged. So it must have written as many
 // records as its inputs had. It can write fewer without a loss, if some records were written twice
@@ -30,7 +31,7 @@ const compactors, dropCompactor = 2, -1
 // compactionAudit is the state of the audit of a store's compactions.
 type compactionAudit struct {
 	// committing is set from just before a compaction changes the manifest until it has passed the
-	// audit.
+	// audit. The compactions of dropCompactor do not set it.
 	committing atomic.Bool
 	// harmless is a length of the manifest at which the running compaction was found to have lost
 	// nothing. Readers need not read the manifest again while it has that length.
@@ -94,8 +95,8 @@ func (a *compactionAudit) allowPins(allowed bool) (before bool) {
 }
 
 // tableBuilt counts a table of a compaction. Badger calls it, through storeLog, before it creates
-// the table's file. The call blocks while another compaction is running, or while the disk is too
-// full.
+// the table's file. The call blocks while another compaction is running. For a regular compactor it
+// also blocks while the disk is too full.
 func (s *Store) tableBuilt(compactor int, records uint64) {
 	a := &s.audit
 	a.mu.Lock()
@@ -150,7 +151,8 @@ func (a *compactionAudit) builtNothing() bool {
 
 // countRecords compares the number of records that a committed compaction has written with the
 // number in its inputs. If they differ, it verifies the inputs, and returns an error if one is
-// damaged. The caller must hold s.audit.mu.
+// damaged. It compares only once for each compaction, and never for dropCompactor. The caller must
+// hold s.audit.mu.
 func (s *Store) countRecords(c *compaction) error {
 	if c.counted || c.compactor == dropCompactor {
 		return s.verifier.err()
@@ -200,7 +202,7 @@ func (s *Store) compactionEnded(compactor int) {
 		a.committing.Store(false)
 	}
 	// After damage the inputs stay pinned, so that badger does not delete them, and the next start
-	// finds the damaged one.
+	// can find the damaged one.
 	if s.verifier.err() == nil {
 		c.inputs.close()
 	}

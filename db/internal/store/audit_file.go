@@ -23,7 +23,8 @@ import (
 //	    17    4 CRC-32C of the bytes before
 //
 // It is overwritten in place, which needs neither a free block nor a free inode. If the file is
-// missing, torn or out of date, the next start only has to check more.
+// missing, torn or out of date, the next start has to check more, which can lead to a rebuild (see
+// Store.CheckUnaudited).
 const (
 	AuditName    = "AUDITED"
 	auditVersion = 1
@@ -123,7 +124,8 @@ func (s *Store) loadAudit() error {
 }
 
 // verifyInputs verifies the inputs of a compaction whose audit a crash has prevented. The inputs
-// were pinned until the audit, so an input that cannot be opened was deleted after passing it.
+// are normally pinned until the audit, so it assumes that an input that cannot be opened was
+// deleted after passing it.
 func verifyInputs(dir string, now manifest, ids []uint64) error {
 	for _, listed := range now.changes(0).listed {
 		if !slices.Contains(ids, listed.id) {

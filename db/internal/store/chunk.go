@@ -26,8 +26,8 @@ import (
 //
 // Earlier releases know only another form: the keys begin with V instead of ~, their version is not
 // inverted, and the mark is chunkedMeta. In that form a single table makes a compaction rewrite all
-// older chunks of a level. A store that those releases can open uses that form as long as it has
-// few chunks. Every store reads both forms.
+// older chunks of a level. A store that those releases can open uses that form as long as the
+// current process has written few chunks. Every store reads both forms.
 const (
 	chunkBytes                   = 1000
 	chunkedMeta, chunkedLastMeta = 1, 2

@@ -12,7 +12,7 @@ const (
 	// compacted. With one more, badger would merge the tables of level 0 with each other.
 	levelZeroSpare = 3
 	// compactionCheckInterval is the interval at which the levels are checked. compactionTimeout is
-	// the longest time that a write waits for a compaction.
+	// the longest time that AwaitCompaction waits for a compaction.
 	compactionCheckInterval, compactionTimeout = 20 * time.Millisecond, 30 * time.Second
 )
 

@@ -75,7 +75,8 @@ func copyListedTables(from, to string) error {
 
 // copyTables makes one attempt to copy the tables, and returns the manifest that it has copied. It
 // copies the manifest before the tables, because a table is complete once the manifest lists it. If
-// a compaction deletes a table meanwhile, the caller finds that the manifest has changed.
+// a compaction deletes a table meanwhile, the copy of that table fails, or the caller finds that
+// the manifest has changed.
 func copyTables(from, to string) (list []byte, err error) {
 	if err := checkFiles(from); err != nil {
 		return nil, err
@@ -154,7 +155,8 @@ func CopyViews(dir, scratch string) ([]string, error) {
 }
 
 // copyWithMemTables copies a store with its memtable files. It reports false if the list of tables
-// has changed meanwhile. Otherwise the copy is what a killed process would have left.
+// has changed or a memtable file has disappeared meanwhile. Otherwise the copy is what a killed
+// process would have left.
 func copyWithMemTables(from, to string) (bool, error) {
 	if err := copyListedTables(from, to); err != nil {
 		return false, err

@@ -23,9 +23,10 @@ import (
 // must have written as many records as its inputs had (audit.go). The tables that a store has when
 // it is opened are also verified in the background, and before the first compaction takes effect.
 
-// StartsName is a file that makes the next start verify all tables before badger runs. It exists
-// while some tables are unverified. A compaction that meets a damaged block can end the process,
-// and without this file every later start could end in the same way.
+// StartsName is a file that makes the next start verify all tables before badger runs. A start that
+// leaves the tables unverified creates it, and so does Copy. It is removed once the tables are
+// verified, or at a clean close. A compaction that meets a damaged block can end the process, and
+// without this file every later start could end in the same way.
 //
 // Earlier releases count their starts in this file, and verify all tables once the count has
 // reached 3. The file therefore has the content startsText.
@@ -153,8 +154,8 @@ func (v *verifier) stop() {
 	v.background.Wait()
 }
 
-// FailDamaged fails the store, so that later reads return an error. It returns the first damage
-// that was found, as an ErrDamaged.
+// FailDamaged fails the store, so that later reads of its tables and sorted files return an error.
+// It returns the first damage that was found, as an ErrDamaged.
 func (s *Store) FailDamaged(cause error) error {
 	s.verifier.damage.CompareAndSwap(nil, new(s.Damaged(cause)))
 	err := s.verifier.err()

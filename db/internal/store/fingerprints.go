@@ -40,9 +40,9 @@ const (
 )
 
 // tablePrint is the fingerprint of a table: its number, the size and the modification time of its
-// file, and two checksums. indexSum covers the table's index, which does not depend on the values.
-// So blocksSum covers all blocks. That is expensive to compute, and checkPrint computes it only if
-// the file's modification time has changed.
+// file, and two checksums. indexSum covers the table's index, which does not contain the values. So
+// blocksSum covers all blocks. That is expensive to compute, and checkPrint computes it only if the
+// file's modification time has changed.
 type tablePrint struct {
 	id, size, modified  uint64
 	indexSum, blocksSum uint32
@@ -88,7 +88,7 @@ type recorder struct {
 	// unknown are the files that had no matching fingerprint when the store was opened. No
 	// fingerprints are written until the state has been checked (see checkState).
 	unknown []string
-	// last describes badger's files at the time when the fingerprints were last written.
+	// last describes badger's files at the last attempt to write the fingerprints.
 	last atomic.Pointer[fileEvents]
 }
 
@@ -327,8 +327,8 @@ func (s *Store) nameUnknown(err error) error {
 }
 
 // checkState recomputes the state hash of the sync point if the store has unaudited compactions or
-// files without a fingerprint. It returns an error if the hash differs. Otherwise the fingerprints
-// of all files are recorded from then on.
+// files without a fingerprint. It does not read the sorted files (see checkTableHash). It returns
+// an error if the hash differs. Otherwise the fingerprints of all files are recorded from then on.
 func (s *Store) checkState(point *Point) error {
 	r := &s.recorder
 	if len(r.unknown) == 0 && !s.Unaudited() {

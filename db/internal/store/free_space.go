@@ -14,14 +14,15 @@ import (
 const (
 	// FreeBytesMin is the disk space that must be free before a batch of records is written. Badger
 	// writes through mapped sparse files, and on a full disk the kernel then sends SIGBUS, which
-	// cannot be caught. The space is enough for the files of three memtables, each twice as large
+	// ends the process. The space is enough for the files of three memtables, each twice as large
 	// as its memtable, and 32 MiB more.
 	FreeBytesMin = 3*2*LargeMemTableBytes + 32<<20
 	// freeInodesMin is the number of inodes that must be free too: for the tables that a compaction
 	// creates at a time, the memtables and the log.
 	freeInodesMin = 64
-	// If ampleBytes more bytes are free, the free space is not checked again for the duration
-	// ampleDuration. The disk would have to fill at 20 GB a second to run out meanwhile.
+	// If ampleBytes more bytes are free and inodes are plentiful, the free space is not checked
+	// again for the duration ampleDuration. The disk would have to fill at 20 GB a second to run
+	// out meanwhile.
 	ampleBytes    = 2 << 30
 	ampleDuration = 100 * time.Millisecond
 )
