@@ -31,8 +31,8 @@ type Loan struct {
 	files []*os.File
 	// point is the record of the sync point.
 	point *borrowedItem
-	// reach is the newest record of KeyReach when the loan began: the log position up to which the
-	// writer had begun to write records. It may be nil.
+	// reach is the newest record of KeyReach in the tables when the loan began: a log position up
+	// to which the writer had begun to write records. It may be nil.
 	reach *borrowedItem
 	// unknown are the paths of the tables that had no fingerprint when the loan began.
 	unknown []string
@@ -46,7 +46,7 @@ type Loan struct {
 
 // borrowAttempts and followAttempts bound the attempts to open the tables, at the beginning of a
 // loan and during it. The second is higher because failure costs more: a loan that cannot begin is
-// replaced by a copy, but one that cannot continue is replaced by a replay.
+// replaced by a copy, but one that cannot continue fails the store that reads it.
 const borrowAttempts, followAttempts = 40, 2000
 
 var (
@@ -112,7 +112,7 @@ func (l *Loan) findPoint(set *borrowedSet) (err error) {
 			l.unknown = append(l.unknown, t.file.Name())
 		}
 	}
-	// Like Store.openTables, verify all tables only if they are small.
+	// Verify all tables only if they are small, as Store.openTables usually does.
 	if err := set.verify(size <= verifiedAtOnce*SmallMemTableBytes); err != nil {
 		return err
 	}

@@ -11,8 +11,8 @@ import (
 
 // storeLog is badger's logger. Badger retries a failed flush for ever, and leaves out tables that
 // it cannot read, and it reports both only in its log. An error in that log is therefore an error
-// of the store. The debug messages are also the only way to follow a compaction, and blocking in
-// the logger is the only way to hold one back.
+// of the store (Errorf has the exceptions). The debug messages are also the only way to follow a
+// compaction, and blocking in the logger is the only way to hold one back.
 //
 // Badger runs its regular compactions in goroutines called compactors, which it numbers from 0. Its
 // DropPrefix, which deletes all keys with a prefix, stops the compactors and compacts tables
@@ -28,8 +28,8 @@ type storeLog struct {
 	// noMemTable is the error with which badger failed to create a memtable (see
 	// Store.withMemTable).
 	noMemTable atomic.Pointer[error]
-	// failed, if set, is the callback of OnFailure. It is called with each error that stops the
-	// ledger, possibly from badger's goroutines.
+	// failed, if set, is the callback of OnFailure or of unlessStuck. It is called with each error
+	// that stops the ledger, possibly from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
 
@@ -85,12 +85,12 @@ const (
 	// committed.
 	compactionRead = "Discard stats"
 	compactionDone = "[Compactor: %d] Compaction for level: %d DONE"
-	// compactionFailed is the only report of a failed write or sync of the manifest, which may have
-	// a hole on the disk from then on.
+	// compactionFailed is how a compaction reports a failure, such as a failed write or sync of the
+	// manifest, which may have a hole on the disk from then on.
 	compactionFailed = "[Compactor: %d] LOG Compact FAILED"
 )
 
-// Warningf handles a failed compaction. It drops all other warnings, which are advice about caches.
+// Warningf handles a failed compaction. It drops all other warnings, such as advice about caches.
 func (l *storeLog) Warningf(format string, args ...any) {
 	if strings.HasPrefix(format, compactionFailed) {
 		l.Errorf("compaction: %v", args[1])
@@ -108,7 +108,8 @@ func (l *storeLog) Infof(format string, _ ...any) {
 	}
 }
 
-// memTableFull begins the message that precedes each flush.
+// memTableFull begins the message that precedes each flush, except those of the memtables that
+// badger finds when it opens.
 const memTableFull = "Flushing memtable"
 
 // Debugf follows flushes and compactions, and drops all other messages.

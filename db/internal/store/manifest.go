@@ -20,8 +20,8 @@ import (
 // Badger's manifest consists of a header and a list of change sets. Each set has its length (4),
 // its CRC-32C (4) and a message. A flush appends a set that creates a table. A compaction appends a
 // set that also deletes its inputs. The first set lists the tables that existed when the file was
-// written. That list is empty until badger rewrites the file, which it does when a process has
-// deleted 10,000 tables.
+// written. That list is empty until badger rewrites the file, which it does only after a process
+// has deleted more than 10,000 tables.
 const manifestHeadBytes, changeSetHeadBytes = 8, 8
 
 // manifest is the content of a manifest file. It is empty for a new store.

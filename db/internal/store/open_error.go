@@ -11,8 +11,8 @@ import (
 )
 
 // openError classifies why the files of a store could not be opened. A lack of descriptors, memory
-// or disk space says nothing about the files. Any other cause counts as damage, after which the
-// ledger rebuilds the store.
+// or disk space says nothing about the files. Any other cause counts as damage, for which a rebuild
+// of the store helps.
 func openError(dir string, err error) error {
 	switch {
 	case lacksResources(err):

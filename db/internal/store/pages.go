@@ -70,5 +70,5 @@ func (p *pages) Sync() error {
 	return p.s.Sync()
 }
 
-// Damaged implements history.Store. The store fails, so that the next start rebuilds it.
+// Damaged implements history.Store. The store fails, so that the next start does not use it.
 func (p *pages) Damaged(err error) error { return p.s.FailDamaged(err) }

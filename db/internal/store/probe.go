@@ -8,9 +8,9 @@ import (
 // The tests that drive a whole ledger are in package db. This file lets them control and observe
 // badger.
 
-// HoldCompactions keeps compactions from creating tables until release is called. It pretends that
-// a compaction is running, for which the audit makes all others wait. dropCompactor stands for a
-// compaction that none of badger's own goroutines has started.
+// HoldCompactions keeps regular compactions from creating tables until release is called. It
+// pretends that a compaction is running, for which the audit makes them wait. dropCompactor stands
+// for a compaction that none of badger's own goroutines has started.
 func (s *Store) HoldCompactions() (release func()) {
 	s.tableBuilt(dropCompactor, 0)
 	return func() { s.compactionEnded(dropCompactor) }
@@ -47,7 +47,7 @@ func (s *Store) FlushedTables() int { return s.badger.Levels()[0].NumTables }
 // Committing reports whether a compaction is between its commit and its audit.
 func (s *Store) Committing() bool { return s.audit.committing.Load() }
 
-// Restores counts the compactions whose losses were repaired.
+// Restores counts the compactions whose losses the store has tried to repair.
 func (s *Store) Restores() uint64 { return s.audit.restores.Load() }
 
 // MergedTables returns the numbers of the tables that audited compactions have created, and none

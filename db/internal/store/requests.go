@@ -22,7 +22,8 @@ const AnchorRequests = 256
 // entries before to. from is 0 if no entry can hold it.
 //
 // The range begins at the anchor for the request's id or, if there is none, at the next higher
-// anchor. Requests can arrive out of order, but an id that is more than state.WindowRequests below
+// anchor. If the anchor that is needed may be older than the base, the range begins right after the
+// base. Requests can arrive out of order, but an id that is more than state.WindowRequests below
 // the client's highest id cannot be used any more. So the range ends at the first anchor that is
 // that far above the id.
 func (s *Store) RequestRange(

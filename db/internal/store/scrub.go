@@ -97,7 +97,7 @@ func (l *tableList) manifest() manifest {
 // ScrubTable rereads from the disk the first table whose number is in (after, upto]. It returns
 // that number, or 0 if there is no such table. It calls pace before each read, which may wait to
 // limit the rate, or return an error to stop. It does not keep a compaction from deleting the
-// table. Damage fails the store.
+// table. A table that is not mapped is not read again. Damage fails the store.
 func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (uint64, error) {
 	all := s.tables.current.Load().all
 	i := slices.IndexFunc(all, func(t *tableCheck) bool { return t.id > after })
@@ -160,8 +160,8 @@ func (r *tableReader) fill() error {
 	return nil
 }
 
-// ElementScrub is the progress of recomputing the state hash of a sync point in steps. No version
-// is ever removed, so it stays valid across writes, compactions and restarts.
+// ElementScrub is the progress of recomputing the state hash of a sync point in steps. Only a
+// migration removes versions, so it stays valid across writes, compactions and restarts.
 type ElementScrub struct {
 	Point Point
 	Next  []byte // the first key that is not in Hash; empty at the beginning

@@ -90,14 +90,14 @@ func (s *Store) spillPrefixes() (all [][]byte, err error) {
 	return all, err
 }
 
-// Spiller decides where the changes of elements other than balances are written.
+// Spiller decides where the changes of the elements in badger, other than balances, are written.
 type Spiller struct {
 	seed maphash.Seed
 	// written counts the overwritten bytes by the hash of the key, in units of spillUnitBytes. It
 	// is nil before the first overwrite.
 	written []uint16
-	// tagged tells whether the newest record of a key is tagged, for each key that was overwritten
-	// since BeginGroup. The store may not have these records yet.
+	// tagged tells whether the newest record of a key is tagged, for each spillable key that was
+	// overwritten since BeginGroup. The store may not have these records yet.
 	tagged map[string]bool
 	// Replayed is the newest entry that an earlier process may have written. The ledger executes
 	// the entries after its last sync point again, and so writes their changes a second time.

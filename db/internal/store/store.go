@@ -43,7 +43,8 @@ const (
 // a program and three texts.
 const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMax - 1024)
 
-// Store wraps badger with the few operations that a ledger needs. It is safe for concurrent use.
+// Store wraps badger with the few operations that a ledger needs. It is safe for concurrent use,
+// unless a method says otherwise.
 type Store struct {
 	dir string
 	// opened identifies the directory that was opened (see CheckPath).
@@ -55,11 +56,11 @@ type Store struct {
 	badger   *badger.DB
 	log      *storeLog
 	// tables follows badger's list of tables (tables.go), and verifier has the first damage that
-	// was found in any part of the store (damage.go).
+	// has failed the store (damage.go).
 	tables   tableList
 	verifier verifier
-	// released is set when badger is closed. The mappings of the tables must not be read after
-	// that.
+	// released is set when closeBadger has closed badger. The mappings of the tables must not be
+	// read after that.
 	released atomic.Bool
 	// audit checks each compaction (audit.go), and recorder keeps the fingerprints of the files
 	// (fingerprints.go).
@@ -85,14 +86,16 @@ type Store struct {
 	raising sync.Mutex
 	// writing is held during Write and AwaitCompaction.
 	writing sync.Mutex
-	// innerChunks counts the bytes that this process has written as chunks under V. chunksLast is
-	// set once the store writes its chunks under ~ instead (chunk.go).
+	// innerChunks counts the bytes that this process has written as chunks under V, except while it
+	// created or migrated the store to IdentityVersion. chunksLast is set once the store writes its
+	// chunks under ~ instead (chunk.go).
 	innerChunks atomic.Int64
 	chunksLast  atomic.Bool
-	// compacted is the time at which AwaitCompaction last let a write pass. writing guards it.
+	// compacted is the time at which AwaitCompaction last checked the levels and let a write pass.
+	// writing guards it.
 	compacted time.Time
-	// overlay is set only in the result of Overlay.Store. It answers the reads instead of badger,
-	// which is then nil.
+	// overlay is set only in the result of Overlay.Store. The field badger is then nil, so only the
+	// methods that read through the overlay, such as Element, may be called.
 	overlay *Overlay
 	// fsys is the file system of the sorted files, and of the column blocks that package columns
 	// keeps in the same directory.
@@ -116,8 +119,8 @@ func newStore(
 
 // Open opens or creates the store in dir, with memtables of memTable bytes. The function free
 // returns the free space of a directory, and warn reports a fault that does not stop the store.
-// Both may be nil. The caller must call OpenParts before it reads balances, references or pending
-// entries.
+// Both may be nil. The caller must call OpenParts before it reads balances or anything in the
+// sorted files.
 func Open(
 	dir string, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
@@ -222,8 +225,8 @@ func (s *Store) start() error {
 }
 
 // unlessStuck calls run in a goroutine and returns its result, unless badger gets stuck first.
-// Meanwhile it passes each error that badger logs to stuck. If stuck returns an error, unlessStuck
-// returns that at once, and abandons run. It replaces the callback of OnFailure.
+// Meanwhile it passes each error that would stop the ledger to stuck. If stuck returns an error,
+// unlessStuck returns that at once, and abandons run. It replaces the callback of OnFailure.
 func (s *Store) unlessStuck(stuck func(error) error, run func() error) error {
 	first := make(chan error, 1)
 	report := func(err error) {
@@ -346,7 +349,8 @@ func (s *Store) closeBadger() error {
 	if errors.Is(err, os.ErrNotExist) {
 		err = nil
 	}
-	// Any failure but a shortage of descriptors keeps later processes from using the store.
+	// Any failure so far, except a shortage of descriptors, keeps later processes from using the
+	// store.
 	if err == nil {
 		err = s.keepOwner()
 	} else if !vfs.IsShortage(err) {
@@ -370,7 +374,8 @@ func (s *Store) Dir() string { return s.dir }
 // Err returns the first failure of the store, or nil.
 func (s *Store) Err() error { return s.log.err() }
 
-// OnFailure registers a function that is called with every later failure, from any goroutine.
+// OnFailure registers a function that is called with every later failure until Close, from any
+// goroutine.
 func (s *Store) OnFailure(failed func(error)) { s.log.failed.Store(&failed) }
 
 // Again begins the store anew, as after an interrupted creation. It closes the store, deletes its

@@ -26,7 +26,8 @@ import (
 //     rewrites those files before badger reads them.
 const failedName = "FAILED"
 
-// Sync makes everything durable that was written. If it fails, the store has failed for good.
+// Sync makes everything durable that was written to badger. If it fails, the store has failed for
+// good.
 func (s *Store) Sync() error {
 	if s.memory != nil {
 		return s.log.err()
@@ -42,9 +43,9 @@ func (s *Store) Sync() error {
 	return nil
 }
 
-// syncFiles syncs every file that badger writes in place. Badger's own Sync leaves out the full
-// memtables that wait to be flushed, so after a power failure they could be missing while later
-// ones are there.
+// syncFiles syncs the logs of badger's memtables, the fingerprints and the directory. Badger's own
+// Sync leaves out the full memtables that wait to be flushed, so after a power failure they could
+// be missing while later ones are there.
 func (s *Store) syncFiles() error {
 	if err := s.CheckPath(); err != nil {
 		return err
@@ -130,7 +131,7 @@ func filesOf(fsys vfs.FS, dir string, suffixes ...string) (paths []string, err e
 }
 
 // rewriteLogs makes the files that badger appends to durable, with the content that can be read
-// from them now (see failedName). After a clean shutdown that is a few kilobytes.
+// from them now (see failedName). After a clean shutdown these files are small.
 func rewriteLogs(fsys vfs.FS, dir string) error {
 	paths, err := filesOf(fsys, dir, MemTableSuffix, valueLogSuffix, ManifestName, registryName)
 	if err != nil || len(paths) == 0 {
@@ -138,7 +139,7 @@ func rewriteLogs(fsys vfs.FS, dir string) error {
 	}
 	for _, path := range paths {
 		if err = rewrite(fsys, path); errors.Is(err, fs.ErrPermission) {
-			// A process that ran as root was killed, and has left a file of its own.
+			// A process that ran as root may have been killed, and have left a file of its own.
 			return openError(dir, err)
 		} else if err != nil {
 			return fmt.Errorf("db: make the store durable: %w", err)

@@ -104,7 +104,7 @@ func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 		return t, err
 	}
 	// A read may still use the table after a compaction has replaced it and badger has truncated
-	// its file. So the table is unmapped only when it is unreachable.
+	// its file. So the table is unmapped only when it is unreachable, or by tableList.release.
 	runtime.AddCleanup(t, func(unmap func() error) { _ = unmap() }, t.unmap)
 	return t, nil
 }
@@ -118,8 +118,8 @@ type tableDamage struct {
 // Error implements error.
 func (d *tableDamage) Error() string { return d.table.file + ": " + d.error.Error() }
 
-// blame must be deferred by each function that reads the mapping. It turns the function's error or
-// panic into a *tableDamage.
+// blame must be deferred by each function that reads the mapping, or by its caller. It turns the
+// function's error or panic into a *tableDamage.
 func (t *tableCheck) blame(err *error) {
 	if recover() != nil {
 		*err = errTableRead

@@ -32,9 +32,10 @@ type tableSet struct {
 // a table. The inputs of a compaction stay in the list until the compaction has passed the audit.
 type tableList struct {
 	current atomic.Pointer[tableSet]
-	// flushes counts the memtables that have become full. settled is the value that flushes had
-	// when all flushes were last seen to have ended. While the two differ, a table may appear at
-	// any time, so reads check the manifest.
+	// flushes counts the flushes of memtables that badger has announced, and Open sets it to 1 for
+	// those that a crash has left. settled is the value that flushes had when all flushes were last
+	// seen to have ended. While the two differ, a table may appear at any time, so reads check the
+	// manifest.
 	flushes, settled atomic.Uint64
 	// tried is the time at which flushesEnded last looked.
 	tried atomic.Pointer[time.Time]
@@ -110,7 +111,7 @@ func (l *tableList) follow(dir string, now manifest) error {
 		}
 		added++
 	}
-	// Only a compaction rewrites the manifest, and a compaction adds tables.
+	// Only a compaction rewrites the manifest, and a compaction normally adds tables.
 	if !appended && added == 0 {
 		return manifestDamage(dir)
 	}

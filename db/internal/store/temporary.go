@@ -55,8 +55,8 @@ func (s *Store) endLoan() {
 	s.loan.Close()
 }
 
-// memoryBytesMax bounds the records and files of a store in memory. The store must hold what the
-// other store's writer has not flushed to tables, and the limit is several times that amount.
+// memoryBytesMax bounds the records and files of a store in memory. With a loan, the store must
+// hold what was written after the loan's sync point.
 const memoryBytesMax = 128 << 20
 
 // memoryUse counts the bytes of the records that were written to a store in memory.

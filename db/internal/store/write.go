@@ -32,9 +32,9 @@ func RecordAt(key, value []byte, index juno.Index) Record {
 	return Record{key, value, Version(index)}
 }
 
-// Write writes records in order. It returns when all are in badger's memtable and in that
-// memtable's log file, which is not synced. The write is not atomic: reads see the records one by
-// one.
+// Write writes records, not necessarily in order (see send). It returns when all are in badger's
+// memtable and in that memtable's log file, which is not synced. The write is not atomic: reads see
+// the records one by one.
 func (s *Store) Write(records []Record) error {
 	if len(records) == 0 {
 		return nil

@@ -14,7 +14,7 @@ import (
 // nodesMax bounds the number of operators and calls in a fragment, since each worker compiles them.
 const nodesMax = 512
 
-// tables lists, for each SQL table, the columns that blocks have, by their SQL names.
+// tables lists, for each SQL table, the columns that a scan of blocks provides, by their SQL names.
 var tables = map[string]table{
 	"transfers": {columns.Transfers, named(`log_index op entry committed_at date source target kind
 		currency actor reference memo amount`)},

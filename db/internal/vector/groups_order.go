@@ -10,7 +10,8 @@ import (
 )
 
 // sorted is a group that is being sorted. high and low together hold a part: twelve bytes that
-// stand for a value of one key, or for a piece of a long text. Parts are ordered like their values.
+// stand for a value of one key, or for a piece of a long text. Parts are ordered as groupSorter
+// orders their values.
 type sorted struct {
 	high       uint64
 	low, group uint32
@@ -50,7 +51,8 @@ func (s *sorted) setPart(v types.Value, offset int) {
 	}
 }
 
-// groupSorter orders groups by their keys: NULL first, and texts by their bytes.
+// groupSorter orders groups by their keys: NULL first, and texts by their bytes. A numeric counts
+// as a text.
 type groupSorter struct {
 	*groups
 	spare []sorted

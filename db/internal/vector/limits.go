@@ -8,13 +8,15 @@ import (
 // Limits holds the thresholds at which a statement takes a fast path instead of plainly reading
 // rows. They change no result. The executor and package db/sql use them too.
 type Limits struct {
-	// EntriesMin is the shortest range of the log for which fragments are computed.
+	// EntriesMin is the shortest log for which a fragment is run. Several other fast paths also
+	// need a log, or a range of it, of about that length.
 	EntriesMin juno.Index
-	// A lookup reads one entry of the log by its index. A statement may look up RowsMin rows, or
-	// one row for every EntriesPerRow entries of the log if that is more. That takes about as long
-	// as a scan of columns.
+	// Before it turns to a fragment, a statement may read RowsMin rows, or one row for every
+	// EntriesPerRow entries of the log if that is more. That takes about as long as a scan of
+	// columns.
 	RowsMin, EntriesPerRow int
-	// EntriesPerLookup is how many entries a scan of rows reads in the time of one lookup.
+	// EntriesPerLookup is how many entries a scan of rows reads in the time of one lookup. A lookup
+	// reads one entry of the log by its index.
 	EntriesPerLookup int
 	// A join looks its rows up in a table until that has cost a multiple of HashCostMin, and then
 	// builds a hash table instead. With 0, no table is hashed.
@@ -28,8 +30,7 @@ type Limits struct {
 	BytesMax int64
 }
 
-// Eager has limits that take every fast path at the first chance, so that tests reach them with
-// small ledgers.
+// Eager has limits that take the fast paths early, so that tests reach them with small ledgers.
 var Eager = Limits{
 	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, ListMin: 16,
 }

@@ -73,8 +73,8 @@ type Fragment struct {
 	sets       [][]int      // the grouping sets, as positions in keys
 	aggregates []*tree.Expr
 	order      []tree.Order
-	// inParts is set if the executor would read the table in several parts. It then meets rows with
-	// equal keys in another order than the table's.
+	// inParts is set if the executor would read the table in several parts. It may then meet rows
+	// with equal keys in another order than the table's.
 	inParts bool
 	// watched is set if the first key is an amount, and the statement warns if it ranks amounts in
 	// different currencies (witnesses.go).

@@ -8,16 +8,17 @@ import (
 )
 
 // FiltersFaster reports whether the filter of NewRowFilter computes a condition on a table faster
-// than the executor. It does unless it would have to call SQLite for each row.
+// than the executor. That is assumed for every supported condition of which callsSQLite is false.
 func FiltersFaster(source *tree.Source, e *tree.Expr) bool {
 	f := Fragment{source: source}
 	return f.supports(e) && !callsSQLite(e)
 }
 
-// hostNatives lists the functions that Host.Native computes without SQLite.
+// hostNatives lists some of the functions that Host.Native computes without SQLite.
 var hostNatives = words("is_like is_not_like is_ilike is_not_ilike regexp like like_case glob")
 
-// callsSQLite reports whether an expression calls SQLite for most rows.
+// callsSQLite reports whether an expression may call SQLite for most rows. It assumes that every
+// native outside hostNatives needs SQLite.
 func callsSQLite(e *tree.Expr) bool {
 	// An expression that is fixed, or reads just one name or the date, is computed only a few
 	// times.
