@@ -15,8 +15,8 @@ type scalar func(r row) types.Value
 // fixed computes an expression without columns. The row that it passes is not used.
 func (w *worker) fixed(e *tree.Expr) types.Value { return w.operation(e, w.scalar)(0) }
 
-// scalar compiles an expression. A part of it that reads one column with few values is computed
-// only once for each of those values.
+// scalar compiles an expression. A part of it that reads one column with few values has its results
+// cached by the value of that column.
 func (w *worker) scalar(e *tree.Expr) scalar {
 	if _, bare := columnOf(e); bare || !w.hasFewValues(e) {
 		return w.direct(e, w.scalar)

@@ -30,7 +30,7 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	size, entries := uint64(v.l.blockEntries), uint64(p.r.To-p.r.From)
 	wanted := p.found.count()
 	// RowsHint is how many rows the caller expects to read. It does not reduce the cost of a scan
-	// by date or by a common tag, which reads the whole index.
+	// by date or by a common tag, which may read the whole index.
 	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}

@@ -15,9 +15,9 @@ type balanceOf struct{ account, currency string }
 // carriedMax bounds the balances and accounts that a scan carries along.
 const carriedMax = 100_000
 
-// carried holds the running balances that a scan carries from entry to entry, so that it reads each
-// balance from the store only once. A scan that cannot follow every change of those balances has
-// ordered false, and forgets them before each entry.
+// carried holds the running balances that a scan carries from entry to entry, so that it need not
+// read them from the store for each entry. A scan that cannot follow every change of those balances
+// has ordered false, and forgets them before each entry.
 type carried struct {
 	v       *View
 	ordered bool
@@ -87,7 +87,7 @@ func (a balanceOf) bytes() int64 {
 }
 
 // before returns a balance as it was before the entry at index. The caller must update it in place
-// to the balance after that entry.
+// for each change that the scan passes, in the direction of the scan.
 func (c *carried) before(index juno.Index, of balanceOf) (*state.Balance, error) {
 	if b := c.balances[of]; b != nil {
 		return b, nil
@@ -99,8 +99,8 @@ func (c *carried) before(index juno.Index, of balanceOf) (*state.Balance, error)
 	return &b, err
 }
 
-// forget drops a running balance. It is called where an entry has changed the balance in a way that
-// the scan does not follow.
+// forget drops a running balance. It must be called if an entry has changed the balance in a way
+// that the scan does not follow.
 func (c *carried) forget(of balanceOf) {
 	if c.balances[of] != nil {
 		delete(c.balances, of)

@@ -14,7 +14,7 @@ func (v *View) Columns(table columns.Table, from, to juno.Index) (columns.Scan, 
 
 // wholeColumns is View.columns for a scan that reads to its end. Building a missing block costs
 // less than reading its rows from the log. So it builds the missing blocks, unless they have more
-// than about twice as many entries as the scan.
+// than twice as many entries as the scan, plus two full blocks.
 func (v *View) wholeColumns(
 	reader *limitedView, table columns.Table, from, to juno.Index,
 ) (columns.Scan, error) {

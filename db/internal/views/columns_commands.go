@@ -14,7 +14,7 @@ import (
 
 // A log entry with a journal entry holds a command that was applied, unless it captures a pending
 // entry, which the ledger also does by itself. So the blocks of the table journal give most rows of
-// the table commands. Only the entries in the gaps between them are read from the log.
+// the table commands. The rows of the other entries come from the log.
 
 // commandScan is a scan of columns.Commands.
 type commandScan struct {

@@ -30,8 +30,8 @@ func (s linkScan) NewReader() columns.Reader {
 	return &linkReader{Reader: s.Scan.NewReader(), scan: s, held: s.v.buffer()}
 }
 
-// linkReader runs concurrently with other readers of its view, so it uses none of the view's
-// caches.
+// linkReader runs concurrently with other readers of its view, so it may use only those of the
+// view's caches that are safe for concurrent use.
 type linkReader struct {
 	columns.Reader
 	scan linkScan
@@ -178,8 +178,8 @@ func (r *linkReader) Close() {
 	r.held.Release()
 }
 
-// reversalTargets holds the log entries that the reversals up to a view name. No other entry is
-// reversed. A view without the index of reversed entries uses it instead.
+// reversalTargets holds the log entries that the retained reversals up to a view name. No other
+// retained entry is reversed. A view without the index of reversed entries uses it instead.
 type reversalTargets struct {
 	once  sync.Once
 	found spans
@@ -187,8 +187,9 @@ type reversalTargets struct {
 	held  budget.Buffer
 }
 
-// targetsOfReversals returns a superset of the reversed log entries, including those that are not
-// held. It reads all blocks, once per view. Any goroutine may call it.
+// targetsOfReversals returns a superset of the log entries that retained reversals name, even if
+// those entries are not retained. It reads all blocks, at most once per view. Any goroutine may
+// call it.
 func (v *View) targetsOfReversals() (spans, error) {
 	t := &v.targets
 	t.once.Do(func() {

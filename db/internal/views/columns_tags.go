@@ -26,7 +26,7 @@ type tagScan struct {
 }
 
 // newTagScan takes ownership of a scan that covers the given number of log entries. It returns nil
-// if the log is faster to read.
+// if the log is faster to read, or if there is no memory for the later tags.
 func (v *View) newTagScan(
 	stored columns.Scan, table columns.Table, entries juno.Index,
 ) (columns.Scan, error) {

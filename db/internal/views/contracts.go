@@ -19,8 +19,8 @@ import (
 
 // moduleTables caches the tables of contracts as a statement last saw them.
 type moduleTables struct {
-	// changed is the last entry that changed a module. Ledger.NoteProjecting sets it before that
-	// entry can be read.
+	// changed is the last entry that changed a module since the ledger was opened, or 0.
+	// Ledger.NoteProjecting sets it before that entry can be read.
 	changed atomic.Uint64
 
 	mu       sync.Mutex

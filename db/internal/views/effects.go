@@ -141,9 +141,8 @@ func formatItem(v hopper.Value) string {
 	return hopper.Format(v)
 }
 
-// nativeDiff returns what a verb or a journal command changed, by reading its elements right before
-// and right after the entry. programs is the effects of the programs within the command; it may be
-// nil.
+// nativeDiff returns what a command changed, by reading its elements right before and right after
+// the entry. programs is the effects of the programs within the command; it may be nil.
 func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change, error) {
 	if !e.applied() {
 		return nil, nil

@@ -137,7 +137,8 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 		reference, client, _ := strings.Cut(string(w.rest()), "\x00")
 		all[journal.Name{Reference: reference, Client: client}] = later
 		size += len(w.Key) + len(w.Value) + len(later)*laterTagBytes
-		// When memory is scarce, atLeast is set so high that the view does not try again.
+		// When memory is scarce, atLeast is set above the view's index, so that only a call with a
+		// limit above that index tries again.
 		if !v.memory.Spare() || hold(&t.held, int64(size)) != nil {
 			limit = v.at
 		} else if juno.Index(len(all)) <= limit {

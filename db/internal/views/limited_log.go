@@ -9,11 +9,12 @@ import (
 	"juno/db/state"
 )
 
-// This file has the tables that a limited reader gets from the log. Entries are masked before rows
-// are made of them, so no condition of a scan sees a hidden value.
+// This file has the tables that a limited reader gets from the log. For transfers, postings and
+// journal, the accounts outside the scope are masked before rows are made, so no condition of a
+// scan sees them.
 
 // ownAccountsMax is the greatest number of accounts whose histories a scan of a whole scope merges.
-// With more accounts it reads column blocks.
+// With more accounts it reads column blocks or the log without those histories.
 const ownAccountsMax = 64
 
 // ownAccounts returns the accounts of the scope. ok is false if their histories cannot serve as an

@@ -47,7 +47,7 @@ func (l *limitedView) isParty(actor, holder string) bool {
 	return l.scope.Owns(actor) || l.scope.Owns(holder)
 }
 
-// maskPendingOperation masks another client's operation on the pending entry q, leaving only what
+// maskPendingOperation masks an operation on the pending entry q. It leaves only what
 // PendingEntries shows of that entry. It reports whether the reader sees the operation at all.
 func (l *limitedView) maskPendingOperation(r *sql.OperationRow, q journal.Name) (bool, error) {
 	p, _, err := l.v.pendingEntry(q, l.v.at)

@@ -29,8 +29,9 @@ func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Referen
 const plainPostsMax = 1 << 14
 
 // maskedDigests clears the digests of other clients' statements, except for a Post that lists its
-// postings. A digest is the hash of the statement that used a reference. Other statements can name
-// a group or a client, or hold a program, and their digest would confirm a guess of that text.
+// postings and for an entry that is not retained. A digest is the hash of the statement that used a
+// reference. Other statements can name a group or a client, or hold a program, and their digest
+// would confirm a guess of that text.
 type maskedDigests struct {
 	sql.Cursor[books.Reference]
 	l *limitedView

@@ -156,7 +156,8 @@ func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if unread != "" {
 		rows = append(rows, sql.SettingRow{Name: "upgrading", Value: "true"})
 	}
-	// While deadlines are held, as after a restore, no pending entry ends at its deadline.
+	// While deadlines are held, as after a restore, the ledger does not end pending entries by
+	// itself.
 	if mode.HeldAt != 0 {
 		rows = append(rows, sql.SettingRow{
 			Name: "deadlines_held_at", Value: mode.HeldAt.String(), SetIndex: mode.HeldSet,
