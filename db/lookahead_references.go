@@ -58,9 +58,9 @@ func (f *finder) find(commands []prepared) {
 }
 
 // untilUsed returns the keys of a command that precede the first used one, at which execution of
-// the command will stop. excluded[i] is true if keys[i] is already known to be unused. untilUsed
-// also stops at an error without reporting it: execution reads that key again, and gets the error
-// itself.
+// the command usually stops. excluded[i] is true if keys[i] is already known to be unused.
+// untilUsed also stops at an error without reporting it: execution reads that key again, and gets
+// the error itself.
 func (f *finder) untilUsed(keys [][]byte, excluded []bool) [][]byte {
 	for i, key := range keys {
 		if excluded[i] {

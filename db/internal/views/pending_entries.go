@@ -15,7 +15,8 @@ import (
 )
 
 // PendingEntries returns the pending entries of a range of references, including those that have
-// ended. They are in byte order of reference and client, unless scan.Page allows log order.
+// ended. It may leave out those that the scan does not want. They are in byte order of reference
+// and client, unless scan.Page allows log order.
 func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
 	rules, err := v.Rules()
 	if err != nil {

@@ -10,11 +10,11 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Every query of a transaction carries all its writes. The node keeps their outcome, so that
+// A query of a transaction carries the transaction's writes. The node keeps their outcome, so that
 // further queries with the same writes do not execute them again. Unlike keptCache, whose entries a
 // client asks for by their hash, this cache is invisible to the client.
 //
-// After another write, all steps are executed again. Each write advances the time at which the
+// After another write, all steps are executed again. A write may advance the time at which the
 // steps are executed, and that time decides dates and deadlines, and is stored in references.
 
 // executedSlots is how many transactions can have their writes kept at once.

@@ -11,7 +11,7 @@ import (
 
 const (
 	// pageNames is the most names that a backward read takes from a range. A range with more is
-	// halved.
+	// halved, unless they all belong to one log entry.
 	pageNames = 32
 	// entriesPerPageLookup limits the lookups of a page whose conditions few rows meet. After
 	// namesFirst lookups, plus one for every so many log entries, the page scans the rest instead.
@@ -27,7 +27,8 @@ type placedName struct {
 // pendingPage reads pending entries in log order, or in its reverse, for a query that wants only a
 // page of them, such as the newest twenty. It reads their names from the index of placed entries,
 // and looks each one up, until its caller has enough. Pending entries of the same log entry come in
-// the order of their names, as from a scan. It must be closed.
+// the order of their names, as from a scan. After too many lookups, the rest comes from a scan, in
+// order of name. It must be closed.
 type pendingPage struct {
 	v      *View
 	scan   books.PendingScan

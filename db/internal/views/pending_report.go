@@ -9,9 +9,10 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// Report implements query.View. It tries the writes of a transaction, and passes a row for each
-// reported step to add. The steps before r.From were tried before, and are reported only if they
-// are refused now. With r.States, it reports the states of accounts instead.
+// Report implements query.View. It tries the writes of a transaction, and passes the rows of the
+// reported steps to add. A step with the plain accepted result has a row only with r.Keys. The
+// steps before r.From were tried before, and are reported only if they are refused now. With
+// r.States, it reports the states of accounts instead.
 //
 // A long transaction avoids executing those steps again. If r.Keep is set, Report may leave the
 // writes of the steps before r.From in keptCache. A later trial continues from them by naming them

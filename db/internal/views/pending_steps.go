@@ -12,8 +12,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// PlainCommandBytes is the memory that a command may use while it runs. A command whose cost
-// depends on the state (cost.Variable), such as a program, gets ProgramBytes instead.
+// PlainCommandBytes is the memory that is reserved for a command while it runs. A command whose
+// cost depends on the state (cost.Variable), such as a program, gets ProgramBytes instead.
 const PlainCommandBytes = decodedFactor * juno.CommandTextBytesMax
 
 // stepRun executes the steps of a pendingLog within the budget of a statement. A state.Rehearsal

@@ -12,9 +12,9 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// A trial reports what each command adds to the amounts of accounts. A later query of those amounts
-// in the same transaction sends these sums in place of the commands, so its cost does not grow with
-// the transaction.
+// A trial can report what each command adds to the amounts of accounts. A later query of those
+// amounts in the same transaction may send these sums in place of the commands, which are then not
+// executed again.
 
 // totals are the three amounts of an account in one currency: its balance, its pending debits and
 // its pending credits. They are indexed by sqlquery.Total.

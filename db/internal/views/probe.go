@@ -73,8 +73,8 @@ func drain[Row any](c sql.Cursor[Row]) error {
 }
 
 // Corrections returns, as texts, the amounts that turn balances by commit day into balances by
-// accounting date, without those that are zero. It reads indexBytes of the index of shifts, and the
-// rest from column blocks.
+// accounting date, without those that are zero. It reads about indexBytes of the index of shifts,
+// and the rest from column blocks.
 func (v *View) Corrections(scan *books.BalanceScan, indexBytes int) (all []string, err error) {
 	cut, err := v.committedBy(endOf(scan.Date))
 	if err != nil {

@@ -218,8 +218,8 @@ func (b *builder) addCommands(first juno.Index) error {
 		b.read = entries.From - 1 - b.v.l.base
 		b.report()
 		chunk, err := entries.load()
-		// Damage to the store is fatal. Any other error comes from the log, and the ledger can
-		// start without the indexes.
+		// Damage to the store is fatal. Any other error is attributed to the log, and the ledger
+		// can start without the indexes.
 		if errors.Is(err, store.ErrDamaged) {
 			return err
 		}

@@ -20,7 +20,7 @@ import (
 //
 // The changed nodes are written once for each block of entries (store.BlockOf), with the version of
 // the block's last entry. The records are therefore a function of the log, and the tree can be read
-// as of any index.
+// as of the end of any block.
 
 const (
 	openBits   = 6

@@ -42,7 +42,7 @@ var errEnough = errors.New("db: enough of the index")
 // shifts returns the corrections for a scan's balances as stored right after the entry cut, which
 // is the last one committed by the scan's date. They are in order of account and currency. It reads
 // about indexBytesMax bytes of the index of shifts (see index.go), and then switches to column
-// blocks. held counts the memory of the result.
+// blocks if it can. held counts the memory of the result.
 func (v *View) shifts(
 	scan *books.BalanceScan, cut juno.Index, indexBytesMax int, held *budget.Buffer,
 ) ([]correction, error) {

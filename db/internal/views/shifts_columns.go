@@ -129,8 +129,8 @@ func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 	}
 }
 
-// DenseLanesMax is how many lanes of a worker are arrays over all accounts. A lane has the sums of
-// one currency at one scale.
+// DenseLanesMax is how many lanes of a worker may be arrays over all accounts. A lane has the sums
+// of one currency at one scale.
 const DenseLanesMax = 4
 
 type laneKey struct {

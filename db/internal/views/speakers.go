@@ -95,7 +95,7 @@ func (v *View) speaksFor(by author, name string) (bool, error) {
 		return false, nil
 	}
 	// The entry is older than the snapshot at the base, which lacks the guards and scopes of that
-	// time. A right that has ended since still leaves traces: the client owns the account, or has
+	// time. A right that has ended since may have left traces: the client owns the account, or has
 	// debited it. The debits are searched only if the account has a guard, because otherwise its
 	// owner decides.
 	if a.Owner == by.client || a.Guard == nil {
