@@ -7,9 +7,9 @@ import (
 
 // InternalSample asks for a sample, which is the state hash after the newest applied entry, without
 // waiting for it. Nodes exchange samples to notice that their states differ. The projector calls
-// report when it has reached that entry, unless the entry is inside an atomic batch or its position
-// cannot be read. Only the goroutine that applies entries may call InternalSample. It is for Juno's
-// own programs.
+// report when it has reached that entry, unless the entry is inside an atomic batch, its position
+// cannot be read, or the ledger stops first. Only the goroutine that applies entries may call
+// InternalSample. It is for Juno's own programs.
 func (l *Ledger) InternalSample(_ inside.Key, report func(juno.Pos, juno.Hash)) {
 	select {
 	case l.projector.queue <- &batch{sample: report}:

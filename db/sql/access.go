@@ -7,7 +7,7 @@ import (
 )
 
 // A limited reader gets a View that already hides the rows outside its scope (docs/PRIVACY.md), so
-// the engine filters nothing. Its only task is to refuse the tables and functions that could read
+// the engine does not filter those rows. It must refuse the tables and functions that could read
 // past that View. It allows those that are declared here to read nothing but the View or public
 // data.
 

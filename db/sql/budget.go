@@ -7,10 +7,9 @@ import (
 )
 
 // allowance tracks the time, memory and disk that one statement uses. It is embedded in run, which
-// has the methods. Everything that works for a statement draws on it: the executor, scans, SQLite's
-// memory (package heap), and every function and aggregate in Go. A function is counted in three
-// ways:
-//   - The executor calls tick after each call, to notice a cancellation.
+// has the methods. The executor, scans, SQLite's memory (package heap), and the functions and
+// aggregates in Go draw on it. A function is counted in three ways:
+//   - The executor calls tick after a call (see Returned), to notice a cancellation.
 //   - A function whose work grows faster than its arguments counts its steps with work.
 //   - It counts the bytes that it keeps with take, and temporary ones with borrow.
 type allowance struct {

@@ -22,7 +22,8 @@ import (
 // Options are the limits of an engine. Zero fields take the default.
 type Options struct {
 	// RunningMax is how many statements compute a row at once; more share those slots in time
-	// slices. An answer that is merely open holds no slot. Default: two per core.
+	// slices, or are tried briefly beside them (quick.go). An answer that is merely open holds no
+	// slot. Default: two per core.
 	RunningMax int
 	// OpenMax is how many answers may be open at once; more are refused with juno.ErrBusy. They
 	// cannot wait, because their callers may be the ones that hold the other answers open. Default:
@@ -174,9 +175,10 @@ func (e *Engine) Close() error {
 }
 
 // Query runs one statement and returns its answer, which the caller closes. The statement is pinned
-// to the entry q.At, or else to the newest entry that the source shows. The first row is computed
-// before Query returns, so that most errors come from here. Among them are a *juno.QueryError, the
-// error of ctx, juno.ErrBusy and ErrClosed. Cancelling ctx ends the statement at any time.
+// to the entry q.At, or else to the newest entry that the source shows. A later time that it names
+// can move that head forward (moment.go). The first row is computed before Query returns, so that
+// most errors come from here. Among them are a *juno.QueryError, the error of ctx, juno.ErrBusy and
+// ErrClosed. Cancelling ctx ends the statement at any time.
 func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err

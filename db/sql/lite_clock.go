@@ -16,7 +16,7 @@ var connections sync.Map
 
 // clockVFS registers a VFS, SQLite's interface to the operating system, and returns its name as a C
 // string. It is a copy of the built-in VFS memdb, which has no files on disk. Only its clock is
-// replaced, so that SQLite's date functions read the time of the statement.
+// replaced, so that SQLite's date functions read the same time as now().
 var clockVFS = sync.OnceValues(func() (uintptr, error) {
 	tls := libc.NewTLS()
 	defer tls.Close()
@@ -36,7 +36,7 @@ var clockVFS = sync.OnceValues(func() (uintptr, error) {
 	return name, nil
 })
 
-// currentTime is the clock of SQLite's date functions. It gives the time of the statement, in
+// currentTime is the clock of SQLite's date functions. It gives the same time as now(), in
 // milliseconds since the beginning of the Julian period.
 func currentTime(tls *libc.TLS, _, out uintptr) int32 {
 	const unixEpoch = 210866760000000

@@ -37,8 +37,7 @@ func matcherOf(name, native string) (m matcher, ok bool) {
 }
 
 // These are the matchers by name. nativeMatchers has the native functions. goMatchers has the
-// functions that the resolver implements itself: PostgreSQL's ~~ is LIKE, ~~* is ILIKE, and ^@ is
-// starts_with.
+// functions that are not native: PostgreSQL's ~~ is LIKE, ~~* is ILIKE, and ^@ is starts_with.
 var (
 	nativeMatchers = map[string]matcher{
 		"is_like":   patternMatcher(0, foldASCII, 0),
@@ -84,8 +83,8 @@ var literalPrefix = prefixFunction(func(text string, _ []types.Value) keyPrefix 
 })
 
 // patternPrefix returns the prefix function for a pattern with wildcards. The prefix ends at the
-// first wildcard: it is "inv-" for inv-%. An invalid pattern or escape character gives the empty
-// prefix, which does not narrow the scan.
+// first wildcard: it is "inv-" for inv-%. An invalid escape character gives the empty prefix, which
+// does not narrow the scan.
 func patternPrefix(f folding, escape rune) *types.Signature {
 	return prefixFunction(func(pattern string, rest []types.Value) keyPrefix {
 		w := wildcards{pattern: pattern, escape: escape, folding: f}

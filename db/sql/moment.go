@@ -16,9 +16,9 @@ import (
 // allows for a time that comes from another machine's clock.
 const aheadMax juno.Millis = 1000
 
-// settleAll settles t, the latest time that a statement names, before the statement runs. t is 0 if
-// it names none. If entries up to t have been committed meanwhile, the head moves forward to
-// include them:
+// settleAll settles t before the statement runs. t is the latest of its times that are known in
+// advance (plan.latestMoment), or 0 if there is none. If entries up to t have been committed
+// meanwhile, the head moves forward to include them:
 //   - An ordinary statement takes the newest entry.
 //   - A pinned statement must get the same head on all nodes, so it takes the last entry at or
 //     before t.
@@ -99,8 +99,8 @@ func (r *run) begins() juno.Millis {
 	return first.Time
 }
 
-// late returns the error for a time that the statement computed while it ran, and that includes
-// entries after its head.
+// late returns the error for a time that includes entries after the statement's head, once that
+// head can no longer move.
 func (r *run) late(t juno.Millis) error {
 	if r.pending {
 		return refuse("ask for an earlier time, or after the transaction",

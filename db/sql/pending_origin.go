@@ -7,10 +7,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// origin says how a value depends on provisional log indexes, which are the indexes of uncommitted
-// entries. For example, count(*) is independent, log_index and max(log_index) are isIndex, and
-// log_index + 1 is computed. pending_output.go needs this to decide which results to mask, that is,
-// to show as NULL. The values are ordered: trace only ever raises the origin of a node.
+// origin says how a value depends on provisional log indexes, which are the indexes of a
+// transaction's uncommitted entries. For example, count(*) is independent, log_index and
+// max(log_index) are isIndex, and log_index + 1 is computed. pending_output.go needs this to decide
+// which results to mask, that is, to show as NULL. The values are ordered: trace only ever raises
+// the origin of a node.
 type origin uint8
 
 const (

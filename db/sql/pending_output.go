@@ -8,8 +8,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// The log index of an uncommitted entry is provisional, because the next writer takes it. So a
-// result shows NULL for such an index, and for values computed from it. This is called masking.
+// The log index of a transaction's uncommitted entry is provisional, because the next writer takes
+// it. So a result shows NULL for such an index, and for most values computed from it. This is
+// called masking.
 //
 // The statement itself keeps computing with the indexes, and an added outer SELECT masks its
 // results. An index is recognized there by its value, which is after the head. A computed value,

@@ -9,10 +9,11 @@ import (
 	"juno"
 )
 
-// Uncommitted entries have provisional log indexes after the head. Tables return those, so that
-// conditions, joins and orders work as they will after the commit; pending_output.go keeps them out
-// of the result. The times and transfer ids of such entries do appear in results. They must not
-// depend on the head, because a commit repeats its queries at a later head and compares the rows.
+// The uncommitted entries of a transaction have provisional log indexes after the head. Tables
+// return those, so that conditions, joins and orders work as they will after the commit;
+// pending_output.go keeps them out of the result. The times and transfer ids of such entries do
+// appear in results. They must not depend on the head, because a commit repeats its queries at a
+// later head and compares the rows.
 
 const (
 	indexColumn      = "log_index"
@@ -45,9 +46,9 @@ func (t *tableInfo) isProvisional(column int) bool {
 	return t.columns[column].kind == kindIndex
 }
 
-// pendingTime returns the commit time that uncommitted entries show. It is just before the time of
-// their transaction, so that committed_at < now() holds as it will after the commit. It can be
-// earlier than the time of the head.
+// pendingTime returns the commit time that uncommitted entries show. If the caller's clock has the
+// time of their transaction, it is just before that, so that committed_at < now() holds as it will
+// after the commit. It can be earlier than the time of the head.
 func (r *run) pendingTime() juno.Millis {
 	if r.clock.Transaction != 0 {
 		return r.clock.Transaction - 1

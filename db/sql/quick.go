@@ -15,9 +15,10 @@ import (
 // A few slow statements must not keep everybody from reading one account. Neither the text of a
 // statement nor its sender tells beforehand whether it is quick, so it is tried. A statement that
 // finds all slots taken runs in a quick slot, of which there is one per core, and in which it is
-// cancelled after quickTime. If it ends there, that is its answer. Otherwise it begins again once
-// an ordinary slot is free, which is safe because nobody has seen a row of it yet. Time slices do
-// not replace this, because a report, an audit or pg_sleep cannot be suspended.
+// cancelled after quickTime. If it ends there with a small answer, that answer is returned.
+// Otherwise it begins again once an ordinary slot is free, which is safe because nobody has seen a
+// row of it yet. Time slices do not replace this, because a report, an audit or pg_sleep cannot be
+// suspended.
 
 const (
 	// quickTime is how long a statement is tried. Reading an account takes less than a millisecond,

@@ -73,8 +73,8 @@ func (e *Engine) rulesAt(ctx context.Context, at juno.Index, fromLog bool) (uint
 	return own.Rules()
 }
 
-// statedRules returns the setting rules_version. A view that does not come from a ledger has no
-// such setting, and gets the newest version.
+// statedRules returns the setting rules_version. A view without that setting gets the newest
+// version.
 func statedRules(v View) (uint8, error) {
 	rows, err := v.Settings()
 	if err != nil {

@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The executor replaces a join with accounts by calls of account_kind(name) and account_tags(name),
-// if the query reads nothing else from that table (foldKeyJoins in package execute).
+// The executor can replace a join with accounts by calls of account_kind(name) and
+// account_tags(name), if the query reads nothing else from that table (foldKeyJoins in package
+// execute).
 
 func accountKindFunc(c *caller, a arguments, o *result) error {
 	kind, _, err := c.run.accountTerms(a.text(0))

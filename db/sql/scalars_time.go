@@ -29,9 +29,10 @@ func (a arguments) instant(i int) (instant, error) {
 // now returns the time of the transaction.
 func (r *run) now() juno.Millis { return cmp.Or(r.clock.Transaction, r.statementTime()) }
 
-// statementTime returns the current time, which is never before the time of the newest entry. Nodes
-// that share a statement must all give the same result, so they do not read their own clocks.
-// Without the caller's clock, as in a query receipt, they use the time of that entry.
+// statementTime returns the current time, which is never before the time of the newest entry that
+// the statement sees. Nodes that share a statement must all give the same result, so they do not
+// read their own clocks. Without the caller's clock, as in a query receipt, they use the time of
+// that entry.
 func (r *run) statementTime() juno.Millis {
 	if r.timed == 0 {
 		r.timed = max(r.present().Time, r.clock.Statement)

@@ -10,7 +10,8 @@ import (
 
 // orderedRows reads a page of a table of the log in the order of references, as for ORDER BY
 // reference LIMIT n. It follows the index of references, and opens a scan for one reference at a
-// time, until the page has enough rows. The executor still sorts them. It can end in two ways:
+// time, until the page has enough rows. The executor still sorts them. Unless a bounded range of
+// references runs out first, it ends in one of two ways:
 //   - If that takes too many scans, or only rows without a reference are left, it reads the
 //     remaining rows in one full scan.
 //   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can

@@ -10,8 +10,8 @@ import (
 
 // keyPrefix is the prefix of all keys that a pattern can match. If case is ignored, those keys lie
 // in many ranges, one for each spelling: ILIKE 'ab%' has AB, Ab, aB and ab. A scan covers all of
-// them, and skips from a key without the prefix to the next spelling, so it never visits the ranges
-// that are empty.
+// them, and skips from a key without the prefix to the next spelling, so it need not visit every
+// range.
 type keyPrefix struct {
 	folding folding
 	text    string // folded, and valid UTF-8

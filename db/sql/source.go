@@ -113,7 +113,7 @@ type View interface {
 
 	// Nodes returns the members, with the latest that this node knows of each. That knowledge has
 	// no history: a view of the past returns the members as of that index, with the live figures
-	// zero.
+	// zero. A recent head may still count as the present.
 	Nodes() (Cursor[NodeRow], error)
 	// Snapshots returns the snapshots on this node's disk in order of index.
 	Snapshots() (Cursor[juno.SnapshotInfo], error)

@@ -179,8 +179,8 @@ type NodeRow struct {
 	Lag          uint64 // entries behind this node's commit index
 }
 
-// EvidenceRow is a proof of misbehaviour: two signed statements that an honest node would never
-// both make.
+// EvidenceRow is a proof of misbehaviour, such as two signed statements that an honest node would
+// never both make.
 type EvidenceRow struct {
 	EvidenceID string
 	Kind       string

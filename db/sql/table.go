@@ -28,8 +28,8 @@ type tableInfo struct {
 	keepsTies bool       // even then, rows that are equal in those columns keep their order
 	unique    [][]string // equality on all of one of these leaves at most one row
 	costly    string     // column that a source may leave out if it is not read
-	// timeTravel is set for a table with a hidden column as_of. foreign is set for a table that
-	// SQLite implements (tables_json.go).
+	// timeTravel is set for a table with a hidden column as_of and no other arguments. foreign is
+	// set for a table that SQLite implements (tables_json.go).
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state

@@ -67,8 +67,8 @@ const accountKeyColumn = "account_key"
 
 func accountsTable() *tableInfo {
 	type row = AccountRow
-	// accounts_history lacks the following columns: it has a row only where a balance changes, so
-	// it would skip most of their values.
+	// accounts_history lacks the following columns: it has a row only where an account is created
+	// or a balance changes, so it would skip most of their values.
 	fields := accountFields(func(r *row) *row { return r })
 	place := slices.IndexFunc(fields, func(of field[row]) bool { return of.hidden })
 	fields = slices.Insert(fields, place,
@@ -147,8 +147,8 @@ func accountChangesTable() *tableInfo {
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 	)
-	// Here needCostly stands for the running balance, and the time of the change counts as a
-	// detail.
+	// Here needCostly stands for the running balance, and updated_index and updated_at count as
+	// details.
 	allNeeding(needDetails, fields, "updated_index", "updated_at")
 	allNeeding(needCostly, fields, "balance", "version")
 	allNeeding(needEntry, fields, "actor", "committed_at")

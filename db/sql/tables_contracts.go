@@ -183,8 +183,8 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 }
 
 // freeName returns a name within a module as SQL writes it without quotes: in lower case, and with
-// _ for each character that is no letter or digit. It appends _ until the name is not in taken, and
-// adds it there.
+// _ for each ASCII character that is no letter, digit or $. It appends _ until the name is not in
+// taken, and adds it there.
 func freeName(name string, taken map[string]bool) string {
 	b := []byte(strings.ToLower(name))
 	for i, c := range b {

@@ -44,8 +44,7 @@ func openImports(v View, _ *scan) (Cursor[books.ImportRun], error) {
 func importsTable() *tableInfo {
 	type row = books.ImportRun
 	type record = books.ImportRecord
-	// A column either shows a field of the import's first record, or sums a count over all its
-	// records.
+	// Most columns show a field of the import's first record, or sum a count over all its records.
 	first := func(name string, k kind, doc string, get func(*result, *record)) field[row] {
 		return f(name, k, pushNone, doc, func(o *result, r *row) { get(o, &(*r)[0]) })
 	}

@@ -43,8 +43,8 @@ type bookView interface {
 	// Restatements returns the changes in a range of the log that alter the reports of closed days,
 	// ascending. It includes those that concern the inputs in, and may return others.
 	Restatements(r Range, in books.Inputs) (Cursor[books.Restatement], error)
-	// CountedClosing reports, for each entry whose tag "closing" was set or removed after it was
-	// posted, whether it counts as a closing entry.
+	// CountedClosing reports, for each retained entry whose tag "closing" was set or removed after
+	// it was posted, whether it counts as a closing entry.
 	CountedClosing() (map[books.Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at books.Position) (bool, error)

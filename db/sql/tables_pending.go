@@ -82,8 +82,8 @@ func pendingEntriesTable() *tableInfo {
 		key: pendingKey + ", as_of", order: []string{"reference"},
 		unique: [][]string{{"reference", "actor"}},
 	}, append(fields, pendingAmountFields(func(r *row) books.PendingPosting {
-		// The amount columns show the only debit, or else the only credit. With several postings on
-		// both sides, both are zero values and the columns are NULL.
+		// The amount columns show the only debit, or else the only credit. If Payment returns
+		// neither, as with several postings on both sides, the columns are NULL.
 		debit, credit := r.Payment()
 		if debit.Account == "" {
 			return credit

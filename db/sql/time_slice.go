@@ -17,7 +17,7 @@ const (
 	// A statement queues as if it had arrived later, by delayFactor times the time that it has
 	// computed. So short statements go first.
 	delayFactor = 100
-	// restartDelay is that delay for a statement that is restarted because it found no memory.
+	// restartDelay is that delay for a statement that is restarted after juno.ErrBusy.
 	restartDelay = 5 * time.Minute
 	// restTime is how long a slot stays unused after a slice while writes lack CPU time.
 	restTime = 8 * timeSlice
@@ -50,7 +50,8 @@ func (e *Engine) newTurn(in lane) *turn {
 }
 
 // due returns the statement's place in the queue for a slot: waiters with an earlier due time are
-// preferred. The delay ends at budget.Horizon, within which a waiter cannot starve.
+// preferred. Unless the due time is fixed (t.last), the delay ends at budget.Horizon, within which
+// a waiter cannot starve.
 func (t *turn) due(now time.Time) time.Time {
 	if !t.last.IsZero() {
 		return t.last
