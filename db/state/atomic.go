@@ -50,16 +50,17 @@ type verdict struct {
 	deferred juno.Outcome
 }
 
-// Decide determines whether an atomic batch applies, by executing it on a copy of the elements that
-// it changes. The entries are the head and the commands of the batch, and the view is the state
-// before them. The caller then passes the same entries to Apply, which applies all commands or
-// refuses all. Decide may read the entries twice. It returns the same errors as Apply.
+// Decide determines whether an atomic batch applies, by executing it provisionally. The entries are
+// the head and the commands of the batch, and the view is the state before them. Unless the view
+// has kept the effects (see batchKeeper), the caller then passes the same entries to Apply, which
+// applies all commands or refuses all. Decide may read the entries twice. It returns the same
+// errors as Apply.
 func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	t := attempt{state: newAttemptView(view)}
 	m.verdict = verdict{}
 	err := t.decide(m, entries)
-	// The first attempt decides, unless the batch has both a replay and a command that restates an
-	// account (atomic_retry.go).
+	// The first attempt decides, unless the batch is not refused and has both a replay and a
+	// command that restates an account (atomic_retry.go).
 	if err != nil || m.verdict.culprit != 0 || !t.restates || t.first.entry == 0 {
 		return err
 	}
@@ -211,8 +212,8 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 }
 
 // abort returns the result of a command in a refused atomic batch. An idempotency key keeps its
-// meaning: a key that was used before the batch gives its first result, and a new key is used up by
-// this refusal.
+// meaning: a key that was used for the same content before the batch gives its first result, and a
+// new key is used up by this refusal.
 func (r *run) abort(c *juno.Command) (juno.Result, error) {
 	v := &r.m.verdict
 	j := journalRun{run: r}

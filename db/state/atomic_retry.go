@@ -9,7 +9,7 @@ import (
 // commands. But commands that create or configure accounts have no reference. Such a command
 // restates an account if the account already is as the command wants it. Since juno.RulesParties,
 // that does not keep the batch from being a replay. Only the other commands show whether the batch
-// is a retry, so Decide executes such a batch twice.
+// is a retry, so Decide executes such a batch a second time if it is one.
 
 // repetition is a command that repeats an earlier one. If entry 20 repeats entry 12, the field
 // entry is 20, and the field of is 12.

@@ -140,8 +140,8 @@ func (r *run) chargeElement(value []byte) error {
 	return nil
 }
 
-// chargeReversal charges for postings that come from the state and not from the command's text, as
-// in a Reverse or a forced Capture. It also gives their guards more gas, because the usual
+// chargeReversal charges for postings that may come from the state and not from the command's text,
+// as in a Reverse or a forced Capture. It also gives their guards more gas, because the usual
 // allowance follows the length of the text.
 func (r *run) chargeReversal(postings []journal.Posting) {
 	n := int64(postingCost * len(postings))

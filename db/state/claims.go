@@ -11,7 +11,7 @@ import (
 
 // These are the classes of claims, which are the second byte of their keys. A claim is an element
 // that records who has the right to a name. Claims exist since juno.RulesJournal. The value of a
-// claim is a name.
+// claim is usually a name.
 const (
 	// claimAccount maps a skeleton to the first account whose name has that skeleton. Names that
 	// look alike have the same skeleton (package lookalike).
@@ -105,7 +105,8 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 			return nil, "", err
 		}
 		reserves := a != nil && a.terms != nil && a.terms.Namespace
-		// Under client protection, every account reserves the names under its own.
+		// Under client protection, every account reserves the names under its own, except for names
+		// of the system.
 		if a != nil && !reserves && !reserved(name) {
 			if reserves, err = r.protected(); err != nil {
 				return nil, "", err

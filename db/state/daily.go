@@ -13,9 +13,10 @@ import (
 // A daily sum is the net change of a balance on one accounting date. Assert uses them: the balance
 // on a day is the present balance less the sums of all later days.
 //
-// An account has daily sums if it is an asset. Any other account has them from its first Assert, or
-// from its first journal entry that is not dated by its commit day. Payments between the remaining
-// accounts neither read nor write any (ADR 0056).
+// Since juno.RulesAtomic, an account has daily sums if it is an asset, and keeps them if its kind
+// changes. Any other account has them from its first Assert, or from its first journal entry that
+// is not dated by its commit day. Payments between the remaining accounts neither read nor write
+// any (ADR 0056).
 //
 // The postings from before an account had daily sums are called undated. The state keeps only their
 // total, and the first and the last date that they can have. The balance on a day from the first of
@@ -68,8 +69,8 @@ func (r *run) dailySince(name string, a *Account) (journal.Date, error) {
 		}
 		return journal.ParseBooks(value)
 	case a.sumsDaily():
-		// The account has always been an asset. It has daily sums since it was opened, or since the
-		// ledger left juno.RulesJournal if that was later.
+		// The account is an asset that markDaily has not marked. It has daily sums since it was
+		// opened, or since the ledger left juno.RulesJournal if that was later.
 		raised, err := r.raised()
 		return max(journal.DateOf(a.Opened), raised.Day), err
 	}
@@ -121,9 +122,9 @@ func (r *run) undated(
 	return u, false, cmp.Or(errBalance, errSince, errRaised)
 }
 
-// beginDaily prepares the daily sums of a balance: it marks the account, and stores the summary of
-// the earlier postings. The argument element is the value of the balance before its first daily
-// sum.
+// beginDaily prepares the daily sums of a balance: it marks an account that has none yet, and
+// stores the summary of the earlier postings unless that is stored already. The argument element is
+// the value of the balance before its first daily sum.
 func (r *run) beginDaily(of journal.BalanceDay, a *Account, element []byte) error {
 	if !a.sumsDaily() {
 		if err := r.markDaily(of.Account, a); err != nil {

@@ -11,8 +11,8 @@ import (
 // to send lost commands again. No pending entry ends at its deadline meanwhile.
 //
 // While deadlines are held, they are compared with the time of the last command before the hold,
-// and not with the current time. After an outage or a halt, commands therefore have the outcome
-// that they would have had before it.
+// and not with the current time. A deadline that fell due after that command, as during an outage
+// or a halt, therefore counts as not passed.
 
 var errHoldRules = fmt.Errorf("holding deadlines needs rules version %d: an administrator raises "+
 	"the ledger to it with juno upgrade", juno.RulesHold)
@@ -58,8 +58,8 @@ func (r *run) hasPassed(deadline juno.Millis) (bool, error) {
 	return mode.HeldAt == 0 || deadline <= mode.HeldAt, err
 }
 
-// readHeldAt sets r.heldAt. Programs and guards have deadlines too, and so see the time of a hold
-// instead of the entry's time.
+// readHeldAt sets r.heldAt. Programs and guards have deadlines too, so since juno.RulesParties they
+// see the time of a hold instead of the entry's time.
 func (r *run) readHeldAt() error {
 	if !r.progress.follows(juno.RulesParties) {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// journalOpsMax bounds the operations of the programs and reversals of one command. It is as many
-// as the effects of a result can hold.
+// journalOpsMax bounds the operations that the result of one command records (see record). It is as
+// many as the effects of a result can hold.
 const journalOpsMax = 10_000
 
 // journalRun holds the state of the execution of one journal command.
@@ -19,7 +19,7 @@ type journalRun struct {
 	*run
 	parsed *journal.Command
 	// lead is the command's first reference: the group's own, or else the first that a statement
-	// has. It decides whether the command is a replay. It is empty if there is none.
+	// has. The search for a replay by reference begins with it. It is empty if there is none.
 	lead string
 	// group is the digest of the command if that is a group with a reference, and otherwise nil.
 	group *journal.Digest
@@ -33,7 +33,7 @@ type journalRun struct {
 	notice string
 
 	// refunds has the entries from which each Reverse took money back, by the number of its
-	// statement.
+	// statement. It is empty before juno.RulesHold.
 	refunds map[int][]journal.Refund
 
 	// digested is true if parsed comes from run.ahead, which also has its digests.
@@ -54,8 +54,8 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 		j.gas = int64(min(c.Gas, hopper.GasMax))
 	}
 	r.stage()
-	// A retry gets the first result, before anything else is checked. An idempotency key takes
-	// precedence over a reference.
+	// A retry gets the first result, before its preconditions and statements are checked. An
+	// idempotency key takes precedence over a reference.
 	first, err := j.repeatsKey()
 	if first == nil && err == nil {
 		first, err = j.repeats()

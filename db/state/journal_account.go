@@ -29,7 +29,7 @@ var refuseMarkedName = refuse(juno.CodeName, "%s is not allowed in the name of a
 	juno.CodeMark)
 
 // openAccount executes an Open, the i-th statement. Unlike CreateAccount, it gives the account
-// terms, and reserves the names under the account's own (see namespace).
+// terms, which reserve the names under the account's own (see namespace).
 func (j *journalRun) openAccount(i int, st *effects.Applied) error {
 	s := &st.Account
 	if reserved(s.Name) {
@@ -80,7 +80,8 @@ func (j *journalRun) openExisting(i int, st *effects.Applied, a *Account) error 
 }
 
 // wouldOwn reports whether an account has the owner that the sender would give it. The argument
-// owner is the owner that the command names, or "".
+// owner is the owner that the command names, or "". A public account matches exactly if the command
+// names no owner.
 func (r *run) wouldOwn(owner string, a *Account) bool {
 	if a.Public {
 		return owner == ""
@@ -165,8 +166,8 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 	return j.configure(a, s)
 }
 
-// checkMaySet refuses signers who may not apply some settings to an account. Operators may change
-// everything. The owner of an open account may close it, change its tags, and change its limits
+// checkMaySet refuses signers who may not apply some settings to an account. Operators always pass
+// this check. The owner of an open account may close it, change its tags, and change its limits
 // unless an operator has set them.
 func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 	if operator, err := j.authorized(hopper.OperatorGuard()); operator || err != nil {

@@ -9,8 +9,9 @@ import (
 )
 
 // assert executes an Assert statement, such as Assert "bank" 100 USD on 2026-03-31. It is refused
-// unless the account had that book balance at the end of that day. Otherwise it is stored, and
-// replaces any assertion of the same balance and day.
+// unless the account had that book balance at the end of that day, or that cleared balance if the
+// statement says cleared. Otherwise it is stored, and replaces any assertion of the same balance
+// and day.
 func (j *journalRun) assert(asserted *journal.Assertion) error {
 	of := asserted.BalanceDay
 	a, err := j.existing(of.Account)

@@ -13,8 +13,8 @@ import (
 // The cleared balance of an account is the balance that its bank has confirmed. It differs from the
 // book balance by the payments that only the books have so far, such as an uncashed cheque. The
 // state has no list of postings, so it cannot compute that difference. Instead an import of a bank
-// statement records the cleared balance beside the book balance. The cleared balance stays valid as
-// long as the book balance of that day is unchanged (ADR 0090).
+// statement records the cleared balance beside the book balance. The cleared balance stays valid
+// only as long as the book balance of that day is unchanged (ADR 0090).
 
 // Reading the record of an import costs importRecordCost gas, and one more for every
 // importBytesPerGas bytes.
@@ -60,8 +60,8 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 }
 
 // clearedOn returns the latest cleared balance that the sender has recorded on or before a day. It
-// returns zero if there is none, or if a bank statement may have rows after that balance and up to
-// the day.
+// returns zero if there is none, or if a bank statement that counts (see counts) may have rows
+// after that balance and up to the day.
 func (j *journalRun) clearedOn(
 	all []importedStatement, day journal.Date,
 ) (last journal.ClearedBalance, _ error) {

@@ -13,7 +13,8 @@ import (
 
 // refundingModule is the bundled contract that limits refunds by the rows of its own table. A
 // Reverse would not update those rows, so the contract and the Reverse could each refund the whole
-// payment. Reverse therefore refuses such a payment, which is called contracted.
+// payment. Since juno.RulesAtomic, Reverse therefore refuses such a payment, which is called
+// contracted.
 //
 // The payment's reference records that it is contracted. For payments from before juno.RulesAtomic,
 // the upgrade records it in claims instead.

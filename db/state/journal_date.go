@@ -7,7 +7,8 @@ import (
 )
 
 // These are the keys of three elements: the day through which the books are closed, the latest date
-// that a journal entry has named, and how many days ahead an entry may be dated.
+// that a journal entry has named (see admitDate for future dates), and how many days ahead an entry
+// may be dated.
 var (
 	keyClosed = []byte(journal.ClosedKey)
 	keyLatest = []byte(journal.LatestKey)

@@ -9,7 +9,7 @@ import (
 
 // checkExpectations refuses a group if one of its preconditions does not hold in the state before
 // it. There are three forms:
-//   - expect "alice" USD version 7: that balance has changed exactly 7 times.
+//   - expect "alice" USD version 7: exactly 7 entries have written that balance.
 //   - expect "alice" state "DIGEST": the account is as the client has read it (account_state.go).
 //   - expect unchanged since 120: nothing has changed after entry 120. It has no account.
 func (j *journalRun) checkExpectations() error {
@@ -48,7 +48,8 @@ func (j *journalRun) checkVersion(e *journal.Expectation) error {
 	return nil
 }
 
-// checkUnchanged refuses a group if any command after the entry e.Since has changed the ledger.
+// checkUnchanged refuses a group if the ledger has changed after the entry e.Since (see
+// lastChange).
 func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 	last := j.entry.Index - 1
 	if e.Since >= last {
@@ -69,8 +70,9 @@ func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 	return nil
 }
 
-// lastChange returns the newest entry that changed an element by a command or at a deadline. The
-// progress has no history, so in a trial that entry may be later than the trial's view.
+// lastChange returns the newest entry that changed an element by a command or at a deadline, or
+// that raised the rules version. The progress has no history, so in a trial that entry may be later
+// than the trial's view.
 func (r *run) lastChange() (juno.Index, error) {
 	if !r.trying {
 		return r.progress.quiet - 1, nil

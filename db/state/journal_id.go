@@ -9,8 +9,8 @@ import (
 )
 
 // claimID records the payment id of the i-th statement, if it has one. It refuses an id that is in
-// use. Since juno.RulesHold the record also has the name under which the statement is stored, so
-// that Reverse can find it by the id.
+// use. Since juno.RulesHold the record also identifies the stored statement, so that Reverse can
+// find it by the id.
 func (j *journalRun) claimID(i int, st *effects.Applied) error {
 	id := st.Entry.ID
 	if id == "" {
@@ -34,7 +34,8 @@ func (j *journalRun) claimID(i int, st *effects.Applied) error {
 }
 
 // keepByID stores the i-th statement, which has no reference, so that a Reverse can find it by its
-// id or through the pending entry that it captures.
+// id or through the pending entry that it captures. It stores nothing before juno.RulesHold, or if
+// the statement has no stored name.
 func (j *journalRun) keepByID(i int, st *effects.Applied) error {
 	if st.StoredName() == "" || !j.progress.follows(juno.RulesHold) {
 		return nil

@@ -61,7 +61,8 @@ func (r *run) partOf(
 
 // linesOf returns the postings to book for a Reverse, a Capture or an Adjust, given its result of
 // partOf. The order of postings determines who pays whom. Since juno.RulesHold, the postings that
-// the statement lists therefore stay as they were written.
+// the statement lists therefore stay as they were written, apart from the zeros that
+// journal.WithoutZeros drops.
 func (r *run) linesOf(part []journal.Posting, e *journal.Entry) []journal.Posting {
 	if len(e.Postings) > 0 && r.progress.follows(juno.RulesHold) {
 		part = e.Postings

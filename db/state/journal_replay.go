@@ -24,8 +24,8 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		j.group = new(written)
 	}
 	byStatement := j.progress.follows(juno.RulesHold)
-	// A retry reads the state again and so has other preconditions. They are therefore left out of
-	// the group's digest.
+	// A retry may read the state again and so have other preconditions. They are therefore left out
+	// of the group's digest.
 	if byStatement && len(c.Expect) > 0 {
 		bare := *c
 		bare.Expect = nil
@@ -124,7 +124,8 @@ func (j *journalRun) repeatsStatement(i int, first *journal.Reference) (*journal
 		return first, nil
 	}
 	st := &j.parsed.Statements[i]
-	// Since juno.RulesAtomic, the same postings in another order count as the same content.
+	// Since juno.RulesAtomic, the same postings in another order count as the same content, in a
+	// Post that places no pending entry.
 	if difference := j.difference(st, first); difference != "" || !j.unified() {
 		return nil, j.refuseOther(st.Entry.Reference, first, difference)
 	}
@@ -132,8 +133,8 @@ func (j *journalRun) repeatsStatement(i int, first *journal.Reference) (*journal
 }
 
 // difference describes how a statement differs from the first use of its reference, which has
-// another digest. It returns "" if only the order of the postings differs. It reveals no details of
-// the first use, which may be outside the sender's scope.
+// another digest. The result "" means that only the order of the postings differs. It reveals no
+// details of the first use, which may be outside the sender's scope.
 func (j *journalRun) difference(st *journal.Statement, first *journal.Reference) string {
 	switch {
 	case first.Group != nil && *first.Group == first.Content:

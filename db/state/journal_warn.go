@@ -11,8 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Since juno.RulesAtomic, a statement that is applied but is probably a mistake has warnings as its
-// value. The texts of the warnings are part of the rules, and must not be reworded.
+// Since juno.RulesAtomic, a statement that is applied but is probably a mistake may have warnings
+// as its value. The texts of the warnings are part of the rules, and must not be reworded.
 
 const (
 	// warningsMax is the largest number of warnings that a statement lists. It only counts further

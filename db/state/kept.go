@@ -8,8 +8,8 @@ import (
 	"juno/internal/command/cost"
 )
 
-// No version of an element and no result is ever removed, so overwriting an element takes as much
-// storage as creating it. These constants set the price of the bytes that a command keeps in
+// The ledger keeps results and the old versions of elements, so overwriting an element takes as
+// much storage as creating it. These constants set the price of the bytes that a command keeps in
 // storage. They are part of juno.RulesAtomic (ADR 0027).
 //
 // The price is a minimum for the command's gas, and is not added to it. Ordinary commands already

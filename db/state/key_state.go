@@ -12,9 +12,9 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// Since juno.RulesHold, "expect state" can name every key of package statekey, and not only an
-// account. Such a state key names a part of the state that a transaction can depend on, such as one
-// balance or one reference. This file computes the digest of each kind of state key.
+// Since juno.RulesHold, "expect state" can name other keys of package statekey besides accounts
+// (see shows). Such a state key names a part of the state that a transaction can depend on, such as
+// one balance or one reference. This file computes the digest of each kind of state key.
 
 const keyStateTag = "juno1/key-state"
 

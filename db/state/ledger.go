@@ -14,9 +14,9 @@ import (
 type slot struct {
 	name, currency string
 
-	// exists is true if the account exists. The fields up to daily are copied from the account.
+	// exists is true if the account exists. The fields from owner to daily describe the account.
 	exists  bool
-	created bool // this command has created the account
+	created bool // the account is new, and writeSlots must write it
 	owner   string
 	floor   bool
 	public  bool

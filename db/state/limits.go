@@ -45,8 +45,8 @@ func (r *run) checkTerms(c *balanceChange) error {
 		return err
 	}
 	if direction < 0 {
-		// Since juno.RulesAtomic, checkFunds has checked the floor of zero at each debit. Only a
-		// floor in the terms remains to be checked.
+		// Since juno.RulesAtomic, the floor of zero was checked at each debit (see checkFunds and
+		// move). Only a floor in the terms remains to be checked.
 		c.floor = c.floor && !r.unified()
 		return r.checkFloor(c)
 	}

@@ -111,7 +111,7 @@ func (k *knownProgress) parse(value []byte) (Progress, error) {
 	return ParseProgress(value)
 }
 
-// scratchBytes is the capacity of the buffers for a key and a value. All keys and nearly all values
+// scratchBytes is the capacity of the buffers for a key and a value. Nearly all keys and values
 // fit, and a longer one costs an allocation.
 const scratchBytes = 1024
 
@@ -492,7 +492,7 @@ var acceptedHash = accepted.Hash()
 
 // trace returns the trace after the entry: SHA-256("juno1/trace" | trace before | index (8) |
 // result hash (32) | for every write so far: key and value, each length-prefixed). The session
-// elements are left out, because they follow from the log alone.
+// elements are left out.
 func (m *Machine) trace(p *Progress, result *juno.Result, fx *Effects) juno.Hash {
 	hash := acceptedHash
 	if *result != accepted {

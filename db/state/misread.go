@@ -168,7 +168,8 @@ func readings(digits string) (numbers, why []string) {
 	number := plain
 	switch {
 	// The last point or comma decides. If there is none, the number is whole. If that character
-	// occurs several times, it separates thousands. Otherwise it is the decimal point.
+	// occurs several times, it separates thousands. Otherwise it is the decimal point, but "1,000"
+	// gets both readings below.
 	case last < 0:
 	case strings.Count(plain, plain[last:last+1]) > 1: // 1,000,000
 		if len(plain)-last != len(",000") {
@@ -200,8 +201,8 @@ func readings(digits string) (numbers, why []string) {
 }
 
 // suggestions returns the correct spellings of some numbers as amounts, or nil if one of them is
-// not a valid amount. If there is no currency code, it gives each number both with USD, as an
-// example, and as a ratio.
+// not a valid amount. If there is no currency code, it gives each number that is not already a
+// ratio both with USD, as an example, and as a ratio.
 func suggestions(sign string, numbers []string, code string) (write []string) {
 	for _, text := range numbers {
 		s := scanner{rest: sign + text}

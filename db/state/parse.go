@@ -23,8 +23,8 @@ const (
 // Parse differs from the prototype in the cases of TestPrototypeVectors, and as follows:
 //
 //   - Names and currency codes are checked.
-//   - A name may be in double quotes, and must be if it contains blanks, commas, parentheses or
-//     arrows.
+//   - A name may be in double quotes, and must be where its blanks, commas, parentheses or arrows
+//     would be read as syntax.
 //   - Blanks around an account name are always ignored.
 //   - An amount may be followed by a currency, and may then also be a decimal or a whole number.
 func Parse(language juno.Language, text string) (Statement, *Refusal) {

@@ -16,8 +16,8 @@ import (
 // the same checks through paymentView. An AdjustAccount (ledger.go) and the capture of a pending
 // entry (pending_capture.go) have code of their own.
 
-// unified reports whether the ledger follows juno.RulesAtomic or later rules. Every way to write a
-// payment then follows the rules of this file.
+// unified reports whether the ledger follows juno.RulesAtomic or later rules. A transfer, a Post, a
+// Reverse and a program then follow the same rules for a payment.
 func (r *run) unified() bool { return r.progress.rules >= juno.RulesAtomic }
 
 // refusalOf converts a refusal of package payment, which must not be nil.
@@ -105,8 +105,8 @@ func (r *run) admitPosting(p *journal.Posting, checked bool) (*slot, error) {
 	return s, err
 }
 
-// openParty handles a posting to a missing account. It creates the account in an open ledger, and
-// otherwise refuses the posting.
+// openParty handles a posting to a missing account. It creates the account if the ledger is open
+// and the name is allowed, and otherwise refuses the posting.
 func (r *run) openParty(s *slot) error {
 	switch open, err := r.open(); {
 	case err != nil:

@@ -176,8 +176,8 @@ func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed stri
 	return refuse(juno.CodeAuth, "only its holder %s may %s %q", p.Holder, deed, p.name.Reference)
 }
 
-// checkOpen refuses a pending entry that has ended. Its deadline ends it at once, even before the
-// ledger has released or captured it.
+// checkOpen refuses a pending entry that has ended. A deadline that has passed (see hasPassed) ends
+// it at once, even before the ledger has released or captured it.
 func (j *journalRun) checkOpen(p *pendingEntry) error {
 	name := p.name.Reference
 	switch over, err := j.hasPassed(p.Expires); {
@@ -219,8 +219,8 @@ func (j *journalRun) checkMayVoid(p *pendingEntry) error {
 }
 
 // isSolePayee reports whether the signers own every account that a pending entry credits, and no
-// account that it debits. Without the second condition, a payer could take back money that it has
-// pledged between its own accounts.
+// account that it debits. Here they own an account if they satisfy its DebitGuard. Without the
+// second condition, a payer could take back money that it has pledged between its own accounts.
 func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
 	// The postings come from the state, so their guards are charged as for a reversal.
 	j.chargeReversal(p.Postings)
