@@ -8,7 +8,9 @@ import (
 )
 
 // Tables supplies the rows of the SQL tables that come from other packages. Each function may be
-// nil, and its table is then empty. The ledger may modify the rows that a function returns.
+// nil. Without Nodes the members have no live status, without Snapshot no snapshot can be verified,
+// and without any other function its table is empty. The ledger may modify the rows that a function
+// returns.
 type Tables struct {
 	// Nodes returns what this node knows of the members now. Only members are shown.
 	Nodes func(context.Context) ([]sql.NodeRow, error)

@@ -53,7 +53,8 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 
 // openReplay returns the temporary ledger on which an audit executes the entries. It returns nil if
 // the audit does not replay, or must execute in memory: when its memory counts against the budget
-// of its statement, or when TMPDIR cannot be written.
+// of its statement, or when the temporary ledger cannot be opened, for example because TMPDIR
+// cannot be written.
 func (l *Ledger) openReplay(o *audit.Options) *Ledger {
 	if !o.Replay || o.Reserve != nil {
 		return nil

@@ -14,8 +14,9 @@ const (
 )
 
 // awaitLead waits until the only voter is the leader, has executed its whole log, and, unless the
-// ledger is halted, has ended the pending entries that were due at the time of the newest entry.
-// After that, the ledger changes by itself only when another deadline passes.
+// ledger is halted or deadlines are held or hidden (see dueBy), has ended the pending entries that
+// were due at the time of the newest entry. After that, the ledger changes by itself only when it
+// ends further pending entries.
 //
 // It does not wait if the ledger began with several voters or is halted permanently, and it gives
 // up after leadWithin. It returns an error only if the node has stopped.

@@ -56,7 +56,7 @@ func (c *Client) isValid(key juno.PublicKey) bool {
 
 // currentPublic adapts currentKey to submit.Rekeying. It ignores the error, because the ledger
 // refuses a key that has ended anyway. It also ignores the argument, which says that a command has
-// just been refused: currentKey asks the node at every call.
+// just been refused: if currentKey may replace the key, it asks the node at every call.
 func (c *Client) currentPublic(bool) juno.PublicKey {
 	key, _ := c.currentKey()
 	return key.Public()

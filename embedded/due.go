@@ -9,7 +9,8 @@ import (
 	"juno/db/state"
 )
 
-// dueBy reports whether a pending entry may have to be ended at or before the time t.
+// dueBy reports whether a pending entry may have to be ended at or before the time t. It is false
+// while deadlines are held, or hidden by machine.Due.
 func (l *Ledger) dueBy(t juno.Millis) bool {
 	at, pending := machine{l}.Due()
 	return pending && at <= t

@@ -17,7 +17,7 @@ import (
 // at most one client, and its work is bounded however many deadlines are due.
 
 const (
-	// A step reads at most dueReadMax deadlines, and stops once their pending entries exceed
+	// A step handles at most dueReadMax deadlines, and stops once their pending entries exceed
 	// dueBytesMax bytes. Both limits are part of juno.RulesAtomic.
 	dueReadMax, dueBytesMax = 256, 256 << 10
 	// dueReadFirst is the number of deadlines in a step's first scan. It is small, because a step
@@ -62,7 +62,8 @@ type deadline struct {
 }
 
 // walkQueue ends as many due pending entries as one step may. It leaves Progress.due at the first
-// deadline that still has an open entry, or where the step reached its limits.
+// deadline that still has an open entry, or where the step reached its limits. At the end of the
+// queue, it sets Progress.due to zero.
 func (r *run) walkQueue() error {
 	var next []deadline
 	for read, bytes := 0, 0; ; read, next = read+1, next[1:] {

@@ -26,9 +26,9 @@ var (
 
 // Prefix validates entries against the log before them (docs/SPECIFICATION.md §3.8), however much
 // of that log has been executed. It checks structure and size, the validity of the key, request
-// ids, expiry, client batches, and changes of keys, membership and mode. Its state depends only on
-// the log, so all correct nodes give the same verdict on an entry. It can be rolled back to any
-// index that is not committed yet.
+// ids, expiry, client batches, and changes of keys, membership and mode. Apart from HaltedBy, its
+// state depends only on the genesis and the log, so all correct nodes give the same verdict on an
+// entry. It can be rolled back to any index that is not committed yet.
 //
 // Append does not check the signatures of clients. Checking them one by one would cost twenty times
 // as much as everything else. The caller must first check them with Verify, which takes many

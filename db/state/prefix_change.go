@@ -104,7 +104,7 @@ func (p *Prefix) HaltedBy(nonce uint64) {
 }
 
 // TruncateTo rolls back every entry above index. It panics if that includes an entry that was
-// passed to Committed.
+// passed to Committed, or that is in the state which LoadPrefix has read.
 func (p *Prefix) TruncateTo(index juno.Index) {
 	if index < p.committed {
 		panic(fmt.Sprintf("prefix: truncate to entry %d, committed is %d", index, p.committed))

@@ -108,7 +108,7 @@ func (r *run) source(c *juno.Command) (language juno.Language, memo, text string
 
 // interpret runs a program, checks its changes and writes them to the staged view. A program that
 // fails or is refused has out.Err set, and the caller must then discard the effects. The error is
-// only for a failure of the state.
+// only for a failure of the state or a bug, such as errAmount.
 func (r *run) interpret(
 	language juno.Language, memo, text string, gas int64,
 ) (out *hopper.Outcome, err error) {

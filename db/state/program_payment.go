@@ -59,8 +59,9 @@ func programError(err error) (*hopper.Error, error) {
 }
 
 // payerFirst chooses the refusal of a program, after changes[0] was refused with the given one. The
-// changes are sorted by name, but the limits of a payer must be reported before the limits of a
-// payee. So it returns the refusal of the first debited balance among the changes, if there is one.
+// changes are sorted by name, but since juno.RulesAtomic the limits of a payer must be reported
+// before the limits of a payee. So if changes[0] is a balance, it returns the refusal of the first
+// debited balance that its terms forbid, if there is one.
 func (r *run) payerFirst(changes []hopper.Change, refusal error) error {
 	if _, refused := errors.AsType[*Refusal](refusal); !refused || !r.unified() ||
 		changes[0].Item.Kind != hopper.ItemBalance {
@@ -95,8 +96,9 @@ var paymentCodes = []juno.Code{
 	juno.CodeAccount, juno.CodeName, juno.CodeStatus, juno.CodeFunds, juno.CodeCeiling,
 }
 
-// explain returns the message of a program's error. The refusal of a payment at the very start of a
-// command gets no position, so that it reads the same as for any other way to write that payment.
+// explain returns the message of a program's error. Since juno.RulesAtomic, the refusal of a
+// payment at the very start of a command gets no position, so that it reads the same as for any
+// other way to write that payment.
 func (r *run) explain(e *hopper.Error) string {
 	if r.unified() && e.Pos == commandStart && slices.Contains(paymentCodes, e.Code) {
 		return e.Message

@@ -35,8 +35,8 @@ func (r *run) programState() hopper.State {
 // the rules version and whether there is a scope, because the interpreter refuses a state that does
 // not enforce them.
 func (r *run) baseEnv() hopper.Env {
-	// Programs count time in microseconds. r.heldAt replaces the entry's time while deadlines are
-	// held (see readHeldAt).
+	// Programs count time in microseconds. Since juno.RulesParties, r.heldAt replaces the entry's
+	// time while deadlines are held (see readHeldAt).
 	env := hopper.Env{
 		Time: hopper.Time(cmp.Or(r.heldAt, r.entry.Time)) * 1000, Index: r.entry.Index,
 		Rules: r.progress.knownRules(), Limited: r.scope.Limited(),
@@ -101,7 +101,7 @@ func (v *policyView) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
 
 // checkItem refuses a change by a program that breaks a rule of the ledger that the interpreter
 // does not know. It also makes the claims for a new account or a module. The argument text is the
-// program.
+// program. Under the rules before juno.RulesJournal, checkItem does nothing.
 func (r *run) checkItem(c *hopper.Change, text string) error {
 	if !r.progress.Journal() {
 		return nil
@@ -143,8 +143,8 @@ func (r *run) checkProgramBalance(c *hopper.Change) error {
 const deployedByOperator = "\x00"
 
 // claimModule records who deploys a module. An upgrade inherits the rows and vaults of the previous
-// version. If another client deployed that version, the program must therefore name it by its hash,
-// unless that client signs too.
+// version. If another client deployed that version, and not as an operator, the program must
+// therefore name it by its hash, unless that client signs too.
 func (r *run) claimModule(name, text string, upgrades bool) error {
 	env, err := r.env()
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// If an account cannot receive a payment, the bundled contracts keep the money in their vault
+// If an account cannot receive a payment, several bundled contracts keep the money in their vault
 // ~unclaimed, and list it in their table unclaimed. The types of their functions cannot change, so
 // it is the state machine that reports such a payment, in a notice. That also works for a module
 // that was deployed under earlier rules, or copied under another name. The wording of the notice is
@@ -22,7 +22,8 @@ const (
 	// unclaimedListedMax is the largest number of shares that a notice lists.
 	unclaimedListedMax = 8
 	// noticesBytesMax is the length of a group's value and notices at which further notices shrink
-	// to their first word, and further warnings are dropped. That leaves space for the values.
+	// to their first word or are dropped, and further warnings are dropped. That leaves space for
+	// the values.
 	noticesBytesMax = 8 << 10
 )
 

@@ -20,9 +20,10 @@ type Progress struct {
 	BatchLeft int
 
 	// quiet is 1 more than the index of the newest entry that changed an element by a command or at
-	// a deadline, or that raised the rules version. So the ledger has been unchanged from quiet on,
-	// which "expect unchanged" tests. It is 0 exactly under the rules before juno.RulesJournal, and
-	// so also tells whether the ledger has those rules.
+	// a deadline, or that raised the rules version. The records of idempotency keys and of used
+	// quotas do not count. So the ledger has been unchanged from quiet on, which "expect unchanged"
+	// tests. It is 0 exactly under the rules before juno.RulesJournal, and so also tells whether
+	// the ledger has those rules.
 	quiet juno.Index
 	// spent is the gas that the commands of the current batch have cost. It is 0 between batches.
 	spent uint64
@@ -37,7 +38,7 @@ type Progress struct {
 	// rules is the rules version from juno.RulesAtomic on, and 0 before.
 	rules uint8
 	// due is a position in the queue of deadlines. No earlier deadline belongs to an open pending
-	// entry. It is zero if no open pending entry has a deadline.
+	// entry. If it is zero, no open pending entry has a deadline.
 	due journal.Place
 	// held is true if Mode.HeldAt is set. It is repeated here so that Due needs no other element.
 	held bool
@@ -46,9 +47,9 @@ type Progress struct {
 	lastCommand juno.Millis
 }
 
-// Due returns a time before which no pending entry reaches its deadline. It returns false if none
-// ever will, or if deadlines are held. From that time on, entries of the type juno.EntryNoop have
-// work to do.
+// Due returns a time before which no pending entry reaches its deadline. From that time on, entries
+// of the type juno.EntryNoop may have work to do. It returns false if no deadline is left to visit
+// in the queue, or if deadlines are held.
 func (p *Progress) Due() (juno.Millis, bool) { return p.due.Time, p.due.Time != 0 && !p.held }
 
 // DeadlinesHeld reports whether deadlines are held (juno.ModeChange.HoldDeadlines).

@@ -160,8 +160,8 @@ func (r *run) claimUnenrolledClients() error {
 	return nil
 }
 
-// guardName returns the name under which guards recognize a client. It is empty while that name is
-// claimed.
+// guardName returns the name under which guards recognize a client. Under client protection, it is
+// empty while that name is claimed.
 func (r *run) guardName(client string) (string, error) {
 	if on, err := r.protected(); !on {
 		return client, err

@@ -68,7 +68,8 @@ func (m *Machine) Rehearse(view View, signer *juno.KeyRecord, commands int) (*Re
 // rehearsal, which an atomic batch would refuse.
 func (h *Rehearsal) ForReading() { h.state.lasting = true }
 
-// Bytes returns the memory that the writes and the results of the commands so far take.
+// Bytes returns the memory that the writes and the results of the commands so far take. It does not
+// count the writes that Keep has returned.
 func (h *Rehearsal) Bytes() int { return h.state.bytes + h.resultBytes }
 
 // Writes returns the elements that the last call of Execute or Add changed.
@@ -101,8 +102,9 @@ func (h *Rehearsal) begin(e *juno.Entry) *run {
 // Execute runs the next command, c, as if it were in entry e. It returns the same errors as Apply.
 //
 // If c is nil and the entry has the type juno.EntryNoop, Execute ends pending entries whose
-// deadline has passed, and returns a refusal if none is due. A juno.EntryTermStart does the same
-// under the rules before juno.RulesHold. Such entries must precede the commands.
+// deadline has passed, and returns a refusal if none is due, the ledger is halted, or deadlines are
+// held. A juno.EntryTermStart does the same under the rules before juno.RulesHold. Such entries
+// must precede the commands.
 func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error) {
 	r := h.begin(e)
 	if c == nil && (e.Type == juno.EntryNoop || e.Type == juno.EntryTermStart) {

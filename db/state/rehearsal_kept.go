@@ -31,7 +31,7 @@ func (h *Rehearsal) Resume(kept View) {
 }
 
 // Keep returns the writes of the commands so far and their size in bytes, for Resume in a later
-// rehearsal. Later commands do not change them.
+// rehearsal. Later commands do not change them, but another call of Keep does.
 func (h *Rehearsal) Keep() (kept View, size int, _ error) {
 	k, resumed := h.state.base.(*keptWrites)
 	if !resumed {
@@ -80,8 +80,8 @@ func (k *keptWrites) Scan(prefix, from []byte, yield func(key, value []byte) boo
 // transaction replaced, in this order.
 //
 // If the element is a sum, the result is the first plus the second minus the third. Payments
-// commute, so a busy account does not outdate a transaction. For any other element, rebased returns
-// errOutdated.
+// commute, so a busy account does not outdate a transaction. For any other element, and for a sum
+// that cannot be combined in this way, rebased returns errOutdated.
 func rebased(key []byte, values [3][]byte) ([]byte, error) {
 	var s sums
 	sum := func(a, b, c juno.Amount) juno.Amount { return s.add(a, s.sub(b, c)) }

@@ -76,8 +76,8 @@ func (r *run) claimAccounts() error {
 	})
 }
 
-// claimUndefinedGuards reserves for operators the names that stored guards refer to and that nobody
-// has defined. Otherwise anybody could define such a name, and so satisfy those guards.
+// claimUndefinedGuards reserves the names that stored guards refer to and that nobody has defined
+// (see claimedGuard). Otherwise anybody could define such a name, and so satisfy those guards.
 func (r *run) claimUndefinedGuards() error {
 	names, err := r.storedGuardNames(hopper.GuardRef)
 	if err != nil {

@@ -21,7 +21,7 @@ type Account struct {
 	// Public or Guard is set.
 	Owner string
 	// Floor is true if the balance may not fall below zero in any currency, unless the account's
-	// terms set another limit.
+	// terms set another limit or a payment is forced.
 	Floor bool
 	// Public is true if anybody may debit the account, as is usual in an open ledger.
 	Public bool
