@@ -18,7 +18,8 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 		logged, err = l.db().Mode(ctx)
 	}
 	// A halt takes effect without a vote, and so before it is an entry of the log. The directory
-	// may therefore have a newer one than the state. Or picks the one with the higher number.
+	// may therefore have a newer one than the state. Or picks the one with the higher number, but
+	// ignores a recovery's permanent halt in the state.
 	s := halt.InDirectory(l.fsys, l.dir.Path, l.log.wal()).
 		Or(halt.State{Number: logged.Nonce, Halted: logged.Halted})
 	return s.Halted, s.Number, err

@@ -146,7 +146,8 @@ type retired struct {
 }
 
 // retire closes and deletes a replaced interim state in the background. It waits for the time limit
-// of a statement, and then until all callers of borrow have released the state.
+// of a statement, and then until all callers of borrow have released the state. A call of
+// retired.finish ends the wait early.
 func (l *Ledger) retire(old *view) {
 	hurry := make(chan struct{})
 	l.retired.hurry = hurry

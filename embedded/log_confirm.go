@@ -13,8 +13,9 @@ import (
 	"juno/wal"
 )
 
-// The file "archived" may be days old, and the archive may have lost a file since. So a node reads
-// entries back once more just before it deletes them. That is called a confirmation.
+// The file "archived" may be days old, and the archive may have lost a file since. So a node that
+// knows the address of the archive reads entries back once more just before it deletes them. That
+// is called a confirmation.
 
 // confirmWithin is how long the goroutine that writes the log waits for a confirmation. A slow
 // archive must not hold up payments, so a later result is used by the next drop, unless it is older

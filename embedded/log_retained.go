@@ -40,7 +40,8 @@ func (l *clusterLog) retainIfNeeded() error {
 	if !l.mustRetain() && (!l.confirms() || l.archiveHolds(ctx, l.lastProven())) {
 		return nil
 	}
-	// The copy is named after its last committed entry. Other engines write only committed entries.
+	// The copy is named after its last certified entry. Other engines write only committed entries,
+	// so their copy is named after its last entry.
 	last := l.wal().LastIndex()
 	if l.ownEngine {
 		last = l.lastProven()

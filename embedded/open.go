@@ -51,7 +51,8 @@ type Options struct {
 	// Engine is the consensus engine. The zero value is Juno's own.
 	Engine Engine
 	// ClientKeys, if not nil, is called with the valid keys of clients at the start, and whenever
-	// they have changed. One goroutine makes all calls.
+	// they have changed. Open makes the first call, and the node makes the later ones from another
+	// goroutine.
 	ClientKeys func(keys []juno.PublicKey)
 
 	// FS is the file system of the log and the state, and Clock returns the time. If they are nil,
@@ -81,7 +82,8 @@ type Options struct {
 	// cluster.Config.
 	Answer func(term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result)
 	// ReadOnly makes Open start no node, so that no entry is signed. Unlike a ledger from
-	// OpenReader, it locks the directory, can be scrubbed, and repairs damaged files.
+	// OpenReader, it locks the directory and can be scrubbed. With the node's key, it also repairs
+	// damaged files.
 	ReadOnly bool
 	// Resume, if not nil, is an approved resume that Open logs before any pending entry ends at its
 	// deadline. With HoldDeadlines, overdue entries stay pending. It needs juno.RulesHold and a
@@ -102,8 +104,8 @@ func limits(o *Options) consensus.Limits {
 // some steps of a start, such as rebuilding the state or repairing the log.
 //
 // If the start needs entries that are damaged, Open waits until the other nodes have supplied them.
-// Without a Transport it then fails with wal.ErrCorrupt, unless an archive or Options.RepairFrom
-// has them.
+// If it cannot ask them, for example without a Transport, it fails with wal.ErrCorrupt, unless an
+// archive or Options.RepairFrom has them.
 //
 // A backup takes over the ledger when Open starts its node; use OpenReader to look at one. The
 // backup of a cluster's voter opens read-only.

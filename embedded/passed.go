@@ -49,8 +49,7 @@ func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 //
 // Times never decrease along the log, so on any node an entry with a later time is proof enough. If
 // the ledger has one voter, the clock is enough too, because it gives the next entries their times.
-// An entry at or before t can then only be added if the clock is set back while nobody has the
-// ledger open.
+// That assumes that the clock is not set back.
 func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	if l.Head().Time > t {
 		return nil

@@ -45,7 +45,8 @@ func (l *Ledger) writeHeldPosition() error {
 	log := l.log.wal()
 	pos, err := log.Pos(min(l.db().Applied(), log.Durable().Index))
 	if err != nil {
-		// The log is not open any more. The file stays as it is, so the next start verifies more.
+		// The position cannot be read, for example because the log is closed. The file stays as it
+		// is, so the next start verifies more.
 		return nil
 	}
 	return held.Write(l.fsys, l.dir.Path, l.cluster, pos)

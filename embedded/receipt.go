@@ -26,8 +26,8 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // The receipt of a command also has the result with this node's signature, if the node is a current
 // voter and its state reaches back that far. The receipt then includes the membership changes up to
 // today, because the signatures of the current voters count, however old the entry is. An entry
-// that ended pending entries has a result too. With four or more voters, one signature does not
-// prove a result; package client collects enough.
+// that ended pending entries has a result too, unless the reader is limited. With four or more
+// voters, one signature does not prove a result; package client collects enough.
 //
 // The receipt includes the cosignatures of witnesses if AskWitnesses has obtained some that cover
 // the entry.
@@ -180,8 +180,8 @@ func signerID(e *juno.Entry) (id juno.KeyID, signed bool, err error) {
 	return id, false, nil
 }
 
-// fillReceipt adds the parts that only the receipt of a command has: the batch in which it was
-// signed, the keys of its cosigners, and its result.
+// fillReceipt adds the remaining parts of a command's receipt: the batch in which it was signed,
+// the keys of its cosigners, and its result.
 func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string) error {
 	c, err := juno.ParseCommand(r.Entry.Payload)
 	if err != nil {

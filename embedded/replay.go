@@ -16,8 +16,8 @@ import (
 // backfill and readers; a running node executes through machine instead.
 //
 // Except in a reader, it makes a sync point at each checkpoint, because only the state at a sync
-// point can be sent to peers. It passes the certificates of the checkpoints, and its own state
-// hashes there, to compared, which compares them. progress and compared may be nil.
+// point can be sent to peers. It then also passes the certificates of the checkpoints, and its own
+// state hashes there, to compared, which compares them. progress and compared may be nil.
 func (l *Ledger) replay(
 	ctx context.Context, s *db.Ledger, to juno.Index, progress juno.Progress,
 	compared *executor.Checkpoints,
