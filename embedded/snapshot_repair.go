@@ -155,10 +155,10 @@ func verifyStoredFile(path string, want juno.Hash, pace func(int64) error) error
 	return nil
 }
 
-// repairSnapshot writes a damaged snapshot again if the state still has a sync point at its index,
-// because a shortened log may need that very snapshot to provide its history. Otherwise it sets the
-// snapshot aside and takes a new one. A ledger that may not repair only records the damage. The
-// caller holds l.snapshots.mu.
+// repairSnapshot writes a damaged snapshot again if the log does not begin after its index and the
+// state still has a sync point there, because a shortened log may need that very snapshot to
+// provide its history. Otherwise it sets the snapshot aside and takes a new one. A ledger that may
+// not repair only records the damage. The caller holds l.snapshots.mu.
 func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage error) error {
 	l.damage.note(s.Path, fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage))
 	if !l.repairs {

@@ -22,8 +22,8 @@ const (
 )
 
 // snapshotStride returns the distance, in entries, between the snapshots of a state of the size
-// that m describes. It is the default interval of checkpoints times a power of two, so that all
-// nodes choose the same checkpoints, whatever they have written before.
+// that m describes. It is the default interval of checkpoints times a power of two, so that nodes
+// tend to choose the same checkpoints, whatever they have written before.
 //
 // For example, a state of 400,000 elements needs 1,200,000 entries between its snapshots. The
 // default interval is 250,000 entries, so the stride is 2,000,000.
@@ -37,8 +37,8 @@ func snapshotStride(m *snapshot.Manifest) juno.Index {
 // is no such snapshot.
 //
 // all lists the existing snapshots, oldest first, and last is the newest automatic one of this
-// process, or 0. Snapshots that an operator takes postpone nothing, because they lack the
-// checkpoint certificate that a node needs to catch up.
+// process, or 0. Snapshots that an operator takes do not count as automatic ones, because they lack
+// the checkpoint certificate that a node needs to catch up.
 func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 	stride := juno.Index(0)
 	for _, s := range all {
@@ -62,7 +62,7 @@ const (
 )
 
 // pauseAfter returns how long no automatic snapshot is written after one with the given size and
-// duration.
+// duration. The pause does not apply under the default interval of checkpoints.
 func pauseAfter(elements uint64, took time.Duration) time.Duration {
 	if elements < snapshotLargeElements {
 		return 0

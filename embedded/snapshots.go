@@ -75,7 +75,7 @@ func (l *Ledger) writeSnapshotTo(
 	ctx context.Context, dir string, point db.Point, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
 	if l.node != nil {
-		// Flush first, so that the log has a certificate for the manifest.
+		// Flush first, so that a certificate for the manifest is in the log if the node has one.
 		if err := l.node.Flush(ctx); err != nil {
 			return juno.SnapshotInfo{}, err
 		}
@@ -254,7 +254,8 @@ func (l *Ledger) snapshotRows(context.Context) ([]juno.SnapshotInfo, error) {
 // oldestBase returns the snapshot with which a new state begins, or nil if there is none. That is
 // the oldest proven snapshot that the log continues, because the most history can be computed from
 // there. A snapshot that only one node has signed is the last choice, and causes a warning.
-// Snapshots that are damaged, or that the log does not continue, are skipped with a warning.
+// Snapshots before the start of the log are ignored. Others that are damaged, or that the log does
+// not continue, are skipped with a warning.
 func (l *Ledger) oldestBase() (*db.Base, error) {
 	all, err := l.bases(l.dir.SnapshotsPath())
 	if err != nil {

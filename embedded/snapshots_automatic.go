@@ -161,8 +161,8 @@ func (l *Ledger) certifySnapshot(k *juno.CheckpointCertificate) error {
 	return err
 }
 
-// stopNode stops the snapshotter and the node. The next start writes a snapshot that was left
-// unfinished.
+// stopNode stops the snapshotter and the node. If the snapshot of the newest certified checkpoint
+// is left unfinished, the next start may write it; see writeMissed.
 func (l *Ledger) stopNode() error {
 	if l.node == nil {
 		return nil

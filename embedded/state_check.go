@@ -43,8 +43,8 @@ type stateCheck struct {
 	checkpoint atomic.Pointer[statecheck.Verdict]
 	// executedTime is the time of the newest executed entry. backfill.executing guards it.
 	executedTime juno.Millis
-	// readiness decides, together with the quarantine, whether the node serves requests
-	// (state_verdict.go).
+	// readiness is one of the inputs, like the quarantine, that decide whether the node serves
+	// requests (state_verdict.go).
 	readiness readiness
 
 	// mu guards transport, and the contents of samples and received.

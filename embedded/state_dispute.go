@@ -8,8 +8,9 @@ import (
 )
 
 // A dispute is a difference between the state hashes of two voters that no third voter decides, as
-// when only two voters run. Neither can overrule the other. But each can rebuild its state from its
-// log, which corrects a state that a flipped bit has made wrong.
+// in a ledger of two voters. It arises only if the membership tolerates no faulty voter. Neither of
+// the two can overrule the other. But each can rebuild its state from its log, which corrects a
+// state that a flipped bit has made wrong.
 
 // disputeComparisons is the number of comparisons for which a dispute must last before a node
 // rebuilds its state. Until then a third voter may still decide it.

@@ -15,8 +15,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A node whose state the voters contradict refuses requests, and replaces the state as if it were
-// damaged. The quarantine ends when the new state has the voters' hash.
+// A node whose state the voters contradict refuses requests. On Juno's own engine it replaces the
+// state as if it were damaged. The quarantine ends when the new state has the voters' hash.
 
 var _ optional.StateRebuilder = (*states)(nil)
 

@@ -13,8 +13,8 @@ import (
 )
 
 // A running node replaces a damaged state in the same way as a start does, and replays the log up
-// to where the old state was. Execution waits meanwhile, and queries fail. Consensus goes on,
-// because it needs only the log.
+// to where the old state was. Execution waits meanwhile, and queries fail. Juno's own consensus
+// goes on, because it needs only the log.
 
 const (
 	// repairsMax limits the rebuilds within one call of withSoundState. If the disk damages each
@@ -33,7 +33,7 @@ type derivedRepairs struct {
 	// that the node will execute. backfill.executing guards it.
 	resuming bool
 	// baseLost is set when the state was rebuilt from the archive, because no snapshot was usable.
-	// Open then requests a scrub, which writes a new snapshot.
+	// If that happens during Open, Open requests a scrub, which replaces the missing snapshot.
 	baseLost atomic.Bool
 }
 
@@ -71,7 +71,7 @@ func damageOf(failure error) error {
 }
 
 // withSoundState runs call. If that fails because the state is damaged, it rebuilds the state and
-// runs call again, at most repairsMax times.
+// runs call again, at most repairsMax times. Only a reader and a ledger that may repair rebuild it.
 func (l *Ledger) withSoundState(call func() error) error {
 	for repairs := 0; ; repairs++ {
 		v := l.view.Load()
@@ -168,7 +168,7 @@ func (l *Ledger) beginState(cause error) (*db.Ledger, error) {
 
 // replayRebuilt executes the log in a new state up to the entry to. If it meets a damaged entry, it
 // waits for the peers to repair it. A ledger that cannot have peers asks its sources instead, and
-// fails if the same entry is still damaged.
+// fails if the same entry is still damaged. A ledger that may not repair fails at once.
 func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 	// asked is the text of the failure for which the sources have already been asked.
 	var asked string
@@ -245,8 +245,8 @@ func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error)
 // stateScrubBytes estimates what a pass of scrubState reads.
 func (l *Ledger) stateScrubBytes() int64 { return l.db().ScrubBytes() }
 
-// scrubState runs one step of db.Ledger.Scrub. If it finds the state damaged, it rebuilds it, which
-// ends this part of the pass.
+// scrubState runs one step of db.Ledger.Scrub. If it finds the state damaged and the ledger may
+// repair, it rebuilds the state, which ends this part of the pass.
 func (l *Ledger) scrubState(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) ([]byte, error) {

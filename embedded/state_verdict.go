@@ -44,8 +44,8 @@ func (i internals) Verdict() health.Verdict {
 	})
 }
 
-// ReadinessReport returns the fields of Ledger.Report that health.Ready reads. It does not use the
-// disk or the state, so it returns while those hang.
+// ReadinessReport returns the fields of Ledger.Report that health.Ready reads. If the ledger has a
+// node, it does not read the disk or query the state, so it returns while those hang.
 func (i internals) ReadinessReport() *juno.NodeReport {
 	status, r := i.l.Status(), &juno.NodeReport{}
 	i.l.reportConsensus(r, &status)
@@ -62,7 +62,7 @@ func (i internals) ObserveReadiness(r *juno.NodeReport) {
 }
 
 // reportConsensus fills in the fields of a report that decide the node's verdict. Ledger.Report and
-// the verdict both begin with it, so that /readyz and the ports cannot disagree.
+// the verdict both begin with it, so that /readyz and the ports start from the same facts.
 func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
 	r.Node, r.Role, r.Engine = s.ID, s.Role.String(), l.settings.Engine
 	r.Observing, r.Forgotten, r.Recalling = s.Observing, s.Forgotten, s.Recalling

@@ -10,7 +10,7 @@ import (
 )
 
 // Verify runs all checks over the entries [from, to) of an open ledger. A from of 0 stands for the
-// first entry of the log, and a to of 0 for its end.
+// first entry of the log, and a to of 0 for the end of the executed entries.
 func (l *Ledger) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {

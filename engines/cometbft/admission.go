@@ -223,7 +223,7 @@ func (a *admission) admits(peer p2p.ID, who introduction) bool {
 		return true
 	}
 	// This node may not have heard of the peer's membership yet. But a peer that an earlier
-	// membership named, and the present one does not, was removed or has lost its key.
+	// membership named, and the present one does not, was removed or shows a replaced key.
 	return pinned && a.isBehind() && !a.knew(&who)
 }
 

@@ -16,10 +16,10 @@ import (
 
 // application is the ledger as CometBFT's ABCI application.
 //
-// The term of an entry holds the height of its block, so after a crash the log shows which block
-// was executed last. CometBFT is made to deliver that block again, because its own files may not
-// have recorded the execution. The method finalize then finds the block's entries in the log, and
-// responds as before.
+// The term of an entry holds the height of its block, so after a crash the log shows the last block
+// that added entries. CometBFT's own files may not have recorded its execution. So CometBFT is made
+// to deliver that block again, unless the file of heights covers it. The method finalize then finds
+// the block's entries in the log, and responds as before.
 type application struct {
 	abci.BaseApplication
 	options *embedded.EngineOptions
@@ -105,7 +105,7 @@ func (a *application) InitChain(
 }
 
 // CheckTx implements abci.Application. A transaction that was valid may have become invalid since.
-// The clients that wait for it then get the error.
+// The clients that wait for it then get the error, or its outcomes if the log has it already.
 func (a *application) CheckTx(
 	_ context.Context, r *abci.RequestCheckTx,
 ) (*abci.ResponseCheckTx, error) {
@@ -155,7 +155,7 @@ func (a *application) ProcessProposal(
 	return &abci.ResponseProcessProposal{Status: status}, nil
 }
 
-// Commit implements abci.Application. The block's changes have been durable since FinalizeBlock. An
+// Commit implements abci.Application. The block's entries have been durable since FinalizeBlock. An
 // error in writing the file of heights is only logged, because returning it would stop CometBFT's
 // consensus.
 func (a *application) Commit(

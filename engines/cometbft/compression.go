@@ -114,7 +114,7 @@ func (r blockReactor) Receive(e p2p.Envelope) {
 	}
 }
 
-// compressingPeer compresses the messages that are sent to a peer, if the peer accepts that.
+// compressingPeer compresses the messages that Send sends to a peer, if the peer accepts that.
 type compressingPeer struct{ p2p.Peer }
 
 // Send implements p2p.Peer.

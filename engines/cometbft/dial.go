@@ -99,7 +99,7 @@ func (n *Node) dial(lines *p2p.Switch, m juno.Member, h heartbeat) {
 }
 
 // validatorAddress returns where a member's CometBFT is dialled: at its address in config.toml, or
-// else at its host in the membership and the port in its heartbeat.
+// else at its host on Juno's transport and the port in its heartbeat.
 func (n *Node) validatorAddress(m juno.Member, h heartbeat) string {
 	return cmp.Or(n.admission.pinned[h.peer], n.addressOf(m, h.port))
 }

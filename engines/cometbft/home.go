@@ -263,7 +263,8 @@ func Follow(home, from string) error {
 }
 
 // CatchUp configures how a node without blocks catches up. With byState it installs a state, if the
-// others have one. Otherwise it executes all blocks from the first.
+// others have one. Otherwise it executes all blocks from the first, unless it needs a state to
+// begin with, as in a ledger that has moved; see chooseSync.
 func CatchUp(home string, byState bool) error {
 	c, err := readConfig(home)
 	if err != nil {

@@ -16,7 +16,8 @@ const (
 )
 
 // repeatFilter is a handler that drops a message which was logged less than repeatEvery ago. The
-// next line with that message has the number of dropped ones in the field "repeated".
+// next line with that message has the number of dropped ones in the field "repeated". Errors and
+// debug messages are never dropped.
 type repeatFilter struct {
 	slog.Handler
 	recent *recentMessages // shared with the handlers that WithAttrs and WithGroup return

@@ -17,8 +17,8 @@ import (
 )
 
 // notary makes Juno's certificates for a log whose order CometBFT decides. Every voter signs the
-// end of the log after each block, and sends that vote to the others. A quorum of such votes is a
-// certificate, under the same rules as in package cluster.
+// end of the log after each block that adds entries, and sends that vote to the others. A quorum of
+// such votes is a certificate, under the same rules as in package cluster.
 //
 // Votes are for the newest position only, because its certificate proves everything before it. The
 // exception is the last entry of an epoch, which needs a certificate of its own, and is voted for

@@ -11,8 +11,7 @@ import (
 const (
 	heartbeatEvery = 500 * time.Millisecond
 	// heardWithin is how long a member may be silent and still count as reachable. It is also how
-	// long a node may lack entries that the others have before it counts as behind. Package cluster
-	// has the same limits.
+	// long a node may lack entries that the others have before it counts as behind.
 	heardWithin = 3 * time.Second
 )
 

@@ -12,7 +12,8 @@ import (
 // After a disaster, juno recover continues a ledger from the directories of its nodes, and takes
 // the log only up to the last certificate in them. So a client gets an outcome only when this node
 // and a quorum of voters have stored a certificate that covers it. Any set of directories that
-// overlaps every quorum then has the outcome too.
+// overlaps every quorum then has the outcome too. Legacy voters are an exception; see
+// notary.stored.
 
 // reply is an outcome that waits until its certificate is stored by a quorum.
 type reply struct {

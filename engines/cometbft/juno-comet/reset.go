@@ -51,7 +51,7 @@ func setupReset(set *flag.FlagSet) cli.Action {
 		if err := cometbft.CheckVotes(home); err != nil {
 			return err
 		}
-		// known is the home whose genesis.json the node will have after the reset.
+		// known is the home whose genesis.json, if it has one, the node will have after the reset.
 		known := home
 		if *from != "" {
 			known = filepath.Join(*from, cometbft.HomeName)
