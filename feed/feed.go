@@ -167,7 +167,8 @@ func (f *feed) disconnect() {
 }
 
 // gather reads the next message, and also returns the chain hash of its last entry. It waits for
-// the first entry, and adds only the further entries that have already arrived.
+// the first entry, and adds only the further entries that have already arrived. For a message that
+// is sent again, it waits for all its entries.
 func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) {
 	defer func() {
 		if err != nil {
@@ -233,7 +234,7 @@ func (f *feed) connect(ctx context.Context) (err error) {
 	if f.stream, err = f.Source.open(ctx, f.at); err != nil {
 		return err
 	}
-	// The head is taken from the first connection, and kept when the feed reconnects.
+	// The head is kept when the feed reconnects, unless it is 0 or was reset above.
 	if f.head != 0 {
 		return nil
 	}

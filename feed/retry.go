@@ -18,8 +18,8 @@ const (
 	retryAfterMax = time.Hour
 )
 
-// try repeats an operation with exponential backoff until it succeeds or fails permanently. what
-// names the operation in warnings.
+// try repeats an operation with exponential backoff until it succeeds, it fails permanently, or ctx
+// ends. what names the operation in warnings.
 func (f *feed) try(ctx context.Context, what string, do func() error) error {
 	// askedMax limits a pause that a server asks for with Retry-After.
 	least, most, askedMax := pauseMinDefault, pauseMaxDefault, retryAfterMax

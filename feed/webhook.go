@@ -87,7 +87,7 @@ func (w *Webhook) sign(h http.Header, id string, payload []byte, now time.Time) 
 		return err
 	}
 	// See Webhook.Secret for the two signatures. A secret that cannot be decoded gives only the
-	// first.
+	// signature by its bytes.
 	signatures, err := raw.Sign(id, now, payload)
 	if decoded, _ := standardSigner(w.Secret); decoded != nil && err == nil { // Open has warned
 		var signature string

@@ -25,8 +25,8 @@ const (
 	// their size. So an import with a few workers, which only waits for itself, is not refused.
 	patientWrites = 16
 
-	// The weight of a write is the size of its body, within these bounds. The upper one lets other
-	// writes run beside a large batch.
+	// The weight of a write is the size of its body, within these bounds, or 0 if the body reaches
+	// bodyBytesMax (see serveWrite). The upper bound lets other writes run beside a large batch.
 	weightMin, weightMax = 512, 32 << 10
 	// smallWritesMin is how many writes of the least weight run at once however slow the ledger
 	// is: an election or a slow disk is not overload.

@@ -34,8 +34,8 @@ func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gatew
 	return g
 }
 
-// serveWithoutLedger sets the gateway's handler to serve routes with only the checks of receive.
-// The other steps of Gateway.route need a ledger.
+// serveWithoutLedger sets the gateway's handler to serve routes with only the checks of receive. It
+// skips the other steps of Gateway.route, some of which need a ledger.
 func (g *Gateway) serveWithoutLedger(routes []route) {
 	mux := http.NewServeMux()
 	for _, r := range routes {

@@ -47,7 +47,7 @@ func InternalNewOverview(
 		}
 	}
 	// The last two fields of a route are refuse and linked. The last route serves the paths that
-	// name no book, and sends its error as a page of the web UI.
+	// name no book, and sends a browser its error as a page of the web UI.
 	g.serveWithoutLedger([]route{
 		{"GET /livez", RoleNone, g.live, nil, false},
 		{"GET /readyz", RoleNone, ready, nil, false},

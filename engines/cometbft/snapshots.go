@@ -190,7 +190,7 @@ func (n *Node) sendBootstrap(to juno.NodeID, height int64) {
 }
 
 // holds returns this node's snapshot of the block at a height, with its bootstrap, or nil if there
-// is none. The height 0 selects the newest snapshot.
+// is none. The height 0 selects the newest snapshot that has a bootstrap.
 func (n *Node) holds(height int64) (*held, error) {
 	l := &n.library
 	l.mu.Lock()

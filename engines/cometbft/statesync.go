@@ -146,7 +146,8 @@ func (f *finder) hear(from juno.NodeID, height int64, text []byte) {
 }
 
 // decide returns a bootstrap that enough voters have sent, and that is valid. It returns errNoState
-// once no bootstrap can get enough voters any more, and nil, nil while it is undecided.
+// if, after asksMin requests, no bootstrap can get enough voters any more, and nil, nil while it is
+// undecided.
 func (f *finder) decide() (*bootstrap, error) {
 	members, faulty := f.node.notary.known(), f.node.options.Known.Faulty()
 	f.mu.Lock()

@@ -16,8 +16,8 @@ import (
 type txChecker struct {
 	prefix *state.Prefix
 	batch  *juno.BatchVerifier
-	// seen has the transactions whose signatures were valid, so that each is verified once. The
-	// prefix still checks whether the key is valid.
+	// seen has the recent transactions whose signatures were valid, so that they are not verified
+	// again. The prefix still checks whether the key is valid.
 	seen recent
 	// large caches the newest transaction of more than forwardBytesMax until the next block.
 	// CometBFT passes a transaction to the application several times, and parsing hashes all its

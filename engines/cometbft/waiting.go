@@ -43,8 +43,8 @@ func (a *application) undecided(all []forwarded) []forwarded {
 	return slices.DeleteFunc(all, func(t forwarded) bool { return len(a.waiting[t.key]) == 0 })
 }
 
-// refuse gives an error to the proposals of a transaction that can no longer get into the log. If
-// any of its request numbers is used already, they are answered from the log instead.
+// refuse gives an error to the proposals of a transaction that CheckTx has refused. If any of its
+// request numbers is used already, they are answered from the log instead.
 func (a *application) refuse(t *transaction, err error) {
 	if a.isInLog(t.proposal) {
 		for _, p := range a.waiting[t.key] {

@@ -255,7 +255,8 @@ func (a *accountPage) chart(v *visit, name string) error {
 		return err
 	}
 	// Books are often entered long after their dates, so an account with a kind is charted by
-	// accounting date instead of commit time. That chart would include any subaccounts.
+	// accounting date instead of commit time. A parent is not, because that chart would include its
+	// subaccounts.
 	if row[2].Kind != juno.Null && !parent {
 		a.Chart = v.chartOf("statement", filter{paramAccount: name}, []string{a.Currency}).Href
 	}

@@ -191,7 +191,7 @@ type period struct {
 }
 
 // periods divides the dates of a filter into the periods of a chart. A missing date defaults to the
-// first or the last date of the journal.
+// first or the last date of the journal, as datesSQL estimates it.
 func (v *visit) periods(f filter) ([]period, error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {

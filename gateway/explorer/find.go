@@ -41,7 +41,7 @@ const (
 
 // findInAnyCase calls add for the references, payment ids and codes that differ from a text only in
 // upper and lower case. It reads the whole journal, so it gives up after buildWithin, and then
-// returns false.
+// returns false. It also returns false if the statement is refused.
 func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete bool, _ error) {
 	statement := fmt.Sprintf(anyCaseMatchesSQL, "entry_references")
 	if scope.From(v.ctx).Limited() {
@@ -63,8 +63,8 @@ func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete boo
 	return err == nil, unlessRefused(err)
 }
 
-// buildFind runs the search box. It redirects to the match if there is only one, and otherwise
-// lists the matches.
+// buildFind runs the search box. It redirects to the match if a complete search finds only one, and
+// otherwise lists the matches.
 func buildFind(v *visit) (any, error) {
 	text := strings.TrimSpace(strings.ToValidUTF8(v.values.Get("q"), ""))
 	t := Table{

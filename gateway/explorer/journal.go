@@ -237,7 +237,7 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 }
 
 // dateOf returns the accounting date of the journal entry at a position. For a position after the
-// end of the log, it returns lastDate.
+// log entry that is shown, it returns lastDate.
 func (v *visit) dateOf(at place) (string, error) {
 	if at.index > v.At {
 		return lastDate, nil

@@ -217,8 +217,8 @@ func nodes(r *juno.NodeReport) Table {
 	return t
 }
 
-// warnings returns the conditions of the ledger that affect the reader. describeMachine has their
-// causes.
+// warnings returns the conditions of the ledger that affect the reader. describeMachine has the
+// causes of a stall and of a quarantine.
 func warnings(r *juno.NodeReport, operator bool) []string {
 	var all []string
 	if r.Halted {

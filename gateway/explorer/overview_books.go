@@ -21,7 +21,7 @@ type bookFigure struct {
 
 const (
 	// overviewBalancesMax limits the balances that the overview adds up. The overview is reloaded
-	// after every entry, so it must stay cheap.
+	// as entries commit, so it must stay cheap.
 	overviewBalancesMax = 5000
 
 	// kindsSQL counts the balances up to a limit, and those among them that have a kind.
@@ -52,8 +52,8 @@ const (
 		"ORDER BY holds, account, currency LIMIT ?"
 )
 
-// hasKinds reads the first overviewBalancesMax balances. It reports whether one of them has a kind,
-// and whether the ledger has no more balances than that.
+// hasKinds reads the first overviewBalancesMax+1 balances. It reports whether one of them has a
+// kind, and whether the ledger has at most overviewBalancesMax balances.
 func (v *visit) hasKinds() (kinds, few bool, _ error) {
 	row, err := v.one(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
 	if row == nil {
@@ -138,7 +138,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 }
 
 // convertResult replaces the net incomes in several currencies by one amount, in the currency that
-// most accounts have. If a price is missing, it leaves them unconverted.
+// most accounts with a kind have. If a price is missing, it leaves them unconverted.
 func (v *visit) convertResult(f *bookFigure, from, to string) error {
 	row, err := v.one(mainCurrencySQL)
 	if row == nil {

@@ -10,7 +10,8 @@ import (
 )
 
 // atomicRules reports whether the ledger had juno.RulesAtomic at the entry that is shown. Only then
-// can it have pending entries, and only then do all its nodes have the tables and columns for them.
+// can it have pending entries, and only then are all its nodes sure to have the tables and columns
+// for them.
 func (v *visit) atomicRules() (bool, error) { return v.hasRules(juno.RulesAtomic) }
 
 // forcedSQL returns a SQL expression that says whether the journal entry j was forced. Before
@@ -108,8 +109,8 @@ func buildPending(v *visit) (any, error) {
 		}
 		c.compare("e.reference =", p.filter[paramReference])
 		// c selects the pending entries. read first finds the references of one page, in table and
-		// under the conditions search. With an account filter it uses pending_postings, which is
-		// indexed by account and also has the state and the reference.
+		// under the conditions search. With an account filter and no text filter it uses
+		// pending_postings, which is indexed by account and also has the state and the reference.
 		table, search := "pending_entries", slices.Clone(c)
 		if account := p.filter[paramAccount]; account != "" {
 			posts, err := v.posts("e.account", account)

@@ -49,10 +49,11 @@ func yearBefore(date string) string {
 }
 
 // periodLayout returns the columns of a report by period, that is, of a filter with paramBy. It
-// also fills in the filter's missing dates. The last day defaults to the journal's last date. The
-// first day defaults to the beginning of that year, or of the journal's first year if the columns
-// are years. ofDays says that each column has the balances of its last day, as in a balance sheet,
-// and not sums over its period.
+// also fills in the filter's missing dates. The last day defaults to the journal's last date, as
+// datesSQL estimates it, or to the first day if that is later. The first day defaults to the
+// beginning of that year, or of the journal's first year if the columns are years. ofDays says that
+// each column has the balances of its last day, as in a balance sheet, and not sums over its
+// period.
 func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {

@@ -185,7 +185,7 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 		return err
 	}
 	// layout may fill in the first day of the year. If the ledger then refuses the report, it is
-	// read again without that day, unless the reader chose it.
+	// read again without that day, unless the reader chose it or asked for a conversion.
 	chosenYear := f[paramYear]
 	l, err := r.layout(v, f, closedThrough)
 	if err != nil {

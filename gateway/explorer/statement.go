@@ -124,7 +124,8 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 }
 
 // summary reads the totals of each currency. It prefers the faster sums of the postings. It adds up
-// the statement's lines instead if some lines are hidden, or if the node lacks early postings.
+// the statement's lines instead if reversed pairs are hidden, if the node lacks early postings, or
+// if it refuses the sums.
 func (s *statementPage) summary(v *visit, account, lines string) error {
 	if !s.bank.hides {
 		sums := s.Summary

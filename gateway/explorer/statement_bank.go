@@ -58,7 +58,7 @@ func (b bankView) source(call string) string {
 }
 
 // clearedColumn returns the column that marks each line as open or cleared, or "" if the account
-// has no import. The column is NULL for subaccounts.
+// has no import that is still in effect. The column is NULL for subaccounts.
 func (b bankView) clearedColumn(f filter) string {
 	if !b.imported {
 		return ""

@@ -23,7 +23,7 @@ type Table struct {
 	// ends.
 	Newer, Older string
 	// Lacks is the last entry whose rows are missing because the node has not retained it; 0 if
-	// none is.
+	// none is. It is also 0 if the result has more rows than are shown.
 	Lacks juno.Index
 	// Warnings are the statement's warnings about its result.
 	Warnings []string
