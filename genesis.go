@@ -16,10 +16,10 @@ type ClientKey struct {
 // genesisClientsMax bounds the clients that a ledger can start with; more are registered later.
 const genesisClientsMax = 10_000
 
-// Genesis is the configuration that a ledger starts from. Its hash is the ClusterID, which is part
-// of the signatures of commands and votes, and is the chain hash before the first entry, so two
-// ledgers can never be confused. The genesis of a recovered ledger consists of the genesis of the
-// original ledger and all recoveries since.
+// Genesis is the configuration that a ledger starts from. Unless the ledger was recovered, its hash
+// is the ClusterID, which is part of the signatures of commands and votes, and is the chain hash
+// before the first entry, so two ledgers can never be confused. The genesis of a recovered ledger
+// consists of the genesis of the original ledger and all recoveries since.
 type Genesis struct {
 	Created Millis
 	Nonce   Hash // drawn at random, so that no two ledgers are equal

@@ -37,12 +37,13 @@ type Options struct {
 	Parquet func(ctx context.Context, w io.Writer, rows juno.Rows) error
 	// QueryReceipt proves the result of a statement. If it is nil, such receipts are not offered.
 	QueryReceipt func(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
-	// Hosts are the gateway's host names, besides IP addresses and localhost. They protect against
-	// DNS rebinding, in which a page makes its own name point to the gateway.
+	// Hosts are the gateway's host names, besides IP addresses and localhost. If Tokens is nil,
+	// other names are refused, to protect against DNS rebinding, in which a page makes its own name
+	// point to the gateway.
 	Hosts []string
 	// NumbersSpread bounds a random offset that is added to the next free request number in GET
-	// /v1/keys/{key}, so that two programs of one client do not use the same numbers. Zero adds
-	// none.
+	// /v1/keys/{key}, so that two programs of one client are unlikely to use the same numbers. Zero
+	// adds none.
 	NumbersSpread juno.RequestID
 	// Postgres, if not nil, returns the statistics of the PostgreSQL port for /metrics.
 	Postgres func() juno.PostgresReport

@@ -187,10 +187,10 @@ func keyed(text string, key scopedKey) string {
 // including any parameters or list, so a first attempt may be stored under either. To find out,
 // storedKey submits an invalid command under the whole header:
 //
-//   - If that key was free, the bare key is returned. The whole header is now used up, so a gateway
-//     of an earlier release cannot pay under it later.
-//   - If it was taken, the whole key is returned. The bare key is used up in the same way, so that
-//     no other spelling of the header pays again.
+//   - If that key was free, or has only this invalid command, the bare key is returned. The whole
+//     header is now used up, so a gateway of an earlier release cannot pay under it later.
+//   - If it has another command, the whole key is returned. The bare key is used up in the same
+//     way, so that no other spelling of the header pays again.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
 	// A header without parameters or a list has only one reading, and a header that is too long was
 	// never stored whole.

@@ -148,8 +148,8 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {
 		return err
 	}
-	// A retry with the key must have the same text, so the command gets no random nonce, as Unique
-	// below adds.
+	// A retry with the key must have the same text, so the command gets no random nonce, which
+	// Unique below may add.
 	if key != "" {
 		return g.sign(w, r, &submission{parsed: write.Command(), key: key})
 	}

@@ -99,7 +99,7 @@ func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 }
 
 // at reads the parameter at. If it is given, the response may be cached, because the state after a
-// log entry never changes.
+// log entry never changes. A token with a scope is an exception; see allowCache.
 func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error) {
 	at, err := indexOf(r.URL.Query().Get("at"), 0)
 	if err == nil && at != 0 {

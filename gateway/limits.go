@@ -12,9 +12,10 @@ import (
 )
 
 // forLimited has the routes that a token with a scope may use, keyed by pattern, such as "GET
-// /v1/head". Such a token is refused all other routes. These routes reach the ledger only with the
-// context of the request, which carries the scope, and use no cache that other callers fill. The
-// explorer decides for itself which of its pages such a token may see.
+// /v1/head". Such a token is refused all other routes that need a token. The listed routes query
+// the ledger with the context of the request, which carries the scope, and do not use the feed's
+// shared cache for such a token. The explorer decides for itself which of its pages such a token
+// may see.
 var forLimited = func() map[string]bool {
 	all := make(map[string]bool)
 	for method, paths := range map[string]string{

@@ -34,8 +34,8 @@ type queryBody struct {
 }
 
 // query runs a statement in a query slot, which is held until the rows are closed. The queries that
-// a write makes, such as the SELECT of an INSERT, have separate slots, so that readers cannot get a
-// payment refused.
+// a write makes, such as the SELECT of an INSERT, have separate slots, so that readers cannot use
+// up the slots that a payment needs.
 func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows, error) {
 	places := g.writeQueries
 	if caller.IsReading(ctx) {

@@ -11,7 +11,7 @@ import (
 // one bit of the ledger each time. Another port of the same machine counts as another site.
 //
 // Two kinds of cross-site GET and HEAD are allowed: following a link to a route that is marked
-// linked, and a route that needs no token, which reveals nothing.
+// linked, and a route that needs no token, which reveals no account or payment.
 func checkSite(r *http.Request, to *route) error {
 	if unsafeRequests.Check(r) == nil {
 		if !fromOtherSite(r) {

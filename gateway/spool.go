@@ -17,8 +17,8 @@ const (
 	spoolMemoryBytes = 1 << 20
 	// spoolBytesMax bounds all spooled responses together, so that readers cannot fill the disk.
 	spoolBytesMax int64 = 4 << 30
-	// spoolWithin is how long a response may be held back. It is half of the time for which nginx
-	// waits for a response by default.
+	// spoolWithin is the time after which the next write makes a spool stream its response. It is
+	// half of the time for which nginx waits for a response by default.
 	spoolWithin = 30 * time.Second
 )
 
@@ -89,7 +89,8 @@ func (s *spool) Write(b []byte) (int, error) {
 	return s.ResponseWriter.Write(b)
 }
 
-// FlushError is for http.ResponseController. Only a feed flushes, and it has no end to wait for.
+// FlushError is for http.ResponseController. The only handler that flushes is a feed that follows
+// the log, which may never end.
 func (s *spool) FlushError() error {
 	if err := s.send(); err != nil {
 		return err
@@ -100,8 +101,8 @@ func (s *spool) FlushError() error {
 // Unwrap is for http.ResponseController.
 func (s *spool) Unwrap() http.ResponseWriter { return s.ResponseWriter }
 
-// hold appends bytes to the spool. It fails if the response has taken too long, if all spools
-// together are full, or if the file cannot be written.
+// hold appends bytes to the spool. It fails if the response has taken too long, or if the bytes
+// need the file and either all spools together are full or the file cannot be written.
 func (s *spool) hold(b []byte) (err error) {
 	n := int64(len(b))
 	switch {

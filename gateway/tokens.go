@@ -103,8 +103,9 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 }
 
 // parseToken reads the words of a line. The limit, which is the words accounts=… and client=…,
-// precedes the role. So a line that is cut off has no role, and is invalid instead of becoming an
-// unlimited token. For the same reason, a release that knows no limits refuses the line.
+// precedes the role. So a line that is cut off within its limit has no role, and is invalid instead
+// of becoming an unlimited token. For the same reason, a release that knows no limits refuses the
+// line.
 func parseToken(fields []string) (t token, err error) {
 	isRole := func(word string) bool { return slices.Index(roleNames, word) >= int(RoleRead) }
 	// at becomes the index of the role, which is the first such word after the name and the hash.

@@ -9,9 +9,9 @@ import (
 	"juno/internal/access/caller"
 )
 
-// serveWrite serves a request that submits commands, under admission control. The body is read
-// before admission, so that a slow upload delays no other write. It is parsed after admission, so
-// that a refusal is cheap.
+// serveWrite serves a request that submits commands, under admission control. The body is read up
+// to bodyBytesMax before admission, so that a slow upload is not admitted while those bytes arrive.
+// It is parsed after admission, so that a refusal is cheap.
 func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *route) error {
 	rest, memory := r.Body, memoryOf(r)
 	if route.takesBatch() {
@@ -37,7 +37,8 @@ func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *rout
 	if err := writes.enter(r.Context(), weight); err != nil {
 		return err
 	}
-	// Only the writes that succeed count towards the throughput by which admission sets its limit.
+	// Only the writes whose route returns no error count towards the throughput by which admission
+	// sets its limit.
 	answered := false
 	defer func() { writes.leave(weight, answered) }()
 	err := memory.beginParsing(route)

@@ -64,7 +64,8 @@ func (g *Gateway) addBalances(r *http.Request, outcomes ...*outcome) (warnings [
 }
 
 // balancesAfter returns the balances of the accounts that a log entry has affected, as they were
-// right after it. It fails if there are more than most.
+// right after it. An entry of an atomic batch stands for itself and the rest of the batch. It fails
+// if there are more than most.
 func (g *Gateway) balancesAfter(
 	r *http.Request, index juno.Index, most int,
 ) ([]typed.NamedFunds, error) {

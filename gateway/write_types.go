@@ -20,7 +20,7 @@ type writeJSON interface {
 }
 
 // writeTypes maps each value of the field type in a batch's entries to a constructor of its empty
-// body. The routes for single writes use the same names.
+// body. Most routes for single writes use the same names.
 var writeTypes = map[string]func() writeJSON{
 	"post":         func() writeJSON { return &journalEntryJSON{} },
 	"reverse":      func() writeJSON { return &reversalJSON{} },

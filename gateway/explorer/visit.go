@@ -45,12 +45,12 @@ type visit struct {
 	Past   bool        // the address names At
 	Bare   bool        // the reader is not admitted, so the page shows nothing of the ledger
 
-	// Vouchers says which nodes of a cluster have confirmed the page. It is empty if the gateway
-	// reads its own node.
+	// Vouchers says which nodes of a cluster have confirmed a result of the page. Each confirmed
+	// result overwrites it. It is empty if the gateway reads its own node.
 	Vouchers string
 	// Notes are the warnings of statements that are not shown as a Table. A Table has its own.
 	Notes []string
-	// Stale is the gateway's warning about the whole page. Every statement repeats it.
+	// Stale is the gateway's warning about the whole page. Statements may repeat it.
 	Stale string
 }
 

@@ -1,10 +1,10 @@
 // Package scope limits a reader to the accounts under some prefixes (docs/PRIVACY.md).
 //
 // A front end puts the scope of its caller into the context with [With]. Every read of
-// embedded.Ledger, db, db/sql and client.Client takes the scope from there, and either filters its
-// answer or fails with an error that wraps [ErrForbidden]. A dry run (the table trial, the writes
-// of a transaction) is such a read. A reader is limited if its scope is not the zero [Scope]. The
-// head that a limited reader gets with an answer has no chain hash.
+// embedded.Ledger, db, db/sql and client.Client that has a context takes the scope from there, and
+// either filters its answer or fails with an error that wraps [ErrForbidden]. A dry run (the table
+// trial, the writes of a transaction) is such a read. A reader is limited if its scope is not the
+// zero [Scope]. The head that a limited reader gets with an answer has no chain hash.
 //
 // A context does not limit commands: the ledger executes them in the scope of the client that
 // signs. So a limited caller may only write as a client that the ledger limits as well.

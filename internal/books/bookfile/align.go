@@ -121,9 +121,10 @@ func (f *File) isOtherHeader(r *row) bool {
 	return shared >= namesMin && money || f.headerScore(r.cells) > 0
 }
 
-// sectionOf maps the columns of a section's header to the table's columns, by name or else by role.
-// A column that matches none is added to the table as an ignored column. The result is nil if every
-// column keeps its place, or if the table would exceed columnsMax.
+// sectionOf maps the columns of a section's header to the table's columns, by name, by role, or
+// else by position if the two headers are equally wide. A column that matches none is added to the
+// table as an ignored column. The result is nil if every column keeps its place, or if the table
+// would exceed columnsMax.
 func (f *File) sectionOf(header *row) *section {
 	// A section above the table's header is always rewritten, so that its rows become data.
 	s, moved := new(section), header.index < f.first
@@ -196,9 +197,9 @@ func (f *File) mayHaveFurtherTexts(r *row) bool {
 }
 
 // hasFurtherTexts reports whether the cells of r beyond the header's width do continue the text of
-// the last column. That is so if --columns gives that column a text role. Without --columns, no
-// other reading may be likely: the separator is not a comma, no earlier column can hold free text,
-// and no further cell looks like a date or an amount.
+// the last column. mayHaveFurtherTexts must allow it. If --columns gives that column a role, it
+// must be a text role. Otherwise no other reading may be likely: the separator is not a comma, no
+// earlier column can hold free text, and no further cell looks like a date or an amount.
 func (f *File) hasFurtherTexts(r *row) bool {
 	last := len(f.columns) - 1
 	if len(r.cells) <= len(f.columns) || !f.mayHaveFurtherTexts(r) {

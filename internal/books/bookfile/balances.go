@@ -38,7 +38,8 @@ type reading struct {
 
 // orderRows puts the oldest row first, except in a journal, and checks the balances that a
 // statement gives. It tries one reading after another, and adopts the first under which all
-// balances are right. If none fits, it returns the error of the first, most usual reading.
+// balances are right. If none fits, it returns the error of the first, most usual reading, unless
+// tryDayEnds has rewritten it.
 func (f *File) orderRows() error {
 	if len(f.order) == 0 {
 		return nil

@@ -18,7 +18,8 @@ type Account struct {
 	Rows []Row
 	// Statements are in the order of their last days.
 	Statements []Statement
-	// Proven says that opening and closing balances confirm that every row moved its money.
+	// Proven says that opening and closing balances confirm that every booked row moved its money.
+	// Interim reports at the end may be an exception; see isProven.
 	Proven bool
 	// Late says that the last balance may not be the balance after the last row, so no row carries
 	// it. SameDay says that it is later by only some hours of the last day.
@@ -235,7 +236,8 @@ func (a *Account) gather(all []*statement) {
 }
 
 // addBalances sets Row.Balance. If the account is Proven, each booked row gets the balance after
-// it. Otherwise the last row gets the closing balance, unless that is Late.
+// it. Otherwise the last statement's closing balance goes to the last booked row in its currency,
+// unless that balance is Late.
 func (a *Account) addBalances(all []*statement) {
 	if !a.Proven {
 		s := all[len(all)-1]

@@ -98,7 +98,8 @@ type statement struct {
 	// sameDay says that these can only be of its last day.
 	late, sameDay bool
 	// refusal is the reason why the statement cannot be read, or nil. It is returned only if the
-	// statement's account is selected, so other accounts can still be read.
+	// statement's account is selected or no statement is readable, so other accounts can still be
+	// read.
 	refusal error
 }
 
