@@ -179,7 +179,8 @@ func (b *builder) addMovement(r *row) (err error) {
 		m.gross.Amount, m.fee, b.revised = m.net(), juno.Amount{}, true
 	}
 	// bought is not nil if the row exchanges one currency for another within the account. Both
-	// sides are then postings to that account, and there is no counter account.
+	// sides are then postings to that account, and the conversion account takes the place of a
+	// counter account.
 	bought, err := b.readTarget(r)
 	if err != nil {
 		return err

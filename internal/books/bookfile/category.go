@@ -15,9 +15,9 @@ import (
 )
 
 // postOtherSide posts the counterpart of a statement's row. The account comes from the row's
-// counter-account cell, from the first rule that matches, or from the default. A rule can split the
-// amount among several accounts. found is the text that findText has added to the memo from columns
-// without a role, or from continuation rows.
+// counter-account cell, from the first rule that matches, or else from otherAccount. A rule can
+// split the amount among several accounts. found is the text that findText has added to the memo
+// from columns without a role, or from continuation rows.
 func (b *builder) postOtherSide(r *row, found string) error {
 	m := &b.moved
 	rest, from := m.gross.Neg(), r.cell(m.gross.column)

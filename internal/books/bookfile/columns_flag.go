@@ -19,7 +19,7 @@ func (c columnOption) reverses() bool { return c.role == roleReverses }
 // setColumns sets the option columns. A later list, such as the flag after a rules file, normally
 // replaces an earlier one. But if it dropped the role reverses, the refunds would not be linked to
 // their payments, which could then be refunded again. In that case the later list changes only the
-// columns that it names.
+// columns that it names, and it is refused if either list is by position.
 func (o *Options) setColumns(list string) error {
 	later, err := parseColumns(list)
 	if err != nil {
@@ -59,7 +59,8 @@ func (f *File) ColumnsFlag(roles string) string {
 
 // columnsWith returns a value for --columns that consists of the current items and then roles. It
 // leaves out the current items that roles contradicts: those for the same column, and those with
-// the same role, unless several columns can have that role.
+// the same role, unless several columns can have that role. An item that makes a column a tag is
+// always kept.
 func (o *Options) columnsWith(roles string) string {
 	advised, _ := parseColumns(roles) // a name with a comma contradicts no item
 	var items []string

@@ -200,9 +200,9 @@ func (f *File) compareDebts() error {
 		ambiguity := f.Errorf(Cell{c.first, noColumn},
 			"by the file's balance, %s would be in credit: "+
 				"%s, or give --positive-balance credit", c.account, remedy)
-		// harmless says that the finding cannot change an entry. The user may have confirmed the
-		// signs of the amounts. Or the chain is derived from the file's only balance, and no
-		// opening balance is posted from it.
+		// harmless says that the finding is no reason to refuse the file. The user may have
+		// confirmed the signs of the amounts. Or the chain is derived from a single balance, and
+		// that balance is late or --post-opening is not given.
 		harmless := f.signsGiven && !c.derived || c.derived && (c.late || !o.postOpening)
 		switch debt := f.isDebtAccount(); {
 		case debt && harmless:
@@ -238,7 +238,8 @@ var refundText = regexp.MustCompile(
 
 // compareRepayments reports a file in which all rows that speak of a received payment go out. A
 // current account can have such a text on its payment to a card, so for an account that is not a
-// debt account, the other rows must look reversed too.
+// debt account, the other rows decide whether the finding is a SignAmbiguity or only a
+// LiabilityAmbiguity.
 func (f *File) compareRepayments() error {
 	// in and out count the amounts that come in and that go out.
 	c := &f.mainColumn().numbers

@@ -106,8 +106,8 @@ func (f *File) settleDatedTotals() error {
 	return err
 }
 
-// settle passes the rows to settleRow in the order of the file, except that a total above all
-// transactions comes last, when their sum is known.
+// settle passes the rows to settleRow in the order of the file, except that a row above all
+// transactions that seems to be their total comes last, when their sum is known.
 func (t *datedTotals) settle() error {
 	var r row
 	var above []int // the totals that precede all rows
@@ -116,8 +116,8 @@ func (t *datedTotals) settle() error {
 		if err := t.rows.read(i, &r); err != nil {
 			return err
 		}
-		// A row that changes the running balance is probably a transaction, whatever its name.
-		// orderRows checks its amount against that balance later.
+		// A row that changes the running balance is probably a transaction, whatever its name. With
+		// --account, orderRows checks the running balances later.
 		moves := !isBlank(r.raw(t.at[roleBalance])) && r.raw(t.at[roleBalance]) != balance
 		balance = r.raw(t.at[roleBalance])
 		_, labelled := t.labels[i]
@@ -149,9 +149,9 @@ func (t *datedTotals) settle() error {
 }
 
 // settleRow decides whether r is a total. If r is named like one and equals the sum of its section
-// or of all rows so far, it is excluded. If it surely names a total and has another amount,
-// settleRow fails, unless --balance-rows decides or the running balance changes in r, which moves
-// says. A row that is not excluded is added to the sums.
+// or of all rows so far, it is normally excluded. If it surely names a total and has another
+// amount, settleRow fails, unless --balance-rows decides or the running balance changes in r, which
+// moves says. A row that is not excluded is added to the sums.
 func (t *datedTotals) settleRow(r *row, moves bool) error {
 	name := t.names[r.index]
 	// last says that no ordinary transaction in the row's currency follows. Ordinary transactions
@@ -223,7 +223,8 @@ type sideSum struct {
 
 // vetLastRows looks for totals whose names are unknown, by checking whether the last rows are sums
 // of the rows above. If the match is unlikely to be chance, it fails, or skips the rows under
-// --balance-rows skip. Otherwise the rows are posted with a note.
+// --balance-rows skip. Otherwise the rows are posted with a note. Nothing is checked if the
+// balances confirm the amounts, or under --balance-rows post.
 func (f *File) vetLastRows() error {
 	if f.Shape != Statement || f.isBalanced() || f.options.balanceRows == "post" {
 		return nil
@@ -247,9 +248,9 @@ func (f *File) vetLastRows() error {
 	return err
 }
 
-// findSums returns the rows, among the last lastRowsMax, whose amounts equal a sum of the rows
-// above: the sum of the incoming rows, of the outgoing rows, or of all. sure says that this is
-// unlikely to be chance.
+// findSums returns the rows, among the last lastRowsMax, that look like totals. Their amounts equal
+// a sum of the rows above: the sum of the incoming rows, of the outgoing rows, or of all. sure says
+// that this is unlikely to be chance.
 func (f *File) findSums() (totals []*row, sure bool, err error) {
 	order := slices.Sorted(slices.Values(f.order))
 	var in, out, all sideSum

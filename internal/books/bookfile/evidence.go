@@ -43,9 +43,9 @@ type Opening struct {
 	Amount            juno.Amount // a debit is positive
 	// From and Through are the days of the first and the last balance that the file dates, or 0.
 	From, Through Date
-	// Derived says that Amount was computed as the file's only balance less its rows. An opening
-	// entry of that amount makes the books agree with the balance whatever the rows are, so that
-	// agreement proves nothing.
+	// Derived says that Amount was computed by subtracting the rows from a single balance, which
+	// the file or --balance gives. An opening entry of that amount makes the books agree with the
+	// balance whatever the rows are, so that agreement proves nothing.
 	Derived bool
 	// Late says that the balance may include transactions after the file's last row. If the books
 	// agree with it, that confirms them, but a difference is not an error. Late implies Derived.
@@ -69,9 +69,9 @@ func (f *File) Openings() (all []Opening, err error) {
 			})
 		}
 	}
-	// A statement without rows has no chain, so its first balance gives the opening balance. Every
-	// closing balance also extends the days that the opening of its currency covers, unless
-	// --balance has replaced the file's balances.
+	// A statement without rows has no chain, so its first balance gives the opening balance, except
+	// with --negate. Every closing balance also extends the days that the opening of its currency
+	// covers, unless --balance has replaced the file's balances.
 	for _, b := range f.Balances {
 		if f.Rows()+len(all) == 0 && f.options.account != "" && !f.options.negate {
 			all = append(all, Opening{

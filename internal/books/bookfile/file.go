@@ -27,15 +27,15 @@ type File struct {
 	// skipped rows or an opening balance.
 	Notes []string
 	// Ambiguity, if not nil, describes why the amounts of a statement may be wrong: a column is
-	// ignored, or something contradicts the signs. The caller decides whether to refuse the file,
-	// because that depends on what the books have.
+	// ignored, something contradicts the signs, or some rows look like balances. The caller decides
+	// whether to refuse the file, because that depends on what the books have.
 	Ambiguity error
 	// LiabilityAmbiguity counts like Ambiguity, but only if the ledger has the account as a
 	// liability, although its name does not say so.
 	LiabilityAmbiguity error
-	// SignAmbiguity counts like Ambiguity for such a liability too, and is only a warning for any
-	// other account. There the signs may be right: a seller's "Purchase" comes in, and "Payment
-	// received" lowers a receivable.
+	// SignAmbiguity counts like Ambiguity for such a liability too, and for any other account it is
+	// only a warning, except under --strict. There the signs may be right: a seller's "Purchase"
+	// comes in, and "Payment received" lowers a receivable.
 	SignAmbiguity error
 	// UnmarkedOut and the next two fields let the caller compare the signs with other downloads of
 	// the account. UnmarkedOut says that amounts without a mark go out in this file. MostlyUnmarked
@@ -53,8 +53,8 @@ type File struct {
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
 	// Balances are the opening and closing balances that a bank's own format states, in the order
-	// of its statements. They have been checked against the rows, which carry the running balance
-	// that follows from them.
+	// of its statements. A statement that has both balances has been checked against its rows. For
+	// a file without rows, --balance replaces them.
 	Balances []StatedBalance
 	// Statements lists the statements in a file of a bank's own format, oldest first.
 	Statements []*BankStatement

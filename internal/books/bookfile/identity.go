@@ -85,8 +85,9 @@ func (f *File) HasNotes() bool {
 	return slices.ContainsFunc(f.texts, func(i int) bool { return f.columns[i].role == roleNote })
 }
 
-// Descriptions yields each text that can have been the Description of an entry with this memo, the
-// longest first. For the memo "Rent | March", these are "Rent | March" and "Rent".
+// Descriptions yields the memo and each beginning of it that ends before a separator. These texts
+// can have been the Description of an entry with this memo. The longest comes first. For the memo
+// "Rent | March", these are "Rent | March" and "Rent".
 func Descriptions(memo string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		end := len(memo)

@@ -114,8 +114,8 @@ func isDirectionName(name string) bool {
 }
 
 // vetDirection refuses unsigned amounts beside a column that may say which way they go. A column
-// that merely has two short values, or whose first value names spending, gets a note. Amounts that
-// have a direction are left to vetSigns.
+// that merely has two short values, or whose first value names spending, gets at most a note.
+// Amounts that have a direction are left to vetSigns.
 func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
 		return f.vetSigns()
@@ -144,7 +144,8 @@ func (f *File) vetDirection() error {
 		// A card statement may mark only its credits, so that the empty cell is the second value.
 		halfMarked := len(values) == 1 && f.direction(values[0].text) != noSide &&
 			c.profile.filled < len(f.order)-len(f.labels)
-		// Any other column gets the note unless it is free text, or is named like an id or a place.
+		// Any other column needs two short values, or a first value that names spending, to get the
+		// note. It must not be free text, or be named like an id or a place.
 		if halfMarked || c.role < rolePayee && !identifierStems.in(c.name) &&
 			!placeStems.in(c.name) &&
 			(len(values) == 2 && len(f.order) > 2 && len(values[0].text+values[1].text) <= 24 ||

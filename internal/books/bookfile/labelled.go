@@ -29,7 +29,7 @@ type label struct {
 	daily  bool // it names the balance of a day, which cannot be a shop's name
 }
 
-// balanceLabel looks for a text in r that is the name of a balance, with at most a date after it.
+// balanceLabel looks for a text in r that is the name of a balance, perhaps followed by a date.
 func (f *File) balanceLabel(r *row) (label, bool) {
 	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
 		s := r.raw(f.at[of])
@@ -38,8 +38,8 @@ func (f *File) balanceLabel(r *row) (label, bool) {
 			continue
 		}
 		all := words(s)
-		// The name has up to three words. Only a date, or a word such as "as" in "as of", may
-		// follow it.
+		// The name has up to three words. The next word, if there is one, must begin with a digit,
+		// name a month, or be a word such as "as" in "as of".
 		for n := min(len(all), 3); n > 0; n-- {
 			if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
 				continue
@@ -76,8 +76,8 @@ type running struct {
 }
 
 // settleLabels decides which of the dated rows that are named like a balance really are balances,
-// and excludes them. The name alone is not proof, since New Balance is also a company that sells
-// shoes.
+// and excludes them, except an opening balance that --post-opening posts. The name alone is not
+// proof, since New Balance is also a company that sells shoes.
 func (f *File) settleLabels() error {
 	if len(f.labels) == 0 || f.Shape != Statement {
 		return nil
@@ -113,7 +113,7 @@ func (f *File) settleLabels() error {
 		}
 		b, isBalance := balances[m.currency], false
 		// A balance is expected at the end of the file or of a day, and just before an opening
-		// balance.
+		// balance. A row that is named like an opening balance counts as such a place too.
 		if l, ok := f.labels[r.index]; ok {
 			last := n == len(order)-1
 			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
@@ -163,8 +163,8 @@ func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error
 }
 
 // settleLabel reports whether a row that is named like a balance is one, and fails if that cannot
-// be decided. It sets the row's kind, and restarts b at the stated balance unless --balance-rows
-// skips the row.
+// be decided. For a balance, it sets the row's kind, and restarts b at the stated balance unless
+// --balance-rows skips the row.
 //
 // m is the row's money, and balance is its cell in the balance column. atBreak says that the row
 // stands where a balance is expected, such as at the end of a day. last says that it is the last

@@ -71,7 +71,8 @@ func (f *File) agree(a, sided amount) bool {
 }
 
 // directedAmount reads the amount of a role, and applies the direction column and --negate. The
-// direction gives the sign if the column of the amounts has no signs. Otherwise the two must agree.
+// direction gives the sign if the column of the amounts has no signs. Otherwise the two must agree,
+// unless --negate is given.
 func (f *File) directedAmount(r *row, of role) (amount, error) {
 	a, err := f.amount(r, of)
 	if err == nil && a.Sign() != 0 && f.has(roleDirection) {

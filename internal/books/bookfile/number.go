@@ -272,9 +272,9 @@ func (c *numberColumn) signed() bool {
 	return c.negative+c.sides[debitSide]+c.sides[creditSide] > 0
 }
 
-// decideNumbers chooses the decimal mark of each money column. A column whose cells do not show it
-// takes the mark of the others, if those agree. If they do not, and a cell such as 1,234 has two
-// readings, it fails.
+// decideNumbers chooses the decimal mark of each money column, unless --decimal gives it. A column
+// whose cells do not show it takes the mark of the others, if those agree. If they do not, and a
+// cell such as 1,234 has two readings, it fails.
 func (f *File) decideNumbers() error {
 	var seen [marks]bool
 	for _, column := range f.money {

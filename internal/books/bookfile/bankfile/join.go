@@ -44,8 +44,8 @@ func (s *statement) continues(before *statement) bool {
 }
 
 // drop removes the rows for which unwanted is true, testing them in order, and returns their
-// number. They count as having come before the statement, so their amounts are added to its opening
-// balance.
+// number. They count as having come before the statement, so the amounts of the booked ones are
+// added to its opening balance.
 func (s *statement) drop(unwanted func(*Row) bool) int {
 	kept, before := s.rows[:0], len(s.rows)
 	for _, r := range s.rows {

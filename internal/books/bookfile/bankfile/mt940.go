@@ -44,8 +44,8 @@ const (
 	lineWidth = 65
 )
 
-// readMT940 splits a text into fields. A field begins at a line with a tag, and ends at the next
-// such line or at the line "-" that ends a message.
+// readMT940 splits a text into fields. A field begins at a line with a tag, and normally ends at
+// the next such line or at the line "-" that ends a message.
 func readMT940(f *File, text string) error {
 	m := &mt940Reader{File: f}
 	var open field
@@ -61,7 +61,8 @@ func readMT940(f *File, text string) error {
 		}
 		start := fieldStart.FindStringSubmatch(line)
 		// A wrapped line of a description can begin like one of the fields below :30:, which only
-		// the head of a statement has. Within a description it is taken for text.
+		// the head of a statement has. Within a description in a final statement, before its
+		// closing balance, such a line is taken for text.
 		inText := m.statement != nil && !m.statement.interim && open.tag == "86"
 		ends := !inText && (strings.TrimSpace(line) == "-" || strings.HasPrefix(line, "-}"))
 		if !ends && (start == nil || inText && start[1] < "30") {

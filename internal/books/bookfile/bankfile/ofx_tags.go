@@ -27,8 +27,8 @@ func eachOFXTag(text string, visit func(ofxTag) error) error {
 		return visit(last)
 	}
 	for line := 1; text != ""; {
-		// The next piece reaches up to the next '<'. It is a tag only if cutOFXTag accepts it, and
-		// text otherwise.
+		// The next piece reaches up to the next '<'. It begins with a tag only if cutOFXTag accepts
+		// it. Otherwise it is text, unless it begins a declaration, a comment or a CDATA section.
 		size := strings.IndexByte(text[1:], '<') + 1
 		if size == 0 {
 			size = len(text)

@@ -68,8 +68,9 @@ func readQIF(f *File, text string) error {
 	return nil
 }
 
-// nameList gives the current list, whose !Type is kind, its account. A list of another kind than
-// the one before belongs to another account, and a list of the same kind to the same account.
+// nameList gives the current list, whose !Type is kind, its account. Unless an !Account record lies
+// between them, a list of another kind than the one before belongs to another account, and a list
+// of the same kind to the same account.
 func (q *qifReader) nameList(kind string) {
 	s, same := q.statement, strings.EqualFold(kind, q.kind)
 	if !same && q.kind != "" {
