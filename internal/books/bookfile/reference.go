@@ -209,9 +209,10 @@ type hasher struct {
 	postings []Posting
 }
 
-// content returns the hash from which the reference of b's entry is derived. It leaves out what the
-// options choose, so that changed rules do not import an entry again. It also leaves out what
-// changes between downloads: row numbers, statuses, notes and running balances.
+// content returns the hash from which the reference of b's entry is derived. It leaves out the
+// counter accounts that the options choose, so that changing them does not import an entry again.
+// It also leaves out what changes between downloads: row numbers, statuses, notes and running
+// balances.
 func (h *hasher) content(b *builder) [sha256.Size]byte {
 	e := &b.entry
 	h.data = binary.BigEndian.AppendUint32(h.data[:0], uint32(e.Date))
@@ -331,9 +332,9 @@ func (f *File) Each(visit func(*Entry) error) error {
 	return err
 }
 
-// occurrenceCounter numbers the entries of equal content. Only the first complete pass of Each uses
-// it. Later passes use the stored numbers, to save the memory of its map while the entries are
-// posted.
+// occurrenceCounter numbers the entries of equal content. Each uses it only until one pass is
+// complete. Later passes use the stored numbers, to save the memory of its map while the entries
+// are posted.
 type occurrenceCounter struct {
 	entries int
 	byDate  bool

@@ -37,8 +37,8 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 	return forms, err
 }
 
-// inferUnmarked sets UnmarkedOut, or else MostlyUnmarked and UnmarkedAmbiguity, for a table that is
-// read without --unmarked and --negate.
+// inferUnmarked may set UnmarkedOut, or else MostlyUnmarked and UnmarkedAmbiguity, for a table that
+// is read without --unmarked and --negate.
 func (f *File) inferUnmarked() {
 	switch c := &f.mainColumn().numbers; {
 	case f.source != nil:
@@ -74,8 +74,9 @@ func (f *File) compareSignFlags() error {
 	// outgoing and incoming are a cell that is marked as going out, and one that is marked as
 	// coming in.
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
-	// report records a serious finding as the ambiguity, and any other as a note. Each case below
-	// is a flag that contradicts a mark or the other flag, as its message explains.
+	// report records a serious finding as the ambiguity if the file has amounts without a mark. Any
+	// other finding becomes a note. Each case below is a flag that contradicts a mark or the other
+	// flag, as its message explains.
 	report := func(at *Cell, serious bool, text string) {
 		if fault := f.Errorf(*at, "%s", text); serious && forms.unmarked != nil {
 			f.Ambiguity = fault

@@ -266,7 +266,7 @@ func (b *builder) withRecord(add func(*row) error) func(*row) error {
 func (s *source) isProven() bool { return s != nil && s.proven }
 
 // HasBankIDs reports whether the references come from the ids of a bank's own format. Such a file
-// lists every row of the days that it covers.
+// is expected to list every row of the days that it covers.
 func (f *File) HasBankIDs() bool { return f.source != nil && f.source.bank && f.uniqueIDs }
 
 // Itemizes reports whether a statement's row with this day and total was replaced by the single

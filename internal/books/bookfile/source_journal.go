@@ -231,8 +231,8 @@ func decodeExported(x *plaintext.Transaction) (index, reference string, tags []T
 func decodeExportedPosting(p *plaintext.Posting) {
 	p.Account = unescape(p.Account)
 	if ratio, found := strings.CutPrefix(p.Comment, "exact: "); found {
-		// The export rounded the decimal to 18 places. If it is further from the exact ratio,
-		// somebody has edited it, and the edit counts.
+		// The export rounded the decimal to 18 places. If it is 1e-17 or more away from the exact
+		// ratio, somebody has edited it, and the edit counts.
 		exact, err := juno.ParseAmount(strings.Replace(ratio, "/", "%", 1))
 		off := new(big.Rat).Sub(exact.Rat(), p.Quantity.Rat())
 		if err == nil && off.Abs(off).Cmp(big.NewRat(1, 1e17)) < 0 {

@@ -14,8 +14,8 @@ const (
 	spoolWindow = 64 << 10 // bytes that are read at once where rows are read in sequence
 )
 
-// typedMark is the prefix of a cell that a workbook stores as a number. It cannot occur in a text,
-// from which NUL is removed.
+// typedMark is the prefix of a cell that a workbook stores as a number, or that exactCell makes. It
+// cannot occur in a text, from which NUL is removed.
 const typedMark = "\x00"
 
 // row is a record of a file, without its trailing empty cells.

@@ -33,8 +33,8 @@ func (f *File) adoptBalance() error {
 		return nil
 	}
 	// The running balances of a source were computed from its balances. If the source is not
-	// proven, it has only one, so they confirm nothing, unless a row states the opening balance
-	// too.
+	// proven, it has at most one running balance, which confirms nothing, unless a row states the
+	// opening balance too.
 	for i := range f.chains {
 		if f.source != nil && !f.source.proven && len(f.stated)+len(f.openings) == 0 {
 			f.chains[i].derived = true
@@ -108,7 +108,7 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 }
 
 // findLoneBalance returns the balance from --balance, or else from the file. It returns nil if
-// there is none, or if a source's own balances already confirm its rows.
+// there is none, or if --balance is not given and a source's own balances already confirm its rows.
 func (f *File) findLoneBalance() (*loneBalance, error) {
 	switch o := &f.options; {
 	case o.balance != nil:

@@ -69,7 +69,8 @@ func (t *tableReader) convertNumbers(i int) error {
 }
 
 // protectText keeps SQL from misreading the numbers in a text column. In a column of mostly numbers
-// it rewrites them with a decimal point; for any other it adds a warning.
+// whose decimal mark can be decided, it rewrites them with a decimal point. In any other column it
+// warns of the first cell that SQL may misread.
 func (t *tableReader) protectText(i int) {
 	if slices.Contains(t.mixed, i) && t.decideMark(i) == nil {
 		mark := t.columns[i].numbers.mark

@@ -140,7 +140,7 @@ func (t *tableReader) holdsMoney(i int) bool {
 	return t.columns[i].role >= roleAmount && t.columns[i].role <= roleBalance
 }
 
-// holdsIDs reports whether the header of column i suggests ids, which must stay text. The roles
+// holdsIDs reports whether the header of column i suggests ids, which normally stay text. The roles
 // from roleID to roleSubaccount are ids, codes and accounts. Under a header such as "Item", the
 // cells are ids only if one of them has a point, as 1.10 has.
 func (t *tableReader) holdsIDs(i int) bool {
@@ -243,7 +243,7 @@ func lexQuantity(cell string) (numberText, bool) {
 }
 
 // surveyNumbers returns the type of a column that holds no dates: an integer type, a numeric type,
-// or text. It warns where numbers stay text or lose their currency.
+// or text. It warns where numbers lose their currency, and in some cases where they stay text.
 func (t *tableReader) surveyNumbers(i int) string {
 	var units []string
 	// forced says that the option numeric names the column. integers says that every cell is a

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// A sheet gives the same Table as the CSV file that a spreadsheet would save from it, except that
-// its numbers and dates are never ambiguous.
+// A sheet is read like a CSV file of the values that it stores, except that the cells stored as
+// numbers or dates are never ambiguous.
 
 // sheetBytesMax bounds the cells of a sheet, which a Table holds in memory.
 const sheetBytesMax = 64 << 20
@@ -29,8 +29,9 @@ func (t *tableReader) readRows(data *io.SectionReader) error {
 	return t.checkFormulas()
 }
 
-// tableCell returns a cell of a sheet in the form that a Table needs. Only a number with a fraction
-// keeps typedMark, which says that its point is the decimal mark.
+// tableCell returns a cell of a sheet in the form that a Table needs. Apart from a date that is out
+// of range, only a number with a fraction keeps typedMark, which says that its point is the decimal
+// mark.
 func (w workbook) tableCell(cell string, of *sheetCells, line, column int) string {
 	number, typed := strings.CutPrefix(cell, typedMark)
 	switch {

@@ -28,8 +28,8 @@ var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 // sets itself and by which it recognizes rows. For example, "type" becomes "source.type".
 const foreignPrefix = "source."
 
-// ClosingTag is the only key that has a meaning in reports: the income statement leaves out an
-// entry with that tag.
+// ClosingTag is a key that has a meaning in reports: the income statement leaves out an entry with
+// that tag, if the tag's author had authority over the entry's accounts.
 const ClosingTag = "closing"
 
 func (o *Options) hasTagColumns() bool {

@@ -88,7 +88,7 @@ func (u *union) add(p *part) error {
 		// earlier parts' rows.
 		case e.IsOpening() && s.to != 0:
 		// The entry is new. The date of the latest balance (through) is reset, because that balance
-		// does not cover the entry; joinBalances sets it again if p has a balance.
+		// does not cover the entry; joinBalances may set it again if p has a balance.
 		case earlier == nil:
 			l := &listed{key, e.DateCell, p, p, e.Derived}
 			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)

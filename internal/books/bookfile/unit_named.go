@@ -16,8 +16,8 @@ type UnitAmbiguity struct {
 	Fault error // describes the finding and its remedy
 	// Minor says that the unit is a fraction of the currency, such as the cent, and not a multiple.
 	Minor bool
-	// Weak says that the finding does not justify a refusal, because the amounts may be right as
-	// they are: the user has named the column in --columns, or a column of minor units has
+	// Weak says that the finding alone does not justify a refusal, because the amounts may be right
+	// as they are: the user has named the column in --columns, or a column of minor units has
 	// fractions.
 	Weak bool
 }
@@ -140,7 +140,8 @@ func (f *File) noteHintedUnit() error {
 var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
 
 // recordUnitAmbiguity sets f.UnitAmbiguity for a unit that the cell at names for the amounts in
-// column. If the header is in camel case, it refuses the file instead.
+// column. If the header was recognized only by splitting its camel case, it refuses the file
+// instead.
 func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string) error {
 	d := &UnitAmbiguity{
 		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),

@@ -7,9 +7,9 @@ import (
 )
 
 // The description of an entry is the text from which, among other things, its reference is derived.
-// If it changed, a second import would post the entry again. So only the column names in names.go
-// and --columns decide which columns give the description. Any other text that is found follows the
-// description in the memo, as the notes do, and does not affect the reference.
+// If it changed, a second import would post the entry again. So only columns with a role give the
+// description. Any other text that is found follows the description in the memo, as the notes do,
+// and does not affect the reference.
 
 // wording says which columns give the description and the notes of an entry.
 type wording struct {

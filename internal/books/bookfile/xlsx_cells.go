@@ -173,7 +173,7 @@ func (c *cellCheck) checkData(r *row) error {
 		case s != nil && !c.readsAsShown(r, i, s):
 			return c.fault(r, i, "cell %s is merged into %s: unmerge the cells, and give each its "+
 				"own value"+adviceMisread, name(), cellName(int(s.top), int(s.left)))
-		// An unknown balance is tolerated, because a balance only checks the rows. But with a fee
+		// An unknown balance is tolerated, because a balance mainly checks the rows. But with a fee
 		// column it also decides whether the amounts include the fee.
 		case c.cells.uncomputed.has(r.line, i) && (of != roleBalance || c.has(roleFee)):
 			return c.refuseUncomputed(r, i)
@@ -206,7 +206,7 @@ func (f *File) mayLackDigits(r *row, column int) bool {
 	return true // ids often differ only in their last digits, after many zeros
 }
 
-// describes reports whether column i only adds to the memo or the tags of an entry.
+// describes reports whether column i is of a kind that gives the memo or the tags of an entry.
 func (f *File) describes(i int) bool {
 	of := f.columns[i].role
 	return of >= rolePayee || of == roleType || of == roleCode ||
@@ -232,7 +232,7 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 	case int(s.top) == r.line:
 		return of >= rolePayee && c.columns[left].role >= rolePayee
 	// The cell is empty, and the merge begins in an earlier row. Only a journal takes values from
-	// an earlier row. The shape is still unset if the survey failed.
+	// an earlier row. The shape may still be unset if the survey failed.
 	case c.Shape != Journal && (c.Shape != "" || !c.has(roleAccount)):
 		return false
 	case of == roleCurrency: // a row without a date has the currency of the row with the date

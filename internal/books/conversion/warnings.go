@@ -57,7 +57,7 @@ type Summary struct {
 	// hasGain says that some paired row has a gain or a loss. hasPair says that some paired row has
 	// neither. That distinguishes two cases: a real pair has its gain in the row of its later side
 	// and none in the earlier one, whereas a write-off, which moves a remainder to income or
-	// expenses, has only a row with a gain.
+	// expenses, has only a row with a gain if it settles no earlier side.
 	hasGain, hasPair bool
 }
 

@@ -42,7 +42,7 @@ type opening struct {
 
 // writeOpening writes the balances on the day of the snapshot that a ledger was restored from. at
 // is the last entry that the ledger lacks. If the missing entries have postings with later dates,
-// one transaction follows for each such date.
+// one transaction follows for each such date, unless the ledger refuses the query for them.
 func writeOpening(
 	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, scales map[string]int,
 	warn func(string),

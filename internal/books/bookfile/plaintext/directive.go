@@ -206,7 +206,8 @@ func (p *parser) include(at Place, pattern string, s *scope) error {
 
 var otherFormats = []string{".csv", ".tsv", ".ssv", ".timeclock", ".timedot"}
 
-// includeFile reads an included file with a copy of the scope, so that its directives end with it.
+// includeFile reads an included file with a copy of the scope, so that its changes to the scope end
+// with it.
 func (p *parser) includeFile(at Place, name string, s scope) error {
 	switch p.files++; {
 	case slices.Contains(s.path, name):
