@@ -92,8 +92,9 @@ func (w *world) refundablePair() []posting {
 	d.client = operator
 	for {
 		pair, m := d.pair(d.currency()), *w.model
-		if m.try(d.payment("", pair)) && m.try(d.payment("", pair)) &&
-			m.try(d.payment("", swapped(pair))) {
+		paysOnce := m.try(d.payment("", pair))
+		paysTwice := paysOnce && m.try(d.payment("", pair))
+		if paysTwice && m.try(d.payment("", swapped(pair))) {
 			return pair
 		}
 	}
