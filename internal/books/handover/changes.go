@@ -99,8 +99,7 @@ func (p reported) changes(was, now income, converted bool) (all []ChangedResult,
 
 // review compares the results that packages reported with today's. It gets today's results from a
 // ledger (changes_ledger.go), or else from the backdated entries of the later packages
-// (changes_backdated.go). If it cannot find something out, that is a warning too, and fails no
-// package.
+// (changes_backdated.go). An error in getting them is a warning too, and fails no package.
 type review struct {
 	chain  Chain
 	ledger asker      // nil if there are only the packages

@@ -48,9 +48,9 @@ func (b *builder) restatements() error {
 	})
 }
 
-// noteRestatement takes a row of restatementsStatement. It counts the row and adds a warning if the
-// row changes this package's figures after their close (own), or the figures of the earlier
-// packages after they were written (earlier).
+// noteRestatement takes a row of restatementsStatement. It counts the row if the row changes this
+// package's figures after their close (own), or the figures of the earlier packages after they were
+// written (earlier). The first few such rows also get a warning.
 func (r *Report) noteRestatement(row []juno.Value) {
 	index, change, subject := row[0].Integer, row[1].Text, row[2].Text
 	first, last, actor, through := row[5].Text, row[6].Text, row[7].Text, row[9].Text

@@ -29,7 +29,7 @@ type Options struct {
 	At       juno.Index // the entry to read the books at; 0 for the newest
 	Progress Progress
 	// Version is the version of the package's format. 0 chooses the newest version whose queries
-	// the ledger can answer.
+	// the ledger can answer, but never version 1 if After or Currency is set.
 	Version int
 	// After, if not nil, is the verified package that the new one continues.
 	After *Report

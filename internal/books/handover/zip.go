@@ -91,7 +91,8 @@ func listZip(f *os.File) (files []*zip.File, _ error) {
 }
 
 // zippedPackages returns a checker for each package among files, in the order of their periods.
-// Every file must belong to a package, because the verdict is about the whole zip file.
+// Every file without one of incidentalNames must belong to a package, because the verdict is about
+// the whole zip file.
 func zippedPackages(name string, files []*zip.File) ([]*checker, error) {
 	folders := packageFolders(name, files)
 	if len(folders) == 0 {

@@ -27,8 +27,8 @@ type Result struct {
 	Unknown int
 	// InParts says that the file was past the limit of one atomic batch.
 	InParts bool
-	// IDs has the id of the import if it wrote an atomic batch, and a further id for each time that
-	// it had to be planned again.
+	// IDs has the id of the import if it wrote an atomic batch, and a further id for each later
+	// plan that wrote one under a new id.
 	IDs []string
 	// Notes are the additional notes of such later plans.
 	Notes []string

@@ -77,8 +77,8 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 				r.noteID(p.id)
 			// Moves, links, tags and prices are not counted.
 			case sent.entries[i] < 0:
-			// After an attempt with an unknown outcome, a replay is this import's own entry, and
-			// counts as added.
+			// After an attempt with an unknown outcome, a replay is taken for this import's own
+			// entry, and counts as added.
 			case outcomes[i].Replayed && r.Unknown == 0:
 				r.Replayed++
 			default:

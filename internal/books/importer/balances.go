@@ -183,8 +183,7 @@ func (g *register) isContinuedBy(amount juno.Amount) bool {
 // clearedOn returns the cleared balance at the end of a day of the statement, after the import. On
 // the last day all rows of the file count, because a row's date can be later than that day.
 func (g *register) clearedOn(day journal.Date) juno.Amount {
-	// The book's figure leaves out the items that the file's rows account for only if they are
-	// Matched, so the file's own effect is added below: its known rows that clear later, its new
+	// The file's own effect is added to the book's figure: its known rows that clear later, its new
 	// rows, and its links.
 	sum, rowsThrough := g.book.ClearedOn(day), day
 	if day == g.through {
@@ -270,7 +269,8 @@ func (c *checker) compareBalances() error {
 		}
 		text, differs := c.compare(g)
 		// Even without --strict, refuse a file whose first rows were taken for entries that its
-		// opening balance includes: those rows would never be posted.
+		// opening balance includes, if it has missing rows and an excess: those first rows would
+		// never be posted.
 		if differs && c.options.Strict || g.excess.Sign() != 0 && g.missing > 0 && g.repeats {
 			return errors.New(strings.TrimSuffix(text+"; "+c.unopened, "; "))
 		}
@@ -338,8 +338,7 @@ func (c *checker) firstDoubled(g *register) *evidence {
 	return nil
 }
 
-// likelyCause explains why the cleared balance differs from the bank's, and returns the date from
-// which it does.
+// likelyCause guesses why the cleared balance differs from the bank's, and from which date.
 func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	if g.repeats {
 		return g.first, "the first rows equal entries that the file's balance includes already, " +

@@ -53,8 +53,8 @@ type books struct {
 	references bool           // the ledger has references
 	derived    bool           // some references may be derived from content
 	// complete says that the client can read every payment: it has no scope, and the log is whole.
-	// unpaid says that there is no payment. surveyPayments sets both, only for a file with payment
-	// ids.
+	// unpaid says that, in addition, there is no payment. surveyPayments sets both, only for a file
+	// with payment ids.
 	complete, unpaid bool
 	lost             lostDays
 	reversals        *imports.Reversals // loaded when first needed

@@ -206,7 +206,8 @@ func (c *checker) useOf(row []juno.Value) use {
 	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
 	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
 	// A refund from an import reverses its payment too. But that payment is still a row of the
-	// file, and nobody has cancelled it, so it does not count as reversed.
+	// file, and nobody has cancelled it, so it does not count as reversed, unless its own import
+	// was undone.
 	u.reversed = u.reversed && (u.undone || !c.books.isImportedRefund(row[4].Integer))
 	if u.reversed {
 		u.cancelled = c.addReversed(usedAt{u.index, row[0].Text}, u.undone)

@@ -12,9 +12,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A statement that opens with the closing balance of another one shares no row with it, however
-// equal their rows look. An overlapping download can have such a balance only if the shared rows
-// add up to zero. This file finds the chain of such consecutive statements around the file.
+// A statement that opens with the closing balance of another one normally shares no row with it,
+// however equal their rows look. An overlapping download can have such a balance only if the shared
+// rows add up to zero. This file finds the chain of such consecutive statements around the file.
 
 // The values of matching.chained: an imported statement precedes the file, or follows it.
 const (
@@ -68,8 +68,9 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 }
 
 // findChain finds the imports of the statements that lead up to the file, and of the statements
-// that continue it, and marks them in c.chained. All entries of such an import are excluded from
-// matching, so both the import and the file must have only one account and currency.
+// that continue it, and marks them in c.chained. The entries of such an import, apart from an
+// opening entry, are excluded from matching, so both the import and the file must have only one
+// account and currency.
 func (c *checker) findChain(g *register) {
 	own := c.statementOf(g)
 	var others []imports.Statement
@@ -144,8 +145,8 @@ func (c *checker) walkChain(
 
 // continues reports whether later is the statement right after earlier. If both have balances,
 // later must open with the closing balance of earlier. Their numbers must also be consecutive,
-// unless distinct says that the balances rule out an overlap with the file. Without balances, only
-// the numbers decide.
+// unless distinct says that the balances rule out an overlap with the file. If either lacks
+// balances, only the numbers decide.
 func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	p, q := parseNumber(earlier.LastNumber), parseNumber(later.FirstNumber)
 	numbered := p[0] > 0 && q[0] > 0

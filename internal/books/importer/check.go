@@ -51,6 +51,7 @@ type checker struct {
 	registers    map[flowKey]*register
 	registerList []*register
 	// amounts has the amounts of a statement's rows, and after countMissing only the missing ones.
+	// matchRows drops it once the registers are loaded.
 	amounts      []rowAmount
 	otherAccount string // a warning that the bank's account number has changed
 	unruled      tally  // the known rows that lose their category
@@ -340,7 +341,8 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 }
 
 // planCurrency plans the creation of a posting's currency, and returns its scale, the number of
-// decimal places. The scale comes from the file, or else from ISO 4217.
+// decimal places. The scale comes from the file, or else from ISO 4217. If neither gives one, it is
+// anyScale.
 func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
 	code := strings.Clone(p.Currency)
 	if !c.options.Create {

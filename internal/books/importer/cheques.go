@@ -10,8 +10,8 @@ import (
 func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.Has) }
 
 // isCheque reports whether an item is a cheque by its memo or by its reference. The reference does
-// not count if another account's statement has posted the item, because it then has the name of
-// that account.
+// not count if another account's statement has posted the item, because it may then have the name
+// of that account.
 func (it *item) isCheque() bool {
 	return it.wording().isCheque() ||
 		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()

@@ -54,8 +54,9 @@ func (c *checker) confirmTransfers(lines []*line) error {
 func (it *item) isStray() bool { return it.stated() && !it.Matched && !it.apart }
 
 // confirmOverlap confirms the pairs with the entries of other statements, if the file seems to be
-// the same days in another format. That needs pairs on several days and with several amounts.
-// Within those days, every row must have an entry, and every entry of the other statements a row.
+// the same days in another format. That needs pairs on several days and with several amounts. Every
+// row strictly between the first and the last of those days must have an entry. Every entry of the
+// other statements strictly within the file's days must have a row.
 func (g *register) confirmOverlap() {
 	var pairs []*evidence
 	// from and to are the first and the last day of the pairs, and amounts says that they have
@@ -170,8 +171,8 @@ func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date
 		// isPairByHand says that one row is paired with one entry that is no transfer.
 		isPairByHand := len(e.rows)+len(e.entries) == 2 && it.Source == ""
 		dispute := func(why reason) {
-			// A disputed pair is still linked. But if the balances agree only without some open
-			// items, it is weakened to likely, and so posted, as earlier releases did.
+			// By default, a disputed pair is still linked. But if the balances agree only without
+			// some open items, it is weakened to likely, and so posted, as earlier releases did.
 			if max(l.date, e.entries[len(e.entries)-1].Day) > whole {
 				why.certainty = likely
 			}

@@ -58,8 +58,8 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 }
 
 // decideKnown applies a decision to a known row. It ignores a decision that was made for another
-// state of the row: that one has been applied already, and the same command must be able to run
-// again.
+// state of the row: that one may have been applied already, and the same command must be able to
+// run again.
 func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) error {
 	switch at := c.entryOf[n]; {
 	// A row that is known already needs no skipping.
@@ -79,7 +79,8 @@ func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) err
 }
 
 // checkDecision refuses a decision about a missing row if the row's evidence has changed since the
-// plan was written, or if the verdict cannot apply to the row.
+// plan was written, or if the verdict cannot apply to the row. A link, and the posting of a row
+// without evidence, are accepted despite such a change.
 func (c *checker) checkDecision(row *decision, n int) error {
 	d, changed := c.options.Decisions, row.state != c.stateKeys[n]
 	switch {

@@ -14,9 +14,10 @@ import (
 // chooseDirection sets Plan.Wallets, which says whether a payment of a payment list debits or
 // credits its source. A payment lowers a customer's wallet by a debit, and an asset by a credit.
 //
-// Unless the user gives --payments, the accounts decide. An existing account is a wallet if it is a
-// liability or has no kind, and its name implies no kind. A list that has both a wallet and an
-// asset or expense is ambiguous, and is refused.
+// Unless the user gives --payments, the accounts decide. An existing account other than suspense is
+// a wallet if it is a liability or has no kind, and its name implies no kind. An account outside
+// the client's scope counts as existing. A list that has both a wallet and an asset or expense is
+// ambiguous, and is refused.
 func (c *checker) chooseDirection() error {
 	// A list that names debits and credits, and not sources and targets, has no direction to
 	// choose.

@@ -129,16 +129,16 @@ func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	}
 }
 
-// isSuspectTransfer reports whether another account's import has posted an item, and has left a
-// suspected duplicate.
+// isSuspectTransfer reports whether another account's import has posted an item, and may have left
+// a suspected duplicate.
 func (c *checker) isSuspectTransfer(it *item) bool {
 	return it.Source != "" && slices.ContainsFunc(c.books.runAt(it.Index, it.actor).statements,
 		func(s journal.BankStatement) bool { return !s.NewReviewed })
 }
 
 // findDoubledTransfers returns, for some open items, an entry with the same amount that may be the
-// same transfer. One of the two was posted by an import of the other account that left a suspected
-// duplicate (isSuspectTransfer).
+// same transfer. One of the two was posted by an import of the other account that may have left a
+// suspected duplicate (isSuspectTransfer).
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
 	twins := map[imports.Place]*item{}

@@ -14,8 +14,7 @@ import (
 // findExported finds the known rows of a file that juno export wrote. A row is known if this ledger
 // has an entry with its date, reference and amounts at the position that the export names.
 //
-// Like the other searches in this file, it is for rows that the ledger has under none of their own
-// references.
+// It is for rows that the ledger has under none of their own references.
 func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	var indexes []int64
 	// oldest is the row with the lowest position, for the error if the log lacks that entry.
@@ -133,8 +132,8 @@ func (c *checker) refuseOtherReadings() error {
 	return err
 }
 
-// noteWithdrawn reports the rows that the file says not to post, such as cancelled payments,
-// although an earlier import has posted them.
+// noteWithdrawn reports the rows with an id that the file says not to post, such as cancelled
+// payments, although an earlier import has posted them.
 func (c *checker) noteWithdrawn() error {
 	var references []string
 	lines := map[string]int{}

@@ -104,7 +104,7 @@ func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 	where := fmt.Sprintf("log_index < %d AND (date >= ? OR reversed_by IS NOT NULL)", first)
 	err := b.eachStored(where, func(e *entry) {
 		// A stored entry that is itself a reversal is skipped below, because lostReversal supplies
-		// it.
+		// it if its original is selected.
 		isReversal[e.reversedBy], e.leads = true, !isOther(e.postings[0])
 		e.postings = slices.DeleteFunc(e.postings, isOther)
 		if len(e.postings) > 0 && s.from <= e.date && e.date <= s.to {
@@ -127,8 +127,8 @@ func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 	return err
 }
 
-// lostReversal reconstructs the reversal of an entry. If the reversal has a reference, it is among
-// the stored entries, which are in log order, and its date is known.
+// lostReversal reconstructs the reversal of an entry. Its date is known only if the reversal is
+// among the given stored entries, which are in log order.
 func (e *entry) lostReversal(stored []*entry) *entry {
 	r := &entry{usedAt: usedAt{index: e.reversedBy}, date: e.date, reversed: e.index, undated: true}
 	for _, p := range e.postings {
@@ -226,7 +226,7 @@ func (b *books) heldAt(indexes []int64) (map[usedAt]entry, error) {
 }
 
 // statementsAt returns the entries at some log indexes, keyed by entry.position. Unlike heldAt, it
-// fails if the log lacks one.
+// also asks for indexes before the start of the log, which can make the query fail.
 func (b *books) statementsAt(indexes []int64) (map[string]entry, error) {
 	slices.Sort(indexes)
 	entries := map[string]entry{}

@@ -37,8 +37,8 @@ type equals struct {
 	// byContent has the unclaimed entries of the log that have the date and memo of such a row, by
 	// contentHash.
 	byContent map[uint64][]equal
-	// unread has the unclaimed entries before the snapshot. tooMany is set if comparing each of
-	// them with each row would exceed comparisonsMax.
+	// unread has the unclaimed entries before the snapshot whose references may come from ids.
+	// tooMany is set if comparing each of them with each row would exceed comparisonsMax.
 	unread  []*candidate
 	tooMany bool
 	// renoted has the rows that equal none of the entries in unread, but might if their notes or
@@ -62,7 +62,7 @@ func (c *checker) lacksID(e *bookfile.Entry) bool {
 }
 
 // seekEqual notes a row that the first pass did not find, so that findEquals reads the entries of
-// its day.
+// its day. It ignores a row that can have no equal entry (mayHaveEqual).
 func (c *checker) seekEqual(r *row) {
 	if !c.books.references || !c.mayHaveEqual(r.Entry) {
 		return
@@ -137,8 +137,8 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL", idColumn, first)
 	err := c.books.each(query, func(row []juno.Value) error {
 		at, memo, id := usedAt{row[0].Integer, row[1].Text}, row[3].Text, row[4].Text
-		// Skip reversals, entries without an id, which the row's own reference finds, and claimed
-		// entries.
+		// Skip reversals other than imported refunds, entries without an id, which the row's own
+		// reference finds, and claimed entries.
 		isCorrection := row[5].Kind != juno.Null && !c.books.isImportedRefund(at.index)
 		if isCorrection || id == "" && bookfile.IsDerived(at.reference) || c.isClaimed(at) {
 			return nil

@@ -11,7 +11,7 @@ import (
 
 // checkIgnoredColumn decides what to do about the findings of package bookfile that a statement's
 // amounts may be wrong, because a column is ignored or the signs are in question. One finding can
-// refuse the file, and the others become notes. Unless the import is strict, an account that
+// refuse the file, and the others may become notes. Unless the import is strict, an account that
 // already has imported rows gets only notes: earlier releases accepted such files, and a bank's
 // recurring download must not stop at its first row with a fee.
 func (c *checker) checkIgnoredColumn() error {

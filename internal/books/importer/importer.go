@@ -34,8 +34,8 @@ type Options struct {
 	// Prices is "all" to set every price of a journal, "none" for none, and empty for the new ones.
 	Prices string
 
-	// Match is "all" to link every row that may be an entry, "none" to link none, and empty to link
-	// as the package comment describes.
+	// Match is "all" to link also the pairs that only amounts and dates suggest, "none" to link
+	// none, and empty to link as the package comment describes.
 	Match        string
 	matchDays    *int
 	Strict       bool // a balance that differs, or a suspected duplicate, is an error
@@ -188,8 +188,8 @@ type Plan struct {
 	// if one has changed. turn is the turn that this batch takes.
 	guards []journal.Expectation
 	turn   int
-	// tookTurn says that this import's last batch has taken its turn, and was not a replay of a
-	// batch that another process had sent.
+	// tookTurn says that this import's last batch has taken its turn, and was not a replay, which
+	// could mean that another process had sent it.
 	tookTurn bool
 	lease    int // the next step of the lease; odd while an import holds it
 
@@ -199,7 +199,7 @@ type Plan struct {
 // firstEntries is the length of Plan.First.
 const firstEntries = 5
 
-// Check plans the import of a file on behalf of a client. A fault of the file is a
+// Check plans the import of a file on behalf of a client. A fault in a cell of the file is a
 // [*bookfile.Error]. progress, which may be nil, counts rows.
 func Check(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
@@ -257,7 +257,8 @@ func decideVerdicts(
 			return c.classifyRows(progress)
 		})
 		// If the ledger has one of the file's ids for other money, the ids may merely number the
-		// rows. The file is then identified by its content, and the search starts over.
+		// rows. If they count up as row numbers do, the rows are identified by their content
+		// instead, and the search starts over.
 		if c.reusesIDs && file.TakeIDsForRowNumbers() {
 			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}

@@ -8,7 +8,8 @@ import (
 
 // planItemized handles an interim report that lists the payments of a bank's batch, after a
 // statement has posted the batch's total to suspense. Matching has linked each payment with the
-// total. planItemized moves each out of suspense, to the account of its own rule.
+// total. planItemized moves each out of suspense, to the account of its own rule, if it has one and
+// the total can still be moved.
 func (c *checker) planItemized() error {
 	totals, err := c.suspendedTotals()
 	if len(totals) == 0 || err != nil {

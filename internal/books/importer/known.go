@@ -18,9 +18,9 @@ import (
 // ids are not unique. An entry with a derived reference keeps its id in the tag bookfile.IDTag, or
 // in bookfile.RowTag if the id was taken for a row number.
 //
-// An entry accounts for at most one row. In a first pass, rows claim the entries that have their id
-// and their content. In a second pass, they claim entries that merely resemble them. An entry is
-// free until it is claimed.
+// An entry accounts for at most one row, unless it has several payments. In a first pass, rows
+// claim the entries that have their id and their content. In a second pass, they claim entries that
+// merely resemble them. An entry is free until it is claimed.
 
 // matching is the state of the search for known rows.
 type matching struct {
@@ -31,7 +31,7 @@ type matching struct {
 	reversals
 	filter referenceFilter
 	// chained has the value precedes or follows for the log index of each import whose statement is
-	// in the file's chain.
+	// in the file's chain, or is an earlier page of its report (report_pages.go).
 	chained map[int64]int
 	// clashes has the rows whose id the ledger has with another amount. They are refused, unless
 	// matching finds that one of the two is a batch's total.
@@ -156,7 +156,7 @@ func (c *checker) freeStanding(s bookfile.Series, fits func(*candidate) bool) *c
 
 // findIdentical is the first pass for a chunk. It extends c.known by the chunk's rows, and finds
 // those that the ledger has with the same content: under their own reference, under their payment
-// id, or under another of their identities. It notes the rest for findEquals.
+// id, or under another of their identities. It hands the rest to seekEqual.
 func (c *checker) findIdentical(chunk []bookfile.Entry) error {
 	if len(c.known) == 0 && len(chunk) > 0 {
 		c.firstDay = chunk[0].Date
