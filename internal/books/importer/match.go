@@ -54,7 +54,7 @@ type pairing struct {
 // pair makes a line and an item partners. The pair may be changed later unless it is certain.
 func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
 
-// prove pairs a line with an item for a reason, so that no other line may take the item.
+// prove pairs a line with an item for a reason, and marks the pair as certain.
 func (l *line) prove(it *item, why *reason) {
 	pair(l, it, true)
 	l.reason = why
@@ -149,7 +149,7 @@ func linkable(all []*evidence) []*evidence {
 const oddLinesMax = 200_000
 
 // readLines returns the missing rows by register, except opening balances and rows of zero. It
-// returns none if no register with missing rows has an item.
+// returns none if no register with missing rows has an item. Rows past oddLinesMax are left out.
 func (c *checker) readLines() (map[*register][]*line, error) {
 	lines, amounts, odd := map[*register][]*line{}, map[amountKey]bool{}, 0
 	for _, g := range c.registerList {

@@ -65,7 +65,7 @@ func (g *register) ageOf(it *item) string {
 }
 
 // noteOverdue reports the open items that may be posted twice, except the ones that the given
-// evidence names already. It names the newest, because earlier imports have reported the others.
+// evidence names already. It names the newest ones of each register, and counts the others.
 func (c *checker) noteOverdue(reported []*evidence) {
 	named := map[*item]bool{}
 	for _, e := range reported {

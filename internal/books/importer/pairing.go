@@ -12,8 +12,8 @@ import (
 // items, and the other way round.
 
 // pairNear extends the pairs of some lines and items to a maximum matching in which no pair is more
-// than days apart. A line or item that has a partner keeps one, and the nearest pairs are made
-// first. The time is linear in the lines and items, times the days.
+// than days apart. A line that has a partner keeps one, and the nearest pairs are made first. The
+// time is linear in the lines and items, times the days.
 func pairNear(lines []*line, items []*item, days int) {
 	free, open := slices.Clone(lines), slices.Clone(items)
 	for gap := 0; gap <= days; gap++ {

@@ -110,9 +110,9 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 // with each id that is valid and free. Files may repeat an id, so a row is posted without its id if
 // another row or another import has it.
 //
-// It refuses a row whose id belongs to a payment that no import of such a file has made. It refuses
-// every used id after an undo (correctsUndone), and in a file with refunds, where an id must name
-// one payment.
+// It refuses a row whose id belongs to a payment that no import of such a file has made, or that
+// cannot be read. It refuses every used id after an undo (correctsUndone), and in a file with
+// refunds, where an id must name one payment.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
@@ -169,7 +169,7 @@ func (c *checker) correctsUndone() bool {
 }
 
 // idsStayUsed returns a warning to append to the advice to undo an import, or "" if the file has no
-// payment ids.
+// payment ids or the ledger cannot store them.
 func (c *checker) idsStayUsed() string {
 	if !c.hasPaymentIDs() {
 		return ""

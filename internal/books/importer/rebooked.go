@@ -8,9 +8,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The reference of an entry without an id is derived from its content. So the entry counts as
-// missing if any part of it has changed since it was imported, or if a statement has posted the
-// same payment. This file finds such entries by a trait that they still share with the entry in the
+// The reference of an entry without an id is derived from its content. So the entry can count as
+// missing if that content has changed since it was imported, or if a statement has posted the same
+// payment. This file finds such entries by a trait that they still share with the entry in the
 // ledger, such as the date and memo, or the date and an amount.
 
 // movement is what an entry does to an account.

@@ -13,9 +13,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// movePrefix begins the reference of a move. An entry never changes, so a row gets another category
-// by a move: a further entry from the row's old category to its new one. The move's reference names
-// the row's entry. The statement's own account is left alone.
+// movePrefix begins the reference of a move. An entry's postings never change, so a row gets
+// another category by a move: a further entry from the row's old category to its new one. The
+// move's reference names the row's entry. The statement's own account is left alone.
 const movePrefix = imports.MovePrefix
 
 func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }

@@ -46,7 +46,7 @@ type OpenItem struct {
 	Amount juno.Amount
 	Memo   string
 	// Warning, unless it is empty, names the entry or the row that the item may repeat, or says
-	// that the item is overdue.
+	// that the item is still open and that a posted row may include it.
 	Warning string
 }
 
@@ -175,8 +175,8 @@ func (c *checker) reconciliation(
 	return r
 }
 
-// twinsIn returns, for the open items of a register, a text that says which posted row may repeat
-// each.
+// twinsIn returns, for some open items of a register, a text that says which posted row or other
+// entry may be the same payment.
 func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Place]string {
 	twins := map[imports.Place]string{}
 	for at, other := range c.findDoubledTransfers(g) {

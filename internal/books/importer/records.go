@@ -49,8 +49,9 @@ func tagCommand(reference, actor, client, key, value string) string {
 	return st.String()
 }
 
-// planLinks plans a link for each new match. An entry that the client can tag also gets a tag. It
-// also sets c.guards, because the matches hold only while the accounts are unchanged.
+// planLinks plans a link for each new match. An entry that had no row also gets a tag, if the
+// client can tag it. It also sets c.guards, because the matches hold only while the accounts are
+// unchanged.
 func (c *checker) planLinks() error {
 	if !c.atomic {
 		return nil
@@ -139,8 +140,8 @@ func (c *checker) planStatements() error {
 	return nil
 }
 
-// clearedBalances returns the cleared balances on the statement's last day, at the ends of its
-// months, and on the day of its balance.
+// clearedBalances returns the cleared balances on the statement's last day, at the ends of its last
+// monthEndsMax months, and on the day of its balance.
 func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	var days []journal.Date
 	// Subtracting the day of the month gives the end of the previous month.
@@ -198,8 +199,8 @@ func (c *checker) planTag(g *register, it *item, mayTag map[string]bool) (bool, 
 // recordLinks plans the commands that store links, each of about linkBytesMax at most. The size of
 // a link is estimated.
 func (c *checker) recordLinks(account string, links []imports.Link) {
-	const fixedBytes = 72
 	// fixedBytes estimates the fields of fixed length.
+	const fixedBytes = 72
 	for len(links) > 0 {
 		n := 0
 		for size := 0; n < len(links) && size < linkBytesMax; n++ {
@@ -216,7 +217,7 @@ func (c *checker) recordLinks(account string, links []imports.Link) {
 }
 
 // head returns the record that precedes a chunk in its atomic batch. The record of the first batch
-// is refused if the statement's account has changed since the check, as matching may then differ.
+// is refused if a balance in p.guards has changed since the check, as matching may then differ.
 func (p *Plan) head(c *chunk) string {
 	cut := func(name string) string { return name[max(0, len(name)-nameBytesMax):] }
 	r := imports.Record{

@@ -12,8 +12,8 @@ import (
 // have several possible references that the ledger lacks. So all references with the prefixes that
 // the rows can have are read once, into a filter that rules out most look-ups.
 
-// A file with at least filterRowsMin rows gets a filter. The filter reads at most filterPerRow
-// references of a prefix for each row, and at most filterMax in all.
+// A file with at least filterRowsMin rows gets a filter. For each prefix, the filter reads at most
+// filterPerRow references for each row, and never more than filterMax.
 const filterRowsMin, filterPerRow, filterMax = 1000, 16, 1 << 20
 
 // referenceFilter has the hashes of all references with some prefixes.

@@ -29,7 +29,8 @@ func (c *chunk) refused(place int, r *juno.Result) error {
 	return &refusedError{c.entries[place], c.texts[place], r.Code, message}
 }
 
-// explain turns a refusal into a fault of the cell that it is about. It returns other errors
+// explain turns the refusal of an entry into a fault of the cell that it is about. The refusal of
+// another command gets that command's text. A refusal for a quota, and any other error, is returned
 // unchanged.
 func (p *Plan) explain(err error) error {
 	refused, ok := errors.AsType[*refusedError](err)

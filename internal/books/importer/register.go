@@ -31,8 +31,8 @@ type register struct {
 
 	missing   int                  // the number of missing rows
 	missingOn map[journal.Date]int // the same by day
-	// missingSums has the sums of the missing rows by day. knownFirst is the sum of the known rows
-	// of the first day.
+	// missingSums has the sums of the missing rows by day. knownFirst is the sum of the rows of the
+	// first day that were known before findLinked ran.
 	missingSums map[journal.Date]juno.Amount
 	knownFirst  juno.Amount
 	knownBy     int64 // the last import that has posted or linked a known row
@@ -53,8 +53,8 @@ type register struct {
 	lastPosted map[transferKey]journal.Date
 	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
 	rebooked map[string][]*item
-	// transfers has the open items that statements of other accounts have posted. It is loaded when
-	// first needed.
+	// transfers has the items without a row that statements of other accounts have posted. It is
+	// loaded when first needed.
 	transfers []*item
 	// open has the items that the ledger's table function open_items lists, for isThirdParty. It is
 	// loaded when first needed.
@@ -190,8 +190,8 @@ func (c *checker) readRegisters() error {
 	c.findReturns()
 	for _, g := range c.registerList {
 		g.from, g.through = g.first, g.last
-		// A file in a bank's own format states its last day, which the dates of its rows can
-		// exceed.
+		// A file in a bank's own format with both balances states its last day, which the dates of
+		// its rows can exceed.
 		if s := c.lastStatement(); g.balance != nil && s.Opening != nil && s.Closing != nil {
 			g.through = cmp.Or(journal.Date(g.balance.Through), g.last)
 		}

@@ -14,7 +14,7 @@ import (
 // The digest of an entry before the snapshot covers its notes, so a row without an id does not
 // match it once they were changed or removed. The state still has the entry's postings, and its
 // date if it was applied under juno.RulesAtomic. So a missing row with the same date and amounts
-// may be that entry, and is refused.
+// may be that entry, and can be refused.
 
 // renoted is a missing row that may be an entry before the snapshot with other notes.
 type renoted struct {

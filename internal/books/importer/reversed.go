@@ -7,9 +7,9 @@ import (
 )
 
 // A person who reverses an imported entry has cancelled it, or has posted the row in another way.
-// So the entry still accounts for its row if no standing entry does, and the row is not posted
-// again. Such an entry is never a reason to refuse a row, because reversing an entry is the remedy
-// for such refusals.
+// So the entry still accounts for its row if no standing entry does, and the row is normally not
+// posted again. Most checks that refuse a row for resembling an entry skip such an entry, because
+// reversing an entry is the remedy for such refusals.
 
 // reversals are the reversed entries that the search for known rows has met.
 type reversals struct {

@@ -13,8 +13,8 @@ import (
 // finds the correction of each reversed entry, and matches rows with the two together. It concerns
 // only entries that never had a row. For these and their reversals, Item.Reversal is set.
 
-// correctionsMax bounds the entries that a reversed entry is compared with: that many with its
-// memo, and that many on the day of its reversal.
+// correctionsMax bounds the entries that a reversed entry is compared with: that many open ones and
+// that many linked ones with its memo, and that many on the day of its reversal.
 const correctionsMax = 256
 
 // noteRebooked collects in g.rebooked the linked entries that have the memo of an earlier reversed
@@ -159,9 +159,9 @@ func (g *register) hasReversed() bool {
 }
 
 // beforeReversals returns the items as they were before any reversal: copies of the reversed
-// entries, of their reversals and of the given items, without those that are taken or stated. The
-// copies are sorted by day, and the map has the original of each. It returns nothing if no entry is
-// reversed.
+// entries, of their reversals and of the given items, without those that are taken, claimed or
+// stated. The copies are sorted by day, and the map has the original of each. It returns nothing if
+// no entry is reversed.
 //
 // The copy of a corrected entry has the correction's amount, and stands for the reversal and the
 // correction too, which are added to taken.
@@ -258,7 +258,8 @@ func (e *evidence) isCancelled() bool {
 }
 
 // isRebooked reports whether the correction of a reversed entry is certain: it has the same memo,
-// and is dated soon after the reversal. The item must have a correction.
+// and is dated no later than matchDaysDefault days after the reversal. The item must have a
+// correction.
 func (it *item) isRebooked() bool {
 	return it.correction.hasMemoOf(it) &&
 		daysBetween(it.Reversal.Date, it.correction.Date) <= matchDaysDefault

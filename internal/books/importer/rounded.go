@@ -65,7 +65,7 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 		memo, probablyExact := fromTexts[at]
 		// alike says that the entry has the row's money, or else its memo and either its date or
 		// its amounts. A column can mix texts and numbers, so such an entry may be a revision of
-		// the row.
+		// the row. The memo does not count if inFile has the entry's reference.
 		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
 			(entries[at].date == journal.Date(s.entry.Date) ||
 				sameChanges(entries[at].postings, st.Entry.Postings, ""))

@@ -57,7 +57,8 @@ func itemKey(it *item) amountKey { return keyOf(it.Amount) }
 
 // pairAll runs all searches on some lines, which are in the order of their file, and some items.
 // The searches run from the strongest evidence to the weakest, and each sees only what the earlier
-// ones have left. It returns the evidence for the pairs that it finds.
+// ones have left, except as withResembling describes. It returns the evidence for the pairs that it
+// finds.
 func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	if len(lines) == 0 || len(items) == 0 {
 		return nil, nil
@@ -103,9 +104,9 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	return s.collect(), nil
 }
 
-// withResembling runs a search in which the items that pairSimilar has paired count as free,
-// because they may be parts of a sum instead. An item that the search does not take goes back to
-// its line.
+// withResembling runs a search in which the items that are paired for the reason otherAmount count
+// as free, because they may be parts of a sum instead. An item that the search does not take goes
+// back to its line.
 func (s *search) withResembling(run func()) {
 	held := map[*item]*line{}
 	for _, it := range s.items {
@@ -276,10 +277,12 @@ func (s *search) reasonOf(l *line) *reason {
 		return otherPayment
 	case l.reason == byText && l.hasOtherNumber(it) && contradicts(l, it):
 		return otherCheque
-	// The year of the entry may be mistyped. Only a cheque is linked by its text after so long.
+	// The year of the entry may be mistyped. By default, only a cheque is linked by its text after
+	// so long.
 	case l.reason == byText && isStale && !it.isCheque():
-		// The reference is right, but so far from the row that the link gets a note.
 		return lateAmount
+	// The reference or the text fits, but the entry is so far from the row that the link gets a
+	// note.
 	case (l.reason == byText || l.reason == byReference) && isStale,
 		l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
 		return byDistantReference
@@ -287,7 +290,7 @@ func (s *search) reasonOf(l *line) *reason {
 		return s.weighText(l, it)
 	case l.reason != nil && l.reason != lateAmount:
 		return l.reason
-	// The remaining pairs have only their amount in common.
+	// The remaining pairs rest mainly on their amount.
 	case it.stated():
 		return otherDownload
 	case contradicts(l, it):
@@ -299,8 +302,8 @@ func (s *search) reasonOf(l *line) *reason {
 }
 
 // weighText returns the reason for a pair whose texts agree. The texts identify the payment
-// (byText) if they share a number, or are equal and near. Otherwise another payment could have the
-// same text.
+// (byText) if they share a number, or are equal and near, unless only the entry is a cheque.
+// Otherwise another payment could have the same text.
 func (s *search) weighText(l *line, it *item) *reason {
 	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
 	// onlyEntry says that the entry is a cheque and the row is not.

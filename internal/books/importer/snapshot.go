@@ -69,7 +69,8 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 // and undated has the reversals without a date.
 //
 // If some of those reversals explain the difference, it dates them after that day, and returns
-// present. Otherwise it returns present less the lost entries of later days.
+// present. Otherwise it returns present less the lost entries of later days. If the ledger cannot
+// give its figure, it sets g.estimated and returns present.
 func (c *checker) dateLost(
 	g *register, present juno.Amount, undated []*entry,
 ) (juno.Amount, error) {

@@ -165,8 +165,8 @@ func (c *checker) openTransfer(e *bookfile.Entry) *item {
 	return nil
 }
 
-// transferDaysMax is how long a transfer may take. It is short enough to keep monthly transfers
-// apart.
+// transferDaysMax is how long a transfer may take, unless --match-days allows more. It is short
+// enough to keep monthly transfers apart.
 const transferDaysMax = 21
 
 func (c *checker) transferDays() int { return max(transferDaysMax, c.options.days()) }

@@ -61,8 +61,8 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Und
 		}
 		err := u.apply(ctx)
 		refused, ok := errors.AsType[*refusedError](err)
-		// These refusals mean that another undo, or an attempt whose outcome was lost, has done a
-		// part of the work. So plan again.
+		// These refusals can mean that another undo, or an attempt whose outcome was lost, has done
+		// a part of the work. So plan again.
 		again := ok && slices.Contains([]juno.Code{juno.CodeReversed, juno.CodeReference},
 			refused.code)
 		if !again || round == idleRoundsMax {

@@ -8,8 +8,8 @@ import (
 // verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
 // are frozen (ADR 0103).
 
-// evidence says that some rows may be some entries. Either list can have several, but not both.
-// entries is empty if the detector cannot name them.
+// evidence says that some rows may be some entries. Either list can have several, but normally not
+// both. entries is empty if the detector cannot name them.
 type evidence struct {
 	rows     []*line
 	entries  []*item

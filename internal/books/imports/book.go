@@ -206,8 +206,8 @@ func (b *Book) addStanding(it *Item, isRow bool) {
 }
 
 // dayOf returns the day on which the import with the index by cleared a row with that date. A value
-// date can lie outside the days of the row's statement, so it is moved into them. If the import has
-// recorded no statement, dayOf lowers b.First to the date instead.
+// date can lie outside the days of the row's statement, so it is moved into them. If by is not 0
+// and the import has recorded no statement, dayOf lowers b.First to the date instead.
 func (b *Book) dayOf(date journal.Date, by int64) journal.Date {
 	if s, recorded := b.byImport[by]; recorded {
 		return min(max(date, s.From), s.Through)

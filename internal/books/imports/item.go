@@ -55,7 +55,8 @@ type Item struct {
 	// Leads says that the entry's first posting is to the balance, as in the entry of a row.
 	Leads bool
 	// Reversed is set for a wholly reversed entry and for its reversals. It is the log index of the
-	// reversed entry, so Reversed == Index distinguishes that entry from its reversals.
+	// reversed entry, so Reversed == Index distinguishes that entry from its reversals. Book.Finish
+	// resets it to 0 if it takes the reversal for a return.
 	Reversed int64
 	// Matched says that a row of the file that is being imported accounts for the item.
 	Matched bool

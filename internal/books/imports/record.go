@@ -55,7 +55,7 @@ type Record struct {
 	Commands int
 	// Added and Recategorized count the entries among those commands: the ones that post a row, and
 	// the ones that move a known row to another category. Known counts the rows of the whole file
-	// that the books had already.
+	// that the books had already, without the ones that this import matches or skips.
 	Added, Recategorized, Known int
 	Links                       []Link
 	// Statements describe the balances of the file. Only the first record has them.

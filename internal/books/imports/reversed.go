@@ -89,7 +89,8 @@ type correcting struct {
 }
 
 // settleReversed decides the status of each reversed entry for which a row has accounted. It was
-// either returned by the bank, replaced by a correction, or revoked without one.
+// returned by the bank, replaced by a correction, or revoked without one. It stays Void if its row
+// is imported again.
 func (b *Book) settleReversed() {
 	c := correcting{Book: b, groups: map[int64][]*Item{}}
 	for _, it := range b.void {
@@ -101,8 +102,9 @@ func (b *Book) settleReversed() {
 			b.noteImport(links[i].rowKey(), links[i].By)
 		}
 	}
-	// rowless has the reversed entries that no import has posted or linked, and their reversals.
-	// uncorrected will have the entries that a row accounts for and that have no correction.
+	// rowless has the reversed entries that no statement has posted or linked, and their reversals.
+	// It leaves out the entries of undone imports. uncorrected will have the entries that a row
+	// accounts for and that have no correction.
 	var rowless, uncorrected []*Item
 	for _, it := range b.void {
 		if n := len(it.Links); n == 0 && !it.imported && !c.isPosted(it) {
