@@ -35,7 +35,7 @@ func (o *checkedOutput) Write(b []byte) (int, error) {
 }
 
 // File returns the file that is written to, or nil if the destination is no file. Callers use it to
-// ask whether the output is a terminal.
+// ask, for example, whether the output is a terminal.
 func (o *checkedOutput) File() *os.File { return File(o.to) }
 
 // File returns the file behind a stream of a Console, or nil if there is none.

@@ -9,8 +9,8 @@ import (
 )
 
 // ProfileVariable is the environment variable that names a file for the CPU profile of any
-// subcommand. The profile is written when the subcommand ends cleanly, which a node does at SIGINT
-// or SIGTERM.
+// subcommand. The profile is written when the subcommand returns, which a node does at SIGINT or
+// SIGTERM.
 const ProfileVariable = "JUNO_CPUPROFILE"
 
 // profiling is the file of the running profile, or nil.

@@ -7,7 +7,7 @@
 // batch has [AtomicBudget] instead, and is refused as a whole. A node cannot measure before it
 // executes, so it schedules by [Estimate]: what one client has in the log and not yet executed
 // stays close to the same budget. Together they bound how long one client can delay another.
-// Clients use the estimates to cut batches that the ledger will not refuse.
+// Clients use the estimates to cut batches that the ledger is unlikely to refuse.
 //
 // A guard is the condition that the signers of a command must meet to debit an account. A cosigner
 // is a signer other than the sender. A journal command consists of statements such as Post, and its
@@ -204,9 +204,9 @@ func Likely(c *juno.Command) int {
 	return likelyFirst + densePerByte*len(c.Text) + amendLikely*Amendments(c)
 }
 
-// Estimate adds up the most that the commands under one signature can cost. The zero value has no
-// commands. It keeps three sums: the gas of variable commands, the cost that follows from the
-// texts, and the gas of guards.
+// Estimate adds up a high estimate of what the commands under one signature cost. The zero value
+// has no commands. It keeps three sums: the gas of variable commands, the cost that follows from
+// the texts, and the gas of guards.
 type Estimate struct{ variable, text, guards int64 }
 
 // Add adds a command.

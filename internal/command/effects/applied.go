@@ -237,8 +237,8 @@ func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 	return append(all, p)
 }
 
-// Operations returns what the statement did, as the operations of a program. A statement that moves
-// no money, such as SetAccount, gets one operation that describes it.
+// Operations returns what the statement did, as the operations of a program. A statement that
+// cannot move money, such as SetAccount, gets one operation that describes it.
 func (a *Applied) Operations() []hopper.Op {
 	switch {
 	case a.Existed:

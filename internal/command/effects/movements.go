@@ -212,9 +212,10 @@ func (m *Movements) gather(places []int) []journal.Posting {
 }
 
 // pair makes the payments of the balanced lines at some places, and numbers them. If a currency has
-// only one payment, that gets the number of its first posting, and all its postings belong to it.
-// Any other payment has the number of the posting whose amount it has. Unless m.Transit is set,
-// match then replaces the payments to and from journal.Transit.
+// only one payment, that gets the number of its first posting, and all its postings belong to it,
+// except postings of zero beside others. Any other payment has the number of the posting whose
+// amount it has. Unless m.Transit is set, match then replaces the payments to and from
+// journal.Transit.
 func (m *Movements) pair(places []int) {
 	m.transfers = journal.AppendTransfers(m.transfers[:0], m.gather(places))
 	for i, t := range m.transfers {

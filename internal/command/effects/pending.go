@@ -22,8 +22,9 @@ const (
 	opDue    hopper.OpKind = "due"
 )
 
-// Recorded returns the operations that a result stores for a Reverse or a Capture. Its text lacks
-// the postings, and for a Capture perhaps the memo and the tags, so a reader takes them from these.
+// Recorded returns the operations that a result stores for a Reverse or a Capture. Its text may
+// lack the postings, and for a Capture also the memo and the tags, so a reader takes them from
+// these.
 func (a *Applied) Recorded() (ops []hopper.Op) {
 	if a.Verb == journal.Capture {
 		if a.Entry.Memo != "" {

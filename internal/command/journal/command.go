@@ -24,8 +24,8 @@ type Command struct {
 	Group      bool
 	Reference  string // of a group; optional
 	Nonce      string // of a group; see Entry.Nonce
-	// Key is the idempotency key of a group; optional. Unlike a reference, no table shows it, and
-	// it is used up even if the group is refused.
+	// Key is the idempotency key of a group; optional. Unlike a reference, it is not listed in the
+	// table entry_references, and it is used up even if a statement of the group is refused.
 	Key string
 	// Digest, which needs a Key, identifies the request that the statements were computed from. A
 	// later use of the key then repeats the first one if it has the same digest, whatever its

@@ -22,7 +22,7 @@ func (c *Command) Lead() string {
 }
 
 // Withdrawal returns the command that only uses up a reference, such as Group ref "swap-7" { }. A
-// deal with that reference can then no longer be executed.
+// deal of the same sender with that reference can then no longer be executed.
 func Withdrawal(reference string) *Command { return &Command{Group: true, Reference: reference} }
 
 // Withdraws reports whether the command is a Withdrawal.

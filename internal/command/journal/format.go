@@ -19,11 +19,12 @@ func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
 
 // AppendContent appends the content of a group, which its reference identifies: its text without
-// the key, ids, nonces and "expect moves".
+// the key, digest, ids, nonces and "expect moves". Some statements have their postings sorted in
+// it.
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
 // AppendContent appends the content of a statement, which its reference identifies: its text
-// without id and nonce.
+// without id and nonce. The postings are sorted, except in a Post that is not pending.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
 // appendText appends the canonical text of the command. If nonces is false, it appends only the

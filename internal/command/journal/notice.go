@@ -9,7 +9,7 @@ import (
 // Unclaimed begins a notice, which is a line for the user in the result of an applied command. It
 // says that a program could not pay some accounts, and has put their money into the contract's own
 // account, its vault, instead. A colon and the amounts follow, unless the result has no space for
-// them.
+// them, or the sender's scope hides the vaults.
 const Unclaimed = "unclaimed"
 
 // Warning and a colon begin a notice about something that was applied, but is likely a mistake.

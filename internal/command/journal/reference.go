@@ -30,7 +30,8 @@ type Reference struct {
 	ReversedBy juno.Index // the command that reversed the entry, or 0
 	Content    Digest
 	// Group is the digest of the command if that was a group. It equals Content if the reference
-	// belongs to the group itself, which has no postings.
+	// belongs to the group itself, which has no postings. It is nil in the record of an idempotency
+	// key, or of an entry without a reference.
 	Group    *Digest
 	Value    string    // the value of the command's result
 	Postings []Posting // kept for a later Reverse
@@ -42,8 +43,9 @@ type Reference struct {
 	// Left is what Reverse can still take back, if that differs from Postings. It is set in two
 	// cases:
 	//
-	//   - After a partial reversal. Since juno.RulesHold it then has one posting for each of Lines.
-	//     Under earlier rules it has one sum for each side.
+	//   - After a partial reversal, or after a reversal was itself reversed. Since juno.RulesHold
+	//     it then has one posting for each of Lines. Under earlier rules it has one sum for each
+	//     side.
 	//   - For a group. It then covers the statements that are not in Members.
 	Left []Posting
 	// Members are the stored names of the statements of a group that moved money.

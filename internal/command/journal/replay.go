@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/replay"
 )
 
-// ValueBytesMax bounds the value of a program in a journal command. It leaves space in a result for
-// the line "replay of entry …", which precedes the value when a retry repeats it.
+// ValueBytesMax bounds the value of a program in a journal command, except in a group of one Do
+// without a reference. It leaves space in a result for the line "replay of entry …", which precedes
+// the value when a retry repeats it.
 const ValueBytesMax = juno.ResultTextBytesMax - 128
 
 // Replay returns the result of a command that repeats the one that used the reference.

@@ -3,7 +3,7 @@
 // A request may be sent several times, or to several nodes, and each of those is a copy. An error
 // that does not wrap [ErrUnknown] is a promise that no copy of the request is executed, now or
 // later. So any code that has sent a copy, and does not know what became of it, wraps its error
-// with [InDoubt]. Every front end calls [Of] before it looks for any other cause.
+// with [InDoubt]. A front end must call [Of] or [IsUnknown] before it looks for any other cause.
 package outcome
 
 import (

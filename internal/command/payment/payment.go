@@ -1,16 +1,15 @@
 // Package payment has the refusals of a payment under juno.RulesAtomic. The state machine (package
 // db/state) and the interpreter of programs both return these, so a refusal has the same code and
 // message however the payment was written. Both check in the same order. For the payer and then the
-// payee:
+// payee, or for the postings of an entry in their order:
 //
 //  1. the name ([CheckAccount]), and the scope of a payer
 //  2. the currency and the amount
 //  3. that the account exists; an open ledger, which needs no Open, creates it
 //  4. the authority to debit a payer
 //
-// The remaining checks are made by package db/state alone, again for the payer and then the payee:
-// the account's status, the funds of a payer, the currencies that the account takes, and its floor
-// or its ceiling.
+// The remaining checks are made by package db/state alone: the account's status, the funds of a
+// payer, the currencies that the account takes, and its floor or its ceiling.
 //
 // A scope is the set of accounts to which a client is restricted, and such a client is limited. A
 // guard is the condition that the signers of a command must meet to debit an account. A module is

@@ -1,7 +1,7 @@
 // Package rules2 holds the bundled contracts for ledgers that are not upgraded to rules version 3.
 //
-// They are the texts of release 0.2.0, and never change. The texts in package contracts call
-// functions that earlier rules do not have, so a ledger with earlier rules gets the texts of this
+// They are the texts of release 0.2.0, and never change. Where a text in package contracts calls
+// functions that earlier rules do not have, a ledger with earlier rules gets the text of this
 // package instead. The texts here accept any name as the payer.
 package rules2
 

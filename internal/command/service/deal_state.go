@@ -126,8 +126,8 @@ const (
 )
 
 // stateOfID returns the state that a payment id alone gives to every deal with it. The state is
-// "open" if the id is unused or empty. It is "paid" if a payment has the id, "withdrawn" if a
-// withdrawal has used it, and "superseded" if any other command has.
+// "open" if the id is unused or empty. It is "paid" if a payment that the reader can see has the
+// id, "withdrawn" if a withdrawal has used it, and "superseded" if any other command has.
 func stateOfID(id string, cell cellReader) string {
 	const anybody = "min(subject) FROM keys " +
 		"WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"

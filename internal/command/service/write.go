@@ -19,8 +19,8 @@ type Client struct {
 	Key     juno.PrivateKey
 	Cluster juno.ClusterID
 	Genesis *juno.Genesis // may be nil
-	// Skip is called with a request number that another program of the same client has used. It
-	// must move the next number past the numbers of that program.
+	// Skip is called with a request number that another program of the same client has used, or
+	// that is too old. It must move the next number past the numbers of other programs.
 	Skip func(failed juno.RequestID)
 }
 

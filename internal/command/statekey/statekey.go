@@ -48,8 +48,9 @@ const (
 
 const (
 	// Labels changes with every payment that has a label, which the command transfer(…) can give.
-	// Tables show the label as the payment's reference, although the state has nothing under that
-	// reference. A query by reference therefore depends on this key too.
+	// That holds since juno.RulesHold. Tables show the label as the payment's reference, although
+	// the state has nothing under that reference. A query by reference therefore depends on this
+	// key too.
 	Labels = Key(Element + "\t" + `"sl"`)
 	// Everything is the key of a read that no other keys cover. No precondition can name it.
 	Everything Key = "\t"
@@ -125,9 +126,10 @@ func (k Key) Lock() Key {
 // concurrent writes can undo the earlier one. Payments and programs compute from the newest value.
 func (k Key) Overwritten() bool { return k.Kind() == Settings || k.Kind() == Pending }
 
-// OtherScope begins a digest that was computed for a reader whose scope, the set of accounts that
-// it may see, differs from the sender's. It can be compared with another such digest. It cannot be
-// used in a precondition, because the ledger checks that over the entries that the sender sees.
+// OtherScope begins the digest of a Reference or Pending key that was computed for a reader whose
+// scope, the set of accounts that it may see, differs from the sender's. It can be compared with
+// another such digest. It cannot be used in a precondition, because the ledger checks that over the
+// entries that the sender sees.
 const OtherScope = "~"
 
 // Expect returns the operands of the precondition `expect NAME state STATE` that requires the key

@@ -18,8 +18,8 @@ type Records interface {
 	// Record returns what the log says of a key; nil if the key is not in it.
 	Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error)
 	// Complete reports whether a key without a record can never get into the log once the caller
-	// has stopped waiting for its submission. That is true if the ledger has one voter, and a
-	// membership that cannot change.
+	// has stopped waiting for its submission. That can be true only if the ledger has one voter,
+	// and a membership that cannot change.
 	Complete() bool
 }
 
@@ -49,8 +49,9 @@ const (
 //
 // A change that brings a new key has four steps: settle any earlier change; generate the key and
 // store it beside the present one; submit the change; and replace the present key by the new one.
-// If the outcome stays unknown, both keys stay, and a repeated call begins by settling. Either the
-// change is in the log and is finished, or it is submitted again with the same key.
+// If the outcome stays unknown, both keys stay, and a repeated call begins by settling. A change
+// that is in the log is finished. Otherwise it is submitted again, with the same key unless
+// [Settle] has removed that key.
 type Keys struct {
 	Dir    *datadir.Directory
 	Ledger Ledger
@@ -61,7 +62,8 @@ type Keys struct {
 }
 
 // Register generates a key for a new client, and enrols it. Only an operator can do so. If an
-// earlier call had an unknown outcome, this call finishes it, and the outcome is Replayed.
+// earlier call had an unknown outcome and its change is in the log, this call finishes it, and the
+// outcome is Replayed.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, name)
 	if err != nil || settled != nil {
@@ -103,8 +105,8 @@ func ReplacedKeys(dir *datadir.Directory, name string) []*keyfile.File {
 
 // reinstate makes a replaced key of the signer its present key again, if the ledger has that key as
 // valid and does not know the present one. That happens when the ledger was recovered or restored
-// from before a rotation. If again is set, the present key becomes the next key, so that the
-// rotation is repeated.
+// from before a rotation. If again is set and there is no next key yet, the present key becomes the
+// next key, so that the rotation is repeated.
 func (k *Keys) reinstate(ctx context.Context, again bool) error {
 	path := k.Dir.KeyPath(juno.RoleClient, k.Name, false)
 	replaced := ReplacedKeys(k.Dir, k.Name)
@@ -144,8 +146,8 @@ func (k *Keys) reinstate(ctx context.Context, again bool) error {
 }
 
 // Rotate replaces the key of the client that signs. The present key signs the change, and then
-// ends. If an earlier call had an unknown outcome, this call finishes it, and the outcome is
-// Replayed.
+// ends. If an earlier call had an unknown outcome and its change is in the log, this call finishes
+// it, and the outcome is Replayed.
 func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, k.Name)
 	if err != nil || settled != nil {
@@ -192,8 +194,8 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	return k.rotate(ctx, file)
 }
 
-// rotate submits the change from the signer's key to the key in file, or to a generated one if file
-// is empty.
+// rotate submits the change from the signer's key to the key in file. If file is empty, the new key
+// is the stored next key, or else a generated one.
 func (k *Keys) rotate(ctx context.Context, file string) (juno.Outcome, error) {
 	id := k.Key.Public().ID()
 	record, err := k.Ledger.Record(ctx, id)
@@ -299,7 +301,7 @@ func replayed(r *juno.KeyRecord) *juno.Outcome {
 }
 
 // introduce submits a change that gives its subject a new key. The key is taken from file if that
-// is named, and generated otherwise.
+// is named. Otherwise it is the stored next key, or else a generated one.
 func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.Outcome, error) {
 	name := op.Subject
 	// Either function stores the next key. fresh says that this call has stored it, so no earlier

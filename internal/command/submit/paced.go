@@ -7,12 +7,12 @@ import (
 	"juno/internal/command/cost"
 )
 
-// variableFirst is how many commands of variable cost go into the first batch. At their gas limit
-// they use half a budget, which leaves the other half for what they write.
+// variableFirst is how many commands of variable cost go into the first batch. At the default gas
+// limit they use half a budget, which leaves the other half for what they write.
 const variableFirst = cost.Budget / 2 / cost.Program
 
-// Paced passes a submission to run in parts that are small enough that no command is refused for
-// the budget of its batch (juno.CodeBatch).
+// Paced passes a submission to run in parts that are small enough that a command is unlikely to be
+// refused for the budget of its batch (juno.CodeBatch).
 //
 // Batches with many commands of variable cost are sent one at a time, as a leader would take them
 // anyway, and each is sized by the cost of the one before. If the ledger still refuses the end of a
@@ -31,8 +31,8 @@ func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 	}
 	outcomes := make([]juno.Outcome, 0, len(s.Commands))
 	// most is how many commands of variable cost the next batch may have, and ceiling limits most.
-	// When the end of a batch is refused, ceiling is lowered to half of the commands before the
-	// refusal. Otherwise it grows slowly.
+	// When the end of a batch is refused, ceiling is set to half of the commands before the
+	// refusal, but at least variableFirst. Otherwise it grows slowly.
 	most, ceiling := variableFirst, s.BatchMax
 	for len(outcomes) < len(s.Commands) {
 		part := *s
@@ -75,8 +75,8 @@ func affordable(outcomes []juno.Outcome) int {
 	dearest := 1
 	for i := range outcomes {
 		r := &outcomes[i].Result
-		// A result with a value and no gas comes from a command that lists accounts, which scans
-		// the state.
+		// A result with a value and no gas is taken for that of a command that lists accounts,
+		// which scans the state. A replay looks the same.
 		if dearest = max(dearest, int(r.Gas)+len(r.Value)); r.Gas == 0 && r.Value != "" {
 			dearest = max(dearest, cost.Scan+2*len(r.Value)) // an observation
 		}

@@ -225,8 +225,8 @@ func (s *Submission) batch(key juno.PrivateKey, first juno.RequestID, part []jun
 	}
 }
 
-// singles signs each command by itself. It uses all cores, because signing is most of a client's
-// work.
+// singles signs each command by itself. It spreads many commands over the cores, because signing is
+// most of a client's work.
 func singles[U any](
 	ctx context.Context, key juno.PrivateKey, cluster juno.ClusterID, first juno.RequestID,
 	part []juno.Command, prepare func(Unit) U,

@@ -9,7 +9,7 @@ import (
 )
 
 // AccountsOf returns the accounts that a command names and does not open itself. It does not look
-// into programs.
+// into programs, or into the preconditions and the Do statements of a group.
 func AccountsOf(text string) (names []string) {
 	c, err := journal.Parse(text)
 	if err != nil {
