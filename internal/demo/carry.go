@@ -91,8 +91,8 @@ func (d *aloneRun) tamper(ctx context.Context) error {
 	return d.start()
 }
 
-// flip copies the directory path to bad, and flips one bit a third of the way into the copy's log.
-// It returns an error unless the verifier finds that.
+// flip copies the directory path to bad, and flips one bit a third of the way into the copy's first
+// log segment. It returns an error unless the verifier finds that.
 func (s *stage) flip(ctx context.Context, path, bad string) error {
 	if err := os.CopyFS(bad, os.DirFS(path)); err != nil {
 		return fmt.Errorf("copy the ledger: %w", err)

@@ -167,7 +167,7 @@ func (d *clusterRun) await(
 	defer cancel()
 	poll := time.NewTicker(lookEvery)
 	defer poll.Stop()
-	// A busy node answers late, so each poll allows more time than the one before.
+	// A busy node answers late, so each poll allows more time than the one before, up to a limit.
 	for within := lookWithin; ; within = min(2*within, 8*lookWithin) {
 		all := d.look(ctx, within)
 		if until(all) {

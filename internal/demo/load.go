@@ -13,7 +13,8 @@ import (
 
 const (
 	// loadTills is the number of concurrent payers, called tills. Each sends loadBatch payments
-	// every loadEvery. That makes 4,000 payments a second, few enough for the money to last.
+	// every loadEvery. That makes at most 4,000 payments a second, few enough for the money to
+	// last.
 	loadTills = 4
 	loadBatch = 40
 	loadEvery = 40 * time.Millisecond

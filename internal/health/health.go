@@ -1,6 +1,6 @@
 // Package health decides from the reports of nodes whether writes can commit, and which requests a
 // node refuses. juno status, /readyz, the metrics, writes, reads, change feeds and logins all ask
-// it, so they cannot disagree.
+// it, so they apply the same rules.
 //
 // Whether a node votes and whether it answers are separate questions. A node answers if it has
 // a state from which it can sign results. A node that rebuilds its state votes and does not
@@ -31,8 +31,8 @@ import (
 // half of the offset at which voters refuse the entries.
 const ClockOffsetMax = 5 * time.Second
 
-// Obstacles returns the reasons why a write that is sent to the reporting node cannot complete.
-// The list is empty if the write can complete.
+// Obstacles returns the reasons why a write that is sent to the reporting node cannot complete. The
+// list is empty if the report shows no such reason.
 func Obstacles(r *juno.NodeReport) []string {
 	all := faults(r)
 	if HaltedByOrder(r) {

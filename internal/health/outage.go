@@ -20,7 +20,8 @@ func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
 // entries either, as when two of four voters are down. Its clients would gain nothing by leaving.
 //
 // The voters that the node does not hear must be too few for a quorum. Every quorum then includes
-// the node or a voter that it hears, and no such voter may have committed more than the node.
+// the node or a voter that it hears, and no such voter may have committed more than the node has
+// executed.
 func SharesOutage(r *juno.NodeReport, config *juno.EpochConfig) bool {
 	// Reachable says that the node hears a quorum, so it has no outage to share.
 	if r.Reachable {

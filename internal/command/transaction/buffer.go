@@ -13,7 +13,7 @@ import (
 )
 
 // buffer holds the items of a block, in order. A dropped item keeps its index, so that adding a
-// statement and returning to a savepoint cost only as much as the items concerned.
+// statement and returning to a savepoint normally cost only as much as the items concerned.
 type buffer struct {
 	items []*item
 	mark
@@ -30,7 +30,8 @@ type buffer struct {
 	entries map[string]*item
 	summary summary
 	// independent says that the application has not asked for the items to be one transaction, as
-	// in an implicit block. Each of them may then be a replay; see reference.go.
+	// in an implicit block. Each of them may then be a replay, unless it is unique; see
+	// reference.go.
 	independent bool
 }
 
@@ -178,7 +179,7 @@ func (it *item) joinedBy() string {
 	return it.entry.Reference
 }
 
-// addStatement adds the rows of a statement. If RETURNING names the date or the reference, a row
+// addStatement adds the rows of a statement. If RETURNING names the date or the reference, an entry
 // that has none gets one now, so that the returned value is the one that is committed. A date of 0
 // leaves the date to the ledger.
 func (b *buffer) addStatement(st *Statement, date journal.Date) error {
@@ -227,9 +228,9 @@ func checkBatch(count, bytes int) error {
 		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise("Commit more often.")
 }
 
-// identify gives a payment id to every payment that has none. It is called just before the
-// application can see an id, and no earlier, because the ledger keeps each id for ever. A resend
-// takes the ids from its first commit, so that it is the same command.
+// identify gives a payment id to every payment that has none. Except in a resend, it is called only
+// when the application may be about to see an id, because the ledger keeps each id for ever. A
+// resend takes the ids from its first commit, so that it is the same command.
 func (b *buffer) identify() {
 	// In a resend, logged has the statements of the first commit that correspond to the items
 	// without ids. next takes the id from each of them in turn.

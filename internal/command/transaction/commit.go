@@ -31,7 +31,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if b.count == 0 {
 		return o, s.checkReplay(ctx)
 	}
-	// The last argument sends each row as a log entry of its own. That is done for an implicit
+	// The last argument asks for a separate log entry for each item. That is done for an implicit
 	// block without a request number whose RETURNING rows are awaited, because applications use
 	// log_index as the key of such a row.
 	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.independent && b.request == 0)
@@ -89,7 +89,8 @@ func (v *verdict) isRace() bool {
 
 // commit sends the live items of a buffer, with the locks and preconditions that the block needs.
 // separate says that each item is to be a command with a request number of its own, rather than a
-// statement of one group. A refusal by the ledger is in the verdict, and not in the error.
+// statement of one group. It is ignored if the block depends on reads. A refusal by the ledger is
+// normally in the verdict, and not in the error.
 func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdict, err error) {
 	items := b.live()
 	// The log has the request number already. Send the logged text, with its nonce and
@@ -157,7 +158,8 @@ func (v verdict) located(items []*item) verdict {
 }
 
 // sendChecked sends items under the preconditions of a dependence. If a concurrent write defeats
-// the preconditions, it checks the dependence again and retries, up to attemptsMax times.
+// the preconditions, it checks the dependence again and may retry, with at most attemptsMax
+// attempts.
 func (s *Session) sendChecked(
 	ctx context.Context, b *buffer, items []*item, d *dependence,
 ) (v verdict, err error) {

@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// checkersMax limits the goroutines that check reads for all commits of a server, because a node
-// serves few requests of one client at a time.
+// checkersMax limits the extra goroutines that check reads for all commits of a server, because a
+// node serves few requests of one client at a time.
 const checkersMax = 8
 
 // Concurrent is a Ledger that may allow several calls of Query at a time.

@@ -39,8 +39,8 @@ type item struct {
 	rows      []int
 	several   bool // that statement has more than one row
 
-	// dropped is the number of the statement that skipped or replaced the item. It is 0 while the
-	// item is live.
+	// dropped is the number of the statement that was the newest when the item was dropped. It is 0
+	// while the item is live.
 	dropped  int
 	replaces *item  // the earlier item whose postings this one continues
 	id       string // the id of its first payment; see identify

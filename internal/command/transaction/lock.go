@@ -95,9 +95,9 @@ func locksOf(keys []statekey.Key) []statekey.Key {
 	return statekey.Sorted(locks)
 }
 
-// learnKeys finds the keys of items that have had no trial. It does so only if they are needed: at
-// REPEATABLE READ, or while some session has a lock that a write must wait for. It skips more items
-// than fit into one trial.
+// learnKeys asks the protocol for the keys of items that have had no trial. It does so only if they
+// are needed: at REPEATABLE READ, or while some session has a lock that a write must wait for. It
+// does nothing if there are more than trialItemsMax items.
 func (s *Session) learnKeys(ctx context.Context, items []*item) error {
 	unknown := func(it *item) bool { return !it.plain && it.keys == nil }
 	if len(items) > trialItemsMax || !slices.ContainsFunc(items, unknown) ||

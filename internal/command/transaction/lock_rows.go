@@ -41,9 +41,9 @@ func mayLock(q juno.Query) bool {
 // returns the query to run. If COMMIT should check a different query, it also returns that query's
 // text.
 //
-// rows.Without(nil) is the user's query without SKIP LOCKED, which the nodes do not take.
-// leftUnlocked matters only for a valid query, since an invalid one gets an error instead of a
-// warning.
+// rows.Without(nil) is the user's query without SKIP LOCKED, which nodes of earlier releases
+// refuse. leftUnlocked matters only for a valid query, since an invalid one gets an error instead
+// of a warning.
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,
 ) (q juno.Query, checked string, err error) {

@@ -7,7 +7,7 @@ import (
 )
 
 // A lock delays the payments of others, and a conflict reveals that they use a key. So a session
-// that cannot write takes no lock, and a limited one locks only the keys that it can see.
+// whose login may not write takes no lock, and a limited one locks only the keys that it can see.
 
 // ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
 func (s *Session) ForbidLocks() { s.locksForbidden = true }
@@ -34,7 +34,8 @@ func lockByName(within scope.Scope, key statekey.Key) (_ statekey.Key, ok bool) 
 }
 
 // namedWithin returns the rows that a query's conditions name, with the locks that a session of the
-// given scope may take for them. all says that these locks cover every row of the query.
+// given scope may take for them. all says that the query has no further rows for the session to
+// lock.
 func namedWithin(within scope.Scope, rows *reach.Rows) (visible []reach.Row, all bool) {
 	named, all := rows.Named()
 	for _, row := range named {

@@ -14,7 +14,7 @@ import (
 type lockMode uint8
 
 // Sessions that lock a key in the same mode share it, except in lockExclusive. Payments commute, so
-// the payments of a busy account do not wait for each other.
+// the payments of a busy account normally do not wait for each other.
 const (
 	lockShare     lockMode = iota // the session has read the key, and it must not change
 	lockWrite                     // the session is sending a payment that changes the key
@@ -34,7 +34,7 @@ type lockTable struct {
 	mu    sync.Mutex
 	byKey map[statekey.Key]*keyLock
 	// readers counts the requests, granted or waiting, whose mode is not lockWrite. Only those can
-	// make a write wait.
+	// make a request in lockWrite wait.
 	readers int
 }
 

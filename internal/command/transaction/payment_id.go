@@ -60,8 +60,9 @@ func idUsedTwice(id string) juno.Outcome {
 // payment without an id shows its log position in that column, and the application could not pass
 // that to Reverse.
 //
-// There are two exceptions. Drivers add RETURNING * unasked, so it gives no ids. A statement with a
-// request number gets none, because it must be the same command when it is sent again.
+// There are three exceptions. Below juno.RulesParties it gives no ids. Drivers add RETURNING *
+// unasked, so that gets none either. A statement with a request number gets none, because it must
+// be the same command when it is sent again.
 func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
 	identifies, err := s.identifiesReturned(ctx, st, b)
 	if identifies {

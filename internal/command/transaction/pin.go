@@ -9,8 +9,8 @@ import (
 	"juno/internal/query"
 )
 
-// pinUntried pins the programs among items that have had no trial, before a query at the entry at
-// shows their effects.
+// pinUntried pins the programs among items, some of which may have had no trial, before a query at
+// the entry at shows their effects.
 func (s *Session) pinUntried(ctx context.Context, items []*item, at juno.Index) error {
 	if !slices.ContainsFunc(items, (*item).runsProgram) {
 		return nil

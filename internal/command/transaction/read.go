@@ -14,8 +14,8 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// These constants limit the recorded reads of a block. A block that exceeds them commits only if
-// nothing at all has changed since its first recorded read.
+// These constants limit the recorded reads of a block. A block that exceeds them can commit writes
+// only if nobody else has changed the ledger since its first recorded read.
 const (
 	readsMax     = 1000
 	readBytesMax = 16 << 20

@@ -17,8 +17,8 @@ import (
 // own.
 
 // repetition records that the ledger already had one of the writes, so the writes that were sent
-// with it may be repetitions too. It lasts from Session.Start to the next Start, and so covers all
-// statements that a driver has sent together, even beyond the end of a block.
+// with it may be repetitions too. It lasts from Session.Start to the next Start, and so can outlast
+// a block.
 type repetition struct {
 	entry juno.Index // the first entry that was repeated, or 0
 	// inBlock says that a write of the open block has repeated a reference, and numbered that a
@@ -76,7 +76,8 @@ func (it *item) paysUnnamed() bool {
 func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }
 
 // mayReplay reports whether an item that repeats an earlier entry is accepted as a replay. It is
-// then dropped, and its rows get the first outcome. Otherwise it is refused as a duplicate.
+// then dropped, and its rows get the first outcome. Otherwise it is a duplicate, which is refused
+// unless ON CONFLICT skips it.
 func (s *Session) mayReplay(b *buffer, it *item) bool {
 	return it != nil && !it.unique && (b.independent || !s.hasSeveralWrites(b))
 }

@@ -16,9 +16,9 @@ import (
 // This file is part of groupProtocol. Even on an unchanged ledger, the time, the hash and the
 // signers of a command can differ from its trial, and a program can read all three. So a
 // postcondition follows the programs whose effects the application has seen. It is a further
-// statement of the group, which refuses the group unless two things hold: the balances are as the
-// trial left them, and the commit time is not after a deadline. The deadline is a time at which a
-// trial still made the same payments.
+// statement of the group, which refuses the group unless two things hold: the tested balances are
+// as the trial left them, and the commit time is not after a deadline. The deadline is a time at
+// which a trial still made the same payments.
 
 const (
 	// postconditionText is the message of a failed postcondition, and postconditionEnd is the end

@@ -51,8 +51,8 @@ func (s batchProtocol) attach(
 }
 
 // stepsToRead returns the steps that represent the buffered writes in a query. If COMMIT would send
-// one group, the only step is that group, because the grouping decides which rows share a log
-// index, and their numbers.
+// one group, the only step is normally that group, because the grouping decides which rows share a
+// log index, and their numbers.
 func (s batchProtocol) stepsToRead(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) ([]query.Step, error) {

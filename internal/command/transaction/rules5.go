@@ -83,7 +83,8 @@ func (p keyProtocol) learn(ctx context.Context, items []*item) error {
 }
 
 // attach implements protocol. In a long block it saves the nodes from executing every item again: a
-// query that no item can affect gets no writes, and a query of balances gets sums.
+// query that no item can affect gets no writes, and a query of balances gets sums if the nodes
+// report them.
 func (p keyProtocol) attach(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (juno.Query, error) {

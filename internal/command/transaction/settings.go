@@ -11,9 +11,11 @@ type Mode string
 const (
 	// Atomic is the default. It is like Strict, with these exceptions:
 	//
-	//   - A statement whose RETURNING names status or error_code is sent row by row.
-	//   - A write that returns a position in the log is sent at once, if nothing is buffered.
+	//   - A statement whose RETURNING names status or error_code is normally sent row by row.
+	//   - A write that returns a position in the log is normally sent at once, if nothing is
+	//     buffered.
 	//   - Below juno.RulesAtomic, statements outside a block are normally sent row by row.
+	//   - Outside a block, a statement that is too large for one atomic batch may be sent in parts.
 	Atomic Mode = "atomic"
 	// Strict buffers every write of a block, and applies a statement whole or not at all.
 	Strict Mode = "strict"

@@ -10,12 +10,13 @@ import (
 )
 
 // summary replaces the tried items of a buffer in the trial of further ones. A payment depends on
-// earlier payments only through the balances of its accounts, so a trial gets their net changes and
-// costs the same however long the transaction is. The zero value covers no item.
+// earlier payments only through the balances of its accounts, so a trial gets their net changes.
+// While all items are plain, it costs the same however long the transaction is. The zero value
+// covers no item.
 type summary struct {
 	upto int // the number of items that it covers
-	// exact is the index after the last item that is not plain. A trial executes the items before
-	// it.
+	// exact is the index after the last item that is not plain, or that made a sum overflow. A
+	// trial executes the items before it.
 	exact int
 	used  map[uniqueName]*item // the item that has used each reference and id
 	// changes has the net changes of the items from exact on, by account.

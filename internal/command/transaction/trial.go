@@ -232,8 +232,8 @@ func (s *Session) trySteps(
 }
 
 // usedTwice reports whether an item has a reference or an id of an earlier item, and returns its
-// outcome then. That is a replay without a log index if the items are equal and the buffer allows
-// replays, and otherwise a refusal.
+// outcome then. That is normally a refusal. If the items are equal and the buffer allows replays,
+// it can be a replay without a log index.
 func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 	used, names := b.summarize().used, it.names()
 	if it.conflict == idColumn { // check the id first, since ON CONFLICT names it
@@ -256,8 +256,8 @@ func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 }
 
 // probing returns the items that a trial executes for some new ones. Postings that do not balance
-// yet cannot be tried. They are replaced by a probe: an entry with their reference and no effect,
-// which shows whether the reference is used.
+// yet cannot be tried. If they begin an entry with a reference, they are replaced by a probe: an
+// entry with their reference and no effect, which shows whether the reference is used.
 func probing(items []*item) (all []*item) {
 	for _, it := range items {
 		switch {

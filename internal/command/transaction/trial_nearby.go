@@ -26,7 +26,7 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, er
 	if err != nil || slices.ContainsFunc(r.findings, fails) {
 		return s.protocol().try(ctx, b, at)
 	}
-	// The node's answer names no entry, so the snapshot cannot advance to it. See head.
+	// The node's answer is unverified, so the snapshot must not advance with it. See head.
 	s.triedAhead = s.moves(b)
 	return report{upto: r.upto}, nil
 }

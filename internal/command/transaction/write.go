@@ -54,7 +54,8 @@ type Statement struct {
 const returnID = "Return payment_id or reference, which is generated if the row has none."
 
 // Write executes or buffers a statement. After an error, none of its rows is in the buffer, and
-// none is in the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
+// none is in the ledger unless Committed or the error names it, or the outcome is unknown. Without
+// an error, Result.Err says whether it succeeded.
 func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error) {
 	if s.state == Failed {
 		return nil, ErrAborted

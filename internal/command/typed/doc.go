@@ -2,9 +2,10 @@
 // SQL, for the Go clients and the gateway's JSON routes alike.
 //
 // A write is checked, built as a journal.Command and formatted by package journal, so no value is
-// ever read as syntax. Invalid input is a *juno.RefusalError, and nothing is sent. A read runs its
-// queries at one log index, which is its parameter at; 0 stands for the newest. Read command.go and
-// send.go first for writes, and read.go for reads.
+// ever read as syntax. Call and Text are the exceptions: they parse a given text. Invalid input is
+// a *juno.RefusalError, and nothing is sent. A read returns the state at one log index, which is
+// normally its parameter at; 0 stands for the newest. Read command.go and send.go first for writes,
+// and read.go for reads.
 //
 // A reference is a name that a client gives to a journal entry or to a group, which is one command
 // with several statements. The ledger answers a repeated reference with the first outcome, which is

@@ -3,8 +3,8 @@ package diagnosis
 import "juno/internal/health"
 
 // checkHistory notes which entries a node retains. A node that is rebuilding its early entries
-// counts as behind. Otherwise checkHistory warns if the node cannot query early entries and
-// some node has an archive from which it could rebuild them.
+// counts as behind. Otherwise checkHistory warns if the node cannot query early entries and some
+// node has an archive from which it could rebuild them, unless the node has log_kept = certified.
 func (s *Cluster) checkHistory(n *Node) {
 	h := &n.Report.History
 	for _, f := range health.HistoryFacts(h) {

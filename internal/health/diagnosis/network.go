@@ -14,9 +14,10 @@ import (
 const (
 	// answerRoundTrips is how many round trips a new connection and a report take, with a retry.
 	answerRoundTrips = 16
-	// assumedRoundTrip is the round trip of a slow path. TimeToAnswer assumes at least this
-	// value if no round trip was measured, or if the caller's request has timed out, because
-	// the caller may be further from a member than the other members are.
+	// assumedRoundTrip is the round trip of a slow path. TimeToAnswer assumes it for a peer that is
+	// heard but has no measured round trip. It also raises a measured one to this value if the
+	// caller's request has timed out, because the caller may be further from a member than the
+	// other members are.
 	assumedRoundTrip = 660 * time.Millisecond
 	// votedLately is two intervals between the votes of an idle node.
 	votedLately = 2 * time.Second
@@ -36,8 +37,8 @@ func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
 		for _, p := range all[i].Report.Peers {
 			trip := time.Duration(p.RoundTripMicros) * time.Microsecond
 			connecting := errors.Is(silent[p.Node], context.DeadlineExceeded)
-			// Assume a slow path if a peer is heard but has no measured round trip, or if the
-			// caller's own request to it has timed out.
+			// Assume a slow path if a peer is heard but has no measured round trip, or if it has
+			// one and the caller's own request to it has timed out.
 			if trip == 0 && heardLately(&p) || trip > 0 && connecting {
 				trip = max(trip, assumedRoundTrip)
 			}
