@@ -43,7 +43,8 @@ var (
 	// the exception.
 	ErrQuarantined = unfit(statecheck.ErrDiffers.Error()+"; use another node", juno.ErrBusy,
 		statecheck.ErrDiffers)
-	// ErrRebuilding refuses requests to a node that reports Rebuilding.
+	// ErrRebuilding refuses requests to a node that reports Rebuilding, except for the writes of a
+	// ledger's only voter.
 	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.
 	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")

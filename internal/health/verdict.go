@@ -26,9 +26,10 @@ type Verdict struct {
 	// Stale completes the sentence "the node …" if its reads may lack acknowledged writes. It is
 	// empty otherwise.
 	Stale string
-	// Generation changes when a quarantine begins or ends. A node is quarantined while the
-	// other voters contradict it. Results that were cached under another generation may come
-	// from a state that the voters have rejected.
+	// Generation changes when the comparison of state hashes (package statecheck) begins or ends a
+	// quarantine, which is the time in which the other voters contradict the node. A quarantine by
+	// the consensus engine does not change it. Results that were cached under another generation
+	// may come from a state that the voters have rejected.
 	Generation uint64
 }
 
@@ -56,9 +57,9 @@ type Conditions struct {
 	Stopped bool
 	// StateFailed is true if the state can neither be read nor be rebuilt, as on a full disk.
 	StateFailed bool
-	// Fenced is the error for writes if the archive proves that another history has replaced
-	// this one, as after the promotion of a standby, or if a cluster's node lacks entries that
-	// its archive has. It is nil otherwise.
+	// Fenced is the error for writes if the archive proves that another history has replaced this
+	// one, as after the promotion of a standby, or if a cluster's node differs from its archive or
+	// lacks entries that the archive has. It is nil otherwise.
 	Fenced error
 	// Outage is the result of Outage.Duration.
 	Outage time.Duration
@@ -118,8 +119,8 @@ func Votes(r *juno.NodeReport) bool {
 // Answers reports whether a node has a state from which it can sign the results of new commands.
 func Answers(r *juno.NodeReport) bool { return r.Quarantine == "" && r.Stalled != Rebuilding }
 
-// roleQuarantined is the role of a node that has left the consensus, because a quorum contradicts
-// its log (docs/SPECIFICATION.md, H2).
+// roleQuarantined is the role of a node that has left the consensus, because other voters
+// contradict its log or its state at a checkpoint (docs/SPECIFICATION.md, H2).
 const roleQuarantined = "quarantined"
 
 // readRefusal returns the error for reads at a node whose state must not be used, or nil.

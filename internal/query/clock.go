@@ -25,8 +25,8 @@ type Clock struct {
 type clockKey struct{}
 
 // WithClock returns a context that carries a clock. Within a process the clock is passed this way,
-// so that the texts of statements stay unchanged. A client of a cluster moves it into the
-// statement's prefix.
+// so that the texts of statements stay unchanged. A client of a cluster moves Statement and
+// Transaction into the prefix of a statement that may need them.
 func WithClock(ctx context.Context, c Clock) context.Context {
 	if c == ClockFrom(ctx) {
 		return ctx

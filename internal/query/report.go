@@ -18,13 +18,14 @@ const AccountsMax = 2 * juno.AtomicCommandsMax
 // Report asks for a trial of steps, or for the states of accounts, instead of the rows of the
 // request's statement. All cells of its rows are texts.
 type Report struct {
-	// States asks for the states of Accounts. Otherwise the report is a trial. A trial executes
-	// all steps, but reports on a step before the index From only if it is refused.
+	// States asks for the states of Accounts. Otherwise the report is a trial. A trial executes the
+	// steps from the first one on, but reports on a step before the index From only if it is
+	// refused.
 	States   bool
 	Accounts []string
 	From     int
 	// Keys, with States, says that Accounts holds state keys. In a trial it asks for a row for
-	// every step from From on, with the state keys that the step used.
+	// every executed step from From on, with the state keys that the step used.
 	Keys bool
 	// Sums, which needs Keys, adds to each row the step's net changes of totals; see Sum.
 	Sums bool

@@ -1,11 +1,12 @@
 // Package query encodes and decodes the options of a SQL query, and defines the errors and notes
 // that all front ends share. Read request.go first.
 //
-// Options travel inside a juno.Query, so they pass through every interface that takes one, and the
-// nodes' signatures cover them. Settings are a prefix of the text: SET STATEMENT dialect =
-// 'postgres', timezone = 'Asia/Tokyo' FOR SELECT …. The other options are the last arguments, under
-// names that no parameter can have. Code that does not know an option refuses it, as a syntax error
-// or in juno.CheckArgs, and therefore never gives the statement another meaning.
+// Options travel inside a juno.Query, so they pass through the interfaces that take one. The nodes'
+// signatures cover those that are sent to a cluster, which are all but FromLog and Transit.
+// Settings are a prefix of the text: SET STATEMENT dialect = 'postgres', timezone = 'Asia/Tokyo'
+// FOR SELECT …. The other options are the last arguments, under names that no parameter can have.
+// Code that does not know an option refuses it, as a syntax error or in juno.CheckArgs, and
+// therefore never gives the statement another meaning.
 //
 // One such option is [Writes]: the uncommitted commands of a transaction, which the query reads as
 // if they were committed. Each of them is a step. A trial executes steps on a node without logging

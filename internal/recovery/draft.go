@@ -17,7 +17,8 @@ const RetiredSuffix = ".retired"
 
 // Draft returns the genesis of a successor that continues g after the head h. The successor has the
 // given voters, which must be sorted by id, no observers, and the same administrators. The genesis
-// is valid once enough administrators have approved its last recovery.
+// is valid once enough administrators have approved its last recovery. In a ledger without
+// administrators, the voters approve instead.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
 	// A recovery needs administrators, unless it is rewound. The ledger's only voter can then

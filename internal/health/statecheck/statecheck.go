@@ -1,10 +1,10 @@
 // Package statecheck compares a node's state hashes with those that the voters report
 // (docs/SPECIFICATION.md, H4).
 //
-// Hashes can be compared only at the same entry. A sample is a state hash with the position of
-// that entry. An idle node takes a sample at its last entry. A busy one takes it before the
-// first entry of each period of ledger time, which is the same entry on all nodes. In the
-// comments, f is the number of voters that may be faulty.
+// Hashes can be compared only at the same entry. A sample is a state hash with the position of that
+// entry. An idle node takes a sample at its last entry. A busy one takes it before the first entry
+// of a period of ledger time, which is the same entry on all nodes. It may skip periods, for
+// example while it catches up. In the comments, f is the number of voters that may be faulty.
 //
 // The package is pure. Its caller takes the samples, sends the reports and acts on the verdict.
 package statecheck

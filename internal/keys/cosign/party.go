@@ -61,9 +61,9 @@ func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldK
 	return all, nil
 }
 
-// Open reads a party's directory. by names the administrators who sign; without names, as many
-// sign as are needed. If an administrator's next key has come into force, Open installs it as
-// the present key.
+// Open reads a party's directory. by names the administrators who sign; without names, as many sign
+// as are needed. If an administrator's next key has come into force, Open tries to install it as
+// the present key; see adopt.
 func Open(path string, by []string) (*Party, error) {
 	p, err := read(path, by)
 	if err == nil {
@@ -116,8 +116,8 @@ func read(path string, by []string) (p *Party, err error) {
 // Members returns the newest membership that the party knows.
 func (p *Party) Members() *juno.EpochConfig { return p.members }
 
-// Learn verifies a list of epoch changes from the genesis on, and stores it in the directory if it
-// is longer than the known one.
+// Learn verifies a list of epoch changes from the genesis on, and tries to store it in the
+// directory. It ignores a list that is not longer than the known one.
 func (p *Party) Learn(epochs []juno.EpochChange) error {
 	if len(epochs) <= len(p.epochs) {
 		return nil

@@ -63,8 +63,8 @@ type links struct {
 	refused  bool // a node does not admit the key
 }
 
-// ask connects with the key in o, waits until a quorum of voters is connected or all have been
-// tried, and learns the epochs that the nodes prove.
+// ask connects with the key in o, waits up to refreshWithin until a quorum of voters is connected
+// or all have been tried, and learns the epochs that the nodes prove.
 func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) {
 	ctx, cancel := context.WithTimeout(ctx, refreshWithin)
 	defer cancel()

@@ -53,9 +53,9 @@ func Decides(ctx context.Context) bool { return ctx.Value(decidingKey{}) != nil 
 
 type writingKey struct{}
 
-// Writing returns the context of a statement that writes. Its queries must not read a directory
-// that has yet to catch up with its archive, such as a standby. selects says that the statement
-// signs the rows of a query, as INSERT … SELECT does.
+// Writing returns the context of a statement that writes. Its queries must not read a copy that has
+// yet to catch up with its archive, such as a standby. selects says that the statement signs the
+// rows of a query, as INSERT … SELECT does.
 func Writing(ctx context.Context, selects bool) context.Context {
 	return context.WithValue(ctx, writingKey{}, selects)
 }

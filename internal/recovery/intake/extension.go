@@ -33,8 +33,8 @@ const (
 // of its own until the verdict is known, so a source is read once, and a bad one appends nothing.
 type Extension struct {
 	Writer
-	// Verdict is the result of the audit. Tip is the position of the last staged entry, or
-	// Start if there is none. Conclude sets both.
+	// Verdict is the result of the audit. Tip is the position of the last staged entry, or Start if
+	// there is none. Conclude sets both, but Tip only if the audit accepts the entries.
 	Verdict *verify.Verdict
 	Tip     juno.Pos
 

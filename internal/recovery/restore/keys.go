@@ -15,7 +15,8 @@ import (
 // and its settings, so that only the node key is missing.
 func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
 	// from is the directory whose key files are compared. keyless says that the ledger has one
-	// voter and that no keys were taken, which happens if the source lacks its node key.
+	// voter and that a new copy got no keys, as happens if the source is an archive or lacks its
+	// node key.
 	from := r.keys
 	if r.copy != nil && r.result.CanWrite {
 		from = r.copy

@@ -229,8 +229,8 @@ func inOrder(parts []archivefile.Part, want wanted) iter.Seq[archivefile.Part] {
 					return
 				}
 			}
-			// want(1, 1) is false once the receiver has entry 1, which means that the history has
-			// begun.
+			// For a reader of the whole history, want(1, 1) is false once that history has begun.
+			// For Fill, it is false unless entry 1 or a record for it needs a repair.
 			if p.State && !parts[0].State && !want(1, 1) {
 				waiting = append(waiting, p)
 			} else if !yield(p) {
