@@ -67,7 +67,8 @@ func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Po
 const notTaken = "the earlier history was not taken from the archive or another source: %v"
 
 // endAt makes a reading show only the entries up to last that belong to the history of g. g may be
-// a successor of the reading's own ledger. Such a reading does not influence where a splice ends.
+// a successor of the reading's own ledger. Such a reading does not count when findEnds sets the
+// entry that a splice must reach.
 func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
 	if end := recovery.Ends(g, r.Ledger); end != nil {
 		last = min(last, end.Change.Head.Index)

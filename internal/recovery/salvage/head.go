@@ -21,9 +21,8 @@ type Extent struct {
 	*recovery.Head
 	// Start is the entry after which the history begins, and Held its last entry, certified or not.
 	Start, Held juno.Index
-	// Damaged, unless 0, is the last entry after the head that the source once had, and cannot
-	// supply or prove because of damage. TailLost says that the source may have had still later
-	// entries.
+	// Damaged, unless 0, is an entry after the head that the source once had, and that cannot be
+	// used because of damage. TailLost says that the source may have had still later entries.
 	Damaged  juno.Index
 	TailLost bool
 }
@@ -126,7 +125,7 @@ func (h *History) openFilled(ctx context.Context) (*directory, error) {
 
 // proveDirectory is Prove for a directory. Damaged entries that no source supplies divide the log
 // into spans. It uses the newest span that has a certificate, and that begins with entry 1 or has a
-// snapshot.
+// usable snapshot.
 func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, error) {
 	d, err := h.openFilled(ctx)
 	if err != nil {
@@ -154,7 +153,7 @@ func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, 
 }
 
 // proveNewestSpan tries the spans between the lost entries, from the newest to the oldest. Only the
-// oldest one, after the loop, warns.
+// oldest one, after the loop, warns of certificates whose entries it lacks.
 func (h *History) proveNewestSpan(
 	ctx context.Context, d *directory, lost []wal.Damage, trustState bool,
 ) (Extent, error) {
@@ -197,7 +196,8 @@ func (d *directory) prove(
 }
 
 // headOf returns the highest certified position of a span. If the directory has the key of the only
-// voter, it also certifies the entries after the last stored certificate.
+// voter, it also certifies the entries after the last stored certificate, as far as CertifyTail
+// can.
 func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err error) {
 	claim := &recovery.Source{Name: d.Name}
 	if claim.Epochs, err = Epochs(d.Dir, d.Log); err != nil {

@@ -109,7 +109,7 @@ func isFailure(err error) bool {
 
 // findConflict fails if the source is an archive with files of two histories. A splice would
 // silently follow one of them. A strict read finds the conflict before it shows the first entry, so
-// only its beginning is needed.
+// only its beginning is needed. findConflict does nothing in a strict attempt, or after Prove.
 func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) error {
 	if h.Kind != Archive || a.strict || h.goal != nil {
 		return nil

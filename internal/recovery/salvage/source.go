@@ -195,9 +195,10 @@ type Marks struct {
 	archives []halt.Archive
 }
 
-// Halt returns the halt or resume with which a copy of the sources begins. members is the
-// copy's membership, which has the administrators' keys that verify an archive's orders. A halt
-// without valid signatures counts too, but such a resume does not.
+// Halt returns the halt or resume with which a copy of the sources begins. members is the copy's
+// membership, which has the administrators' keys that verify an archive's orders. A halt without
+// valid signatures counts too, but such a resume does not. Without administrators, the archives are
+// ignored.
 func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State {
 	s := m.halt
 	for _, a := range m.archives {

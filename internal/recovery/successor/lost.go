@@ -45,10 +45,10 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 	return loss, err
 }
 
-// changes reports whether the loss of an entry matters. It does not for a term start or a
-// permanent halt, which are all that nodes add when they return and are fenced. A noop matters,
-// because it is written only to settle pending entries. If a term start has settled pending
-// entries, the successor's own first entries settle them again.
+// changes reports whether the loss of an entry matters. It does not for a term start or a permanent
+// halt, which nodes add when they return and are fenced. A noop matters, because it is written only
+// to settle pending entries. If a term start has settled pending entries, the successor's own first
+// entries settle them again.
 func changes(e *juno.Entry) bool {
 	if e.Type == juno.EntryMode {
 		m, err := juno.ParseModeChange(e.Payload)

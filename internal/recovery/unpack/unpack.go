@@ -20,8 +20,9 @@ import (
 	"juno/internal/sys/tempdir"
 )
 
-// With calls use with a read-only ledger that has the history. spare, unless it is empty, is a
-// folder for the temporary copy if TMPDIR is unusable or too small.
+// With calls use with a read-only ledger that has the history. A directory is opened as it is,
+// without the other sources in h. spare, unless it is empty, is a folder for the temporary copy if
+// TMPDIR is unusable or too small.
 func With(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions, spare string,
 	use func(*embedded.Ledger) error,

@@ -160,8 +160,8 @@ func (a *Archiver) Round(ctx context.Context) error {
 	updated := err == nil
 	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
 	// The record of a round feeds the monitoring. A one-off copy to another destination must not
-	// refresh it, or it would hide a dead archiver. Neither must a round that has begun again in an
-	// empty location, which may be the archive's mount point.
+	// refresh it, or it would hide a dead archiver. If the node drops entries, neither must a round
+	// that has begun again in an empty location, which may be the archive's mount point.
 	restarted := regular && a.to.drops() && a.tracker.Last().Restarted
 	if err == nil && updated && !restarted && (regular || a.repeats) {
 		a.record(last)

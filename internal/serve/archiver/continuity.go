@@ -19,6 +19,7 @@ import (
 // the primary's last round. The address alone does not show that both see the same files: here it
 // may lead to an empty mount point, to another bucket, or to an older copy. So a round first looks
 // for the entry with which the previous round has ended, and writes nothing if that is missing.
+// checkContinuity makes an exception for takeovers.
 //
 // This check is called continuity. It applies to the archive that a directory's settings name, from
 // the first time that a service (a gateway or a node) archives that directory. In other cases, juno
@@ -93,8 +94,8 @@ func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) erro
 }
 
 // Lacking returns an error if the archive of a ledger's settings lacks the entry with which the
-// previous round has ended. It writes nothing. An archive that cannot be listed is no error here,
-// because the ledger's report names that outage.
+// previous round has ended. It writes nothing, and does not check a copy. An archive that cannot be
+// listed is no error here, because the ledger's report names that outage.
 func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
 	address := ledger.Internal(inside.Key{}).Guard().Archive
 	tracker := ledger.Internal(inside.Key{}).Coverage()

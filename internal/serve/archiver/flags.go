@@ -92,9 +92,10 @@ func (f *Flags) Prepare(ctx context.Context, o backend.Options, path string) err
 	return WriteSetting(dir, f.address)
 }
 
-// refuseCopy fails for a copy that no operator has made the primary. A test machine that is started
-// with production's flags would otherwise put its entries into production's archive. configured
-// says that the directory's setting archive already names --archive.
+// refuseCopy fails for a copy that no operator has made the primary, unless it is a node of a
+// cluster or has archived its takeover. A test machine that is started with production's flags
+// would otherwise put its entries into production's archive. configured says that the directory's
+// setting archive already names --archive.
 func (f *Flags) refuseCopy(
 	ctx context.Context, o backend.Options, dir *datadir.Directory, configured bool,
 ) error {

@@ -25,7 +25,7 @@ func (a *Archiver) certifyTail(ctx context.Context) error {
 	certified, err := a.ledger.Certified(ctx)
 	last := ledger.Acknowledged()
 	// Nothing is to be done if every acknowledged entry has a certificate. If the directory is in
-	// use, a running node is about to write the certificate itself.
+	// use, a running node is expected to write the certificate itself.
 	if err != nil || last <= certified || isInUse(dir) {
 		return err
 	}

@@ -14,17 +14,17 @@ import (
 // directory is the ledger of a session that opens it on demand. It is normally only read until the
 // first command, so that queries add nothing to the ledger, block nobody, and need only read
 // access. The first command starts the node, which holds the directory's lock until ReleaseLock or
-// Close. If another process has the lock, the ledger stays a reader, and commands go to that
-// process.
+// Close. If another process has the lock, or the node belongs to a cluster, the ledger stays a
+// reader, and commands go to the process that runs the node.
 type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
 	// started says that this session runs the node, and so has the lock.
 	started bool
-	// node and writer are connections to the node that another process runs in the directory,
-	// or nil. Reads use node to ask for that node's head, and writer submits commands. If the
-	// process that holds the lock ends and no other replaces it, writer takes the lock itself
+	// node and writer are connections to the node that another process runs in the directory, or
+	// nil. Reads use node to ask for that node's head, and writer submits commands. If the process
+	// of a ledger's only voter ends and no other replaces it, writer takes the lock itself
 	// (holder.reconnect).
 	node     *nodeConn
 	writer   *nodeWriter
@@ -154,8 +154,8 @@ func (s *Session) signer() (Signer, error) {
 	if d != nil && d.writer != nil && d.writer.current().up() {
 		return d.writer.signer, nil
 	}
-	// A node that cannot commit alone is never started by a session. Commands go to the process
-	// that runs it.
+	// A node that cannot commit alone is not started for a command. Commands go to the process that
+	// runs it.
 	if d != nil && !d.started && !d.passive() {
 		if dir := clusterNodeDirectory(d.path); dir != nil {
 			return s.nodeSigner(dir)

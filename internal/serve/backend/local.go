@@ -26,8 +26,8 @@ type Local struct {
 	// peers reaches the other nodes, for receipts and quorum reads. Only NewNode sets it.
 	peers   *peers
 	schemas schemas
-	// writers lists the directory's takeovers, in the format of package lineage. They do not
-	// change while the ledger is open.
+	// writers lists the directory's takeovers, in the format of package lineage. NewLocal reads
+	// them once.
 	writers string
 }
 

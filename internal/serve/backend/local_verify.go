@@ -13,8 +13,8 @@ import (
 	"juno/verify/files"
 )
 
-// Verify implements Backend. If the range begins at or before the first retained entry and to
-// is 0, it also compares the stored state with a replay of the log.
+// Verify implements Backend. If the range begins at or before the first retained entry and to is 0,
+// it also compares the stored state with a replay of the log, unless another check has failed.
 func (l *Local) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {

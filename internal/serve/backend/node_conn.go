@@ -18,9 +18,9 @@ var (
 	errNodeSilent = errors.New("the node does not answer")
 )
 
-// nodeConn sends requests to the node that runs in a directory. Package client accepts only results
-// that f+1 nodes sign. This connection trusts the one node, as the program trusts the files beside
-// the socket. It is safe for concurrent use.
+// nodeConn sends requests to the node that runs in a directory. Package client normally accepts
+// only results that f+1 nodes sign. This connection trusts the one node, as the program trusts the
+// files beside the socket. It is safe for concurrent use.
 type nodeConn struct {
 	conn    *socket.Conn
 	session uint64 // the id of the RPC session, which every request carries
