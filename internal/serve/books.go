@@ -65,8 +65,8 @@ type bookSet struct {
 }
 
 // StartBooks is Start for each subdirectory of root that has a token file, now or later. A book is
-// served below /NAME/, and as the database NAME. The tokens of Options.Tokens may read the metrics
-// of all books, and give access to no book.
+// served below /NAME/, and as the database NAME. The tokens of Options.Tokens give access to no
+// book, but the unlimited ones may read the metrics of all books.
 func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	o.books = true
 	s, err := newServer(nil, o)

@@ -92,8 +92,8 @@ func withoutTLS(conn net.Conn) net.Conn {
 	return conn
 }
 
-// Accept implements net.Listener. On a full port it waits for at most loginWithin, and further
-// callers wait in the kernel's backlog.
+// Accept implements net.Listener. On a full port it waits until admit finds room, normally for at
+// most loginWithin. Meanwhile further callers wait in the kernel's backlog.
 func (l *Callers) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()
 	if err != nil {

@@ -54,7 +54,7 @@ func (d *drain) endWrite() {
 func (s *Server) Shutdown() error { return s.shutdown(nil) }
 
 // ShutdownUntilInterrupt is Shutdown for a program. A further Ctrl-C ends the wait for the writes,
-// whose outcomes are then unknown to their callers.
+// whose callers may then not learn the outcomes.
 func (s *Server) ShutdownUntilInterrupt() error {
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt)

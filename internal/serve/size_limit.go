@@ -64,9 +64,9 @@ func (s *sizeLimit) readSetting() {
 	}
 }
 
-// checkSize refuses a write if the book is full, unless the write repeats an earlier one and
-// admitRetry lets it pass. The sender of a retry must be able to learn that the first attempt has
-// paid.
+// checkSize refuses a write if the book is full, unless the write is a retry. A retry passes if the
+// log has its request numbers, or if it repeats an earlier write and admitRetry lets it pass. The
+// sender of a retry must be able to learn that the first attempt has paid.
 func (b *book) checkSize(ctx context.Context, sent submission) error {
 	bytesMax, full := b.isFull()
 	if !full {

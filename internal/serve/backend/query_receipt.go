@@ -10,8 +10,8 @@ import (
 	"juno/internal/query/reading"
 )
 
-// QueryReceipt implements Backend. A node asks the cluster if its own signature is not enough,
-// or if it has no key to sign with.
+// QueryReceipt implements Backend. A node asks the cluster if its own signature is not enough, or
+// if it has no key to sign with. For that it needs a client's key in its directory.
 func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	r, err := l.Ledger.QueryReceipt(ctx, q)
 	if l.peers == nil || !errors.Is(err, reading.ErrOneNode) && !errors.Is(err, reading.ErrNoKey) {

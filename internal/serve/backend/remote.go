@@ -171,7 +171,8 @@ func lostInRecovery(dir *datadir.Directory, name string) string {
 }
 
 // Signs returns an error if the connection cannot sign as the named client, or as the directory's
-// only client if name is empty. It also checks that the nodes know the key as that client's.
+// only client if name is empty. It checks the key's owner only if the nodes that have answered know
+// the key.
 func (k *Remote) Signs(name string) error {
 	dir, err := datadir.Open(k.Path)
 	if err != nil {

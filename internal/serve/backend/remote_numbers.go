@@ -19,9 +19,9 @@ func (k *Remote) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestI
 	return highest + 1, err
 }
 
-// usedNumbers remembers each client's highest request number. Client libraries ask for it
-// before every write, so only the entries since the last query are read. byClient maps a
-// client's name to its usedNumber.
+// usedNumbers remembers each client's highest request number. Client libraries may ask for it
+// before every write, so only the entries since the last query are read. byClient maps a client's
+// name to its usedNumber.
 type usedNumbers struct{ byClient sync.Map }
 
 // usedNumber is a client's highest request number up to the log entry through. That never changes,

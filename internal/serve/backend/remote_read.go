@@ -27,7 +27,8 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	var head juno.Head
 	switch {
 	case !pinned && q.At <= k.Client.Head().Index:
-		// The requested entry is known to exist, so the nodes will not wait for it in vain.
+		// The query names no entry, or one that is known to exist, so the nodes will not wait in
+		// vain.
 	case t != nil && q.At != 0:
 		// The entry may not exist yet. That is refused here, because the nodes would wait for it.
 		head = t.reach(ctx, q.At)

@@ -65,8 +65,9 @@ func Postgres(b Backend) postgres.Ledger {
 // postgresView adapts a guarded backend to postgres.Ledger.
 type postgresView struct{ guard }
 
-// ParseWrite implements postgres.Ledger. It refuses a CALL whose command does not parse, which the
-// ledger would log and then refuse too. A write with Into is an INSERT, and is not checked here.
+// ParseWrite implements postgres.Ledger. It refuses a CALL in whose command misread finds a syntax
+// error, which the ledger would log and then refuse too. A write with Into is an INSERT, and is not
+// checked here.
 func (postgresView) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 	w, err := sql.ParseWrite(text, args)
 	if err != nil || w.Into != "" {

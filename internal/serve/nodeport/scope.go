@@ -63,7 +63,7 @@ func (p *Port) withHead(ctx context.Context, q juno.Query, rows juno.Rows) juno.
 }
 
 // Head implements juno.Rows. It adds the chain hash if the session may read the whole entry at the
-// head, which is one that the session's client has signed.
+// head, as reading.CheckEntry decides. An unlimited session may read every entry.
 func (r *limitedRows) Head() juno.Head {
 	head := r.Rows.Head()
 	if reading.CheckEntry(r.ctx, r.port.ledger.Query, head.Index) == nil {

@@ -35,8 +35,8 @@ type queue struct {
 
 func newQueue() *queue { return &queue{ready: make(chan struct{}, 1)} }
 
-// put queues a frame, and reports false if it is too large or the queue is full. A dropped frame
-// does no harm, because the protocol of package rpc repeats unanswered requests.
+// put queues a frame, and reports false if it is too large or the queue is full. The frame is then
+// dropped.
 func (q *queue) put(frame []byte) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -154,7 +154,7 @@ func Cast(from, to types.Type, element types.Scalar) *types.Signature {
 }
 
 // Comparison returns the signature of one of the operators = <> < <= > >= on the ordered type t,
-// for use as the test of [Quantified].
+// for example as the test of [Quantified].
 func Comparison(operator string, t types.Type) *types.Signature {
 	less, equal := strings.Contains(operator, "<"), strings.Contains(operator, "=")
 	greater := strings.Contains(operator, ">")
@@ -226,7 +226,7 @@ type memo struct {
 // the memory budget.
 const memoBytesMax = 32 << 10
 
-// remember returns the decoded array, from the cache of the call if it is the same array as before.
+// remember returns the decoded array, from the cache of the call if that has the same array.
 func remember(c *types.Call, array types.Value) (m *memo, err error) {
 	m, _ = c.Cache.(*memo)
 	if m != nil && m.text == array.Text {

@@ -1,9 +1,10 @@
 // Package jsons implements the types json and jsonb.
 //
 // A json value is stored as its text, as it was written. A jsonb value is stored as its canonical
-// text, in which keys are sorted and unique, and strings and numbers have one spelling. So one
-// parser (parse.go, the file to read first) serves both types, and a function that builds a jsonb
-// value is the json function followed by canonical. Numbers never pass through floating point.
+// text, in which keys are sorted and unique, and strings and numbers are respelled in a standard
+// form. So one parser (parse.go, the file to read first) serves both types, and a function that
+// builds a jsonb value is the json function followed by canonical. Numbers never pass through
+// floating point.
 //
 // The parser returns a tree of nodes, each with its text. The items of a node are the elements of
 // an array or the members of an object, and both kinds are called containers. The call parse(env,
