@@ -75,7 +75,7 @@ func (c *Checker) Answer(text string) (rows [][][]byte, code string) {
 // PostgreSQL has, except volatile ones. A cast or function gets at most the given number of seeded
 // combinations of samples. A pseudo-type is tried as int4, numeric and text. The test also fails if
 // PostgreSQL has an overload of one of these names, with types that Juno knows, that Juno does not
-// list.
+// list. That check skips variadic overloads and those without arguments.
 func (c *Checker) Signatures(f types.Family, samples Samples, combinations int) {
 	identity := func(_ *types.Call, args []types.Value) (types.Value, error) { return args[0], nil }
 	for _, codec := range f.Codecs {
@@ -131,7 +131,7 @@ func (c *Checker) overloads(name string) bool {
 }
 
 // signature compares the calls of one signature with combinations of samples. It stops after the
-// first element type if the signature has no pseudo-type.
+// first element type if the signature has arguments and none of them has a pseudo-type.
 func (c *Checker) signature(s *types.Signature, samples Samples, combinations int) {
 	random := rand.New(rand.NewPCG(1, uint64(len(s.Args))))
 	var last []types.Type

@@ -44,7 +44,7 @@ type Statement struct {
 type Lock struct {
 	Exclusive bool // FOR UPDATE or FOR NO KEY UPDATE
 	NoWait    bool
-	// Skip has the start and end offsets of SKIP LOCKED in the text, or zeros if it is absent.
+	// Skip has the start and end offsets of the last SKIP LOCKED, or zeros if there is none.
 	Skip [2]int
 	// Queries lists the queries that have such a clause. Of lists the tables after OF, and All is
 	// true if some clause has no OF.
@@ -125,7 +125,8 @@ type Ident struct {
 // TypeName is the name of a type. INTERVAL '1' DAY is an OpCast to interval with Fields.
 type TypeName struct {
 	// Name is the name in pg_type if the type is written in standard SQL: int4 for integer, bpchar
-	// for char. Otherwise it is as written, in lower case unless it is quoted.
+	// for char. Otherwise it is as written, in lower case unless it is quoted. With SQLiteTokens, a
+	// quoted name without a schema is in lower case too.
 	Name       string
 	Modifier   types.Modifier // char is char(1), except in a literal and with SQLiteTokens
 	Array      bool
@@ -263,7 +264,8 @@ type Source struct {
 type AsOf struct {
 	Start int
 	// Time is true if Moment is a time and not a log index: it follows FOR SYSTEM_TIME AS OF,
-	// TIMESTAMP, DATE or END OF DAY. These words are not part of Moment.
+	// TIMESTAMP, DATE or END OF DAY. These words are not part of Moment, except a TIMESTAMP that
+	// begins a type such as TIMESTAMP WITH TIME ZONE.
 	Time   bool
 	Day    bool // the end of the day of Moment: DATE or END OF DAY
 	Moment *Expr

@@ -174,8 +174,9 @@ func (p *Parser) sourceAlias(s *Source) {
 	}
 }
 
-// startsAsOf reports whether AS OF or FOR SYSTEM_TIME comes next. AS OF is never read as the alias
-// "of". Otherwise a statement that omits the position would silently read the newest state.
+// startsAsOf reports whether AS OF or FOR SYSTEM_TIME comes next. After a table, AS OF is never
+// read as the alias "of". Otherwise a statement that omits the position would silently read the
+// newest state.
 func (p *Parser) startsAsOf() bool {
 	return p.IsWords("as", "of") || p.IsWords("for", "system_time")
 }

@@ -59,7 +59,8 @@ type Lexer struct {
 	signs, signsEnd int
 	// brackets counts the open square brackets of subscripts and arrays, with SQLiteTokens.
 	brackets int
-	// call tracks whether the statement begins with CALL, after which a journal command may follow.
+	// call tracks whether the statement begins with [EXPLAIN] CALL, after which a journal command
+	// may follow.
 	call    syntax.Call
 	journal commandState
 	// calls is set from CALL to the end of the statement. It allows the further characters that the

@@ -11,8 +11,9 @@ import (
 //
 //	CALL Post ref $1 memo 'Ann''s' run hold.place!($2, 12.50)
 //
-// Then its words and values are tokens of SQL, and everything else is a TokenPiece, which is passed
-// on as it is written.
+// Then those values and the words after the verb are tokens of SQL. The other parts, such as the
+// verb and an amount outside parentheses, are each a TokenPiece, which is passed on as it is
+// written.
 
 // commandState is where the lexer is in a journal command with values. open is set within such a
 // command. braces counts its open braces, within which a semicolon does not end the statement.

@@ -35,8 +35,8 @@ func (l *Lexer) sqliteToken(t *Token) bool {
 }
 
 // isSlice reports whether the colon that is next separates the bounds of a slice, as in a[1:n].
-// Where an operand is expected, as in a[:n], a colon before a word begins a named parameter
-// instead.
+// After an operator, a comma, a colon or an opening bracket, as in a[:n], a colon before a word
+// begins a named parameter instead.
 func (l *Lexer) isSlice() bool {
 	return l.brackets > 0 && (!isWordStart(l.at(1)) || l.last.Kind != TokenOperator &&
 		!l.last.Is(TokenSymbol, "[") && !l.last.Is(TokenSymbol, ",") &&

@@ -41,7 +41,7 @@ func (p *Parser) ReadQuery() *Query {
 }
 
 // ReadInserted reads the query of an INSERT. DEFAULT in a row of its VALUES becomes an OpNull with
-// the text "default", which asks the ledger for the column's default value.
+// the text "default".
 func (p *Parser) ReadInserted() *Query {
 	p.defaultsAt = p.Peek().Start
 	return p.ReadQuery()

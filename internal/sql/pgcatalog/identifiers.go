@@ -186,8 +186,8 @@ func (s *Session) visible(k kind, r row) bool {
 }
 
 // showIdentifier returns the text form of a value of the object identifier type t. That is "-" for
-// 0, the name of the object, or the number if there is no such object. Built-in procedures and
-// types need no session.
+// 0, the name of the object, or the number if there is no such object. Built-in types and the
+// procedures of procedures.txt need no session.
 func showIdentifier(e *types.Env, t types.Type, v value) (string, error) {
 	if _, names := procedures(); t == types.Regproc && names[v.Int] != "" {
 		return texts.QuoteIdent(names[v.Int]), nil

@@ -9,8 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// LooksUp reports whether a function reads the catalog about the object in its first argument.
-// DescribeObject is such a function too, but has the object in its second argument.
+// LooksUp reports whether a function is one of objectFunctions, which read the catalog about the
+// object in their first argument. DescribeObject is one of them too, but has the object in its
+// second argument.
 func LooksUp(name string) bool { return lookups()[name] }
 
 var lookups = sync.OnceValue(func() map[string]bool {

@@ -5,7 +5,8 @@
 // of the connection in a [Session], which only the statements of package postgres/catalog have.
 // Their signatures have the flag ReadsCatalog. Others, such as pg_typeof, need no session. The
 // relations are in memory, and the executor scans the same relations as tables. The names of
-// PostgreSQL's built-in types and procedures can be resolved without a session.
+// PostgreSQL's built-in types, and of the procedures in procedures.txt, can be resolved without a
+// session.
 //
 // An oid is the number of an object in the catalog. A value of an object identifier type, such as
 // regclass or regtype, is an oid whose text form is the object's name. A codec converts a type from
@@ -90,8 +91,8 @@ func sessionOf(e *types.Env) (*Session, error) {
 	if s, _ := e.Session.(*Session); s != nil {
 		return s, nil
 	}
-	// Without a clock, the resolver is evaluating a literal. This error makes it leave the literal
-	// to be read when the statement runs.
+	// Without a clock, a constant is being evaluated before the statement runs. This error makes
+	// the resolver leave a literal to be read when it does run.
 	if e.Now == nil {
 		return nil, types.ErrNeedsClock
 	}

@@ -12,7 +12,8 @@ import (
 
 // keyColumn is a column that names a key. A row with a value in it appears or changes only together
 // with the state of that key. For example, the postings with account = 'a' change only with the key
-// of the account a. The zero kind is statekey.Account.
+// of the account a. The field labels and reads.note handle exceptions. The zero kind is
+// statekey.Account.
 type keyColumn struct {
 	name string
 	kind statekey.Kind
@@ -207,7 +208,8 @@ func (r *reads) argument(e *tree.Expr) (string, bool) {
 }
 
 // elements returns the texts in the array of x = ANY($1), which the resolver has rewritten as a
-// SELECT from unnest($1). It reports false for any other query, and if an element has an escape.
+// SELECT from unnest($1). It reports false unless the query selects the elements of such a
+// parameter, and also if an element has an escape.
 func (r *reads) elements(s *tree.Select) (texts []string, ok bool) {
 	if s == nil || s.From == nil || s.From.Call == nil || s.From.Call.Func == nil ||
 		s.From.Call.Func.Name != "unnest" || columnOf(s.Results[0]) != (column{s.From, 0}) {

@@ -2,9 +2,9 @@
 //
 // A key (package statekey) names a part of the state, such as an account or a reference. A
 // reference is a name, such as an invoice number, under which clients record entries. A transaction
-// locks the keys that its queries read, and names them in the preconditions of its commit, so that
-// the commit fails if one of them has changed. The rules version of a ledger decides which kinds of
-// keys a precondition can name.
+// can lock the keys that its queries read, and name them in the preconditions of its commit, so
+// that the commit fails if one of them has changed. The rules version of a ledger decides which
+// kinds of keys a precondition can name.
 //
 // The analysis looks for conditions that confine each table to some keys. For example, WHERE
 // account IN ('a', 'b') confines the table postings to the keys of two accounts, so its rows cannot
@@ -73,8 +73,9 @@ func (contracts) Names() []string { return nil }
 // Valid reports whether the query could be parsed and resolved. q may be nil.
 func (q *Query) Valid() bool { return q != nil && q.resolved != nil }
 
-// Keys returns keys such that the result cannot change unless one of them changes. It reports false
-// if there is no such list. For a query that does not read the ledger, the list is empty.
+// Keys returns keys such that what the query reads of the ledger cannot change unless one of them
+// changes. It reports false if there is no such list. For a query that does not read the ledger,
+// the list is empty.
 func (q *Query) Keys() ([]statekey.Key, bool) {
 	if !q.Valid() || !q.resolved.Ledger {
 		return nil, q.Valid()

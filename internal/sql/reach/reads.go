@@ -16,9 +16,9 @@ type reads struct {
 	tables     int  // how many tables it reads
 	everything bool // the result may depend on any key
 	history    bool // it reads more than the present amounts and settings of accounts
-	// currencies is set if the query reads the table currencies, which counts in none of the fields
-	// above. supply is set if it reads that table's column supply, the only one that shows a
-	// balance.
+	// currencies is set if the query reads the table currencies, which does not count in keys,
+	// tables or everything. supply is set if it reads that table's column supply, the only one that
+	// shows a balance.
 	currencies, supply bool
 	// byEntry lists the tables that are confined to keys of which some are not accounts, such as
 	// references.

@@ -20,14 +20,16 @@ func (q *Query) Lock() (parse.Lock, bool) {
 }
 
 // Rows describes the tables whose rows a query locks with FOR UPDATE or FOR SHARE. A row is locked
-// by its key. To find those keys, the caller runs the query that Naming returns, which has them in
-// extra columns, and passes each result row to Append. For SKIP LOCKED, the caller then runs the
-// query that Without returns, which leaves out the rows that others have locked.
+// by its key. Unless Named gives all those keys, the caller runs the query that Naming returns,
+// which has them in extra columns, and passes each result row to Append. For SKIP LOCKED, the
+// caller then runs the query that Without returns, which leaves out the rows that others have
+// locked.
 type Rows struct {
 	*Query
 	tables []lockedTable
-	// Keyless is set if some locked rows cannot be found that way. Either a locked table has no key
-	// column, or the result does not list its rows, as after GROUP BY or for a lock in a subquery.
+	// Keyless is set if some locked rows cannot be found that way. For example, a locked table has
+	// no key column or is read with AS OF, or the result does not list its rows, as after GROUP BY
+	// or for a lock in a subquery.
 	Keyless bool
 }
 
@@ -104,13 +106,14 @@ func (r *Rows) tableOf(from *parse.Source) string {
 	return strings.ToLower(from.Schema.Text + "." + from.Table.Text)
 }
 
-// Listed reports whether some locked table has a key column, so that the query of Naming returns
-// keys.
+// Listed reports whether the query of Naming can return keys: the result lists the rows of some
+// locked table, and that table has a key column.
 func (r *Rows) Listed() bool { return len(r.tables) > 0 }
 
 // Named returns the keys that the query's conditions name, such as the account in WHERE name = 'a',
 // whether or not rows with them exist. all reports that these keys cover every row that the query
-// can lock. For a query that is Listed and reads several tables, Named returns no keys.
+// can lock. Named returns no keys if Keys finds no list, or if the query is Listed and reads
+// several tables.
 func (r *Rows) Named() (rows []Row, all bool) {
 	keys, all := r.Keys()
 	if r.Listed() && r.reads.tables > 1 {

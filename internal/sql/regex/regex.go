@@ -2,9 +2,9 @@
 //
 // Their matching rules differ from Go's regexp: a whole expression prefers either the longest or
 // the shortest match, the capture groups divide that match afterwards, and words consist of Unicode
-// letters. Without lookahead and lookbehind, a search takes time in proportion to the text times
-// the size of the automaton. Every search charges the budget of the statement. Back references,
-// collating elements and the older POSIX syntaxes are refused.
+// letters. Without lookahead and lookbehind, finding a match takes time in proportion to the text
+// times the size of the automaton. Every search charges the budget of the statement. Back
+// references, collating elements and the older POSIX syntaxes are refused.
 //
 // [Compile] parses a pattern (parse.go) into a tree of nodes (node.go). [Expression.Find] simulates
 // a nondeterministic automaton for the tree (match.go), and [Expression.Groups] then assigns parts

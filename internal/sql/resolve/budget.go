@@ -26,7 +26,8 @@ const (
 )
 
 // budget is what the resolver has spent. It is also the types.Budget of the functions that the
-// resolver evaluates for constants. Its methods panic when a limit is exceeded.
+// resolver evaluates for constants. Its methods panic when a limit is exceeded, except Keep, which
+// returns the meter's error.
 type budget struct {
 	// visited counts the parts that the resolver has created, including those that it has
 	// discarded.

@@ -44,7 +44,8 @@ var (
 		"%R", "%H:%M")
 )
 
-// isTime reports whether the layout has a whole date, so that its texts name points in time.
+// isTime reports whether the layout is that of date() or datetime(), whose texts name points in
+// time.
 func (l layout) isTime() bool { return l == dateLayout || l == datetimeLayout }
 
 // isOrdered reports whether the fields of the layout go from the longest period to the shortest, as

@@ -256,14 +256,15 @@ func (r *resolver) nullIf(at int, a, b value) value {
 		isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
 		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
 		a = r.typed(a)
-	// boundIndexes has made both operands Dynamic, so return to the type that they are compared in.
+	// The operands are Dynamic, for example because boundIndexes has converted them. So use the
+	// type in which their original types are compared.
 	case t == types.Dynamic:
 		a = r.force(a, comparedType(a.Type, b.Type))
 	default:
 		a = pair[0]
 	}
 	// A Go function suffices if the result is the compared value itself. Otherwise a CASE leaves
-	// the comparison to SQLite. That is also needed for a Dynamic, and for a text in Juno's
+	// the comparison to the executor. That is also needed for a Dynamic, and for a text in Juno's
 	// dialect, which may have one of SQLite's collations or the mark of JSON.
 	if a.Expr == pair[0].Expr && t != types.Dynamic && (t != types.Text || !r.LooseTypes) {
 		return a.with(r.scalar("nullif", nullIfEqual, types.TakesNull, t, at, pair...).Expr)
