@@ -88,8 +88,8 @@ func (r *resolver) define(e *cte) {
 		return
 	}
 	e.busy = true
-	// The executor compiles a WITH query wherever it is read. So its parts are counted separately
-	// here, and readCTE charges them for each reference.
+	// A WITH query counts against the budget wherever it is read. So its parts are counted
+	// separately here, and readCTE charges them for each reference.
 	outside := r.expanded
 	for e.relation == nil {
 		r.expanded, e.reads = 0, 0

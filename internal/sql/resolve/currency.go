@@ -278,8 +278,8 @@ func (r *resolver) markCurrency(column *value, operands ...*value) {
 }
 
 // currencyColumn returns the column of a relation that has the currency of column i, or -1. If no
-// result has it, a hidden column is added, provided that this does not change the rows. Failing
-// that, the column is noted for watchDropped.
+// result has it, a hidden column is added, provided that this does not change the rows or exceed
+// ColumnsMax. Failing that, the column is noted for watchDropped.
 func (r *resolver) currencyColumn(rel *relation, i int, p pick) int {
 	n, known := rel.currencyAt[i]
 	if known {

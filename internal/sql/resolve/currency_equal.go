@@ -51,8 +51,8 @@ func plains(list []*tree.Expr) []value {
 	return values
 }
 
-// watchMerges watches each DISTINCT and set operation. The watch of an outer one covers the ones
-// nested in it.
+// watchMerges watches each DISTINCT, and each set operation but UNION ALL and a recursive UNION.
+// The watch of an outer one covers the ones nested in it.
 func (r *resolver) watchMerges() {
 	within := map[*relation]bool{}
 	for _, m := range slices.Backward(r.merges) {

@@ -16,8 +16,8 @@ import (
 type former struct {
 	of currency
 	// scaled is true if the value is an amount times a factor that is the same in all rows. The
-	// factor may be an exchange rate, but one rate cannot suit two currencies. So aggregates refuse
-	// scaled amounts of different currencies.
+	// factor may be an exchange rate, but one rate cannot suit two currencies. So sum and avg
+	// refuse scaled amounts of different currencies.
 	scaled bool
 }
 
@@ -182,7 +182,7 @@ func (r *resolver) unlessConverted(of currency) currency {
 
 // isConsulted reports whether an exchange rate may depend on a column, or on the column that it
 // passes on from a subquery. A column is consulted if a factor, a condition of CASE or a join reads
-// it, as in amount * CASE currency WHEN 'EUR' THEN 1.1 END.
+// it, as in amount * CASE currency WHEN 'EUR' THEN 1.1 END. A pinned column counts too.
 func (r *resolver) isConsulted(c *tree.Expr) bool {
 	q := c.Source.Query
 	if cte := c.Source.CTE; cte != nil && !cte.Recursive {

@@ -78,9 +78,9 @@ func (r *resolver) compareSign(a, b value, sc *scope) {
 	}
 }
 
-// refuseMixed makes a statement fail if one of its results adds amounts of different certain
-// currencies, as a.balance + b.balance may. Such a value is returned to the user, and so is
-// certainly wrong. The other meetings are left to watchAmounts.
+// refuseMixed makes a SELECT without DISTINCT fail if one of its results is an addition of amounts
+// of different certain currencies, as a.balance + b.balance may. Such a value is returned to the
+// user, and so is certainly wrong. The other meetings are left to watchAmounts.
 func (r *resolver) refuseMixed(rel *relation) {
 	s := rel.query.Select
 	if s == nil || s.Distinct {

@@ -34,9 +34,9 @@ type watches struct {
 	// named has the text columns that the statement compares with something. If a currency column
 	// is among them, the statement may handle the currencies itself.
 	//
-	// pinned has the columns that a WHERE equates with a constant or a parameter. consulted has the
-	// columns on which an exchange rate may depend. currencies has the currency columns of the
-	// ledger's tables.
+	// pinned has the columns that a WHERE equates with a constant or a parameter on their right.
+	// consulted has the columns on which an exchange rate may depend. currencies has the currency
+	// columns of the ledger's tables.
 	named, pinned, consulted, currencies columnSet
 
 	merges     []merge
@@ -208,8 +208,8 @@ func (r *resolver) affords(values ...value) bool {
 	return r.watchParts <= watchPartsMax
 }
 
-// isFrom reports whether all columns that a currency can come from are in a set. The currency of a
-// call of balance comes from the ledger, and so from no set.
+// isFrom reports whether all columns that a currency can come from are in a set. If a call of
+// balance names no currency, its currency comes from the ledger, and so from no set.
 func (r *resolver) isFrom(of *tree.Expr, set func(column *tree.Expr) bool) bool {
 	switch r.step(-1, 1); {
 	case of.Op == tree.OpColumn:
@@ -361,7 +361,7 @@ func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
 }
 
 // watchChoice watches an ORDER BY that decides which rows a query returns, by a limit or DISTINCT
-// ON. Any other ORDER BY only lists the rows, and is not watched.
+// ON. Otherwise the query's ORDER BY only lists the rows, and is not watched.
 func (r *resolver) watchChoice(q *tree.Query) {
 	rel := r.relations[q]
 	if rel == nil || len(q.Order) == 0 {

@@ -29,7 +29,8 @@ const (
 // keyWrapper wraps the values that meet in one place.
 type keyWrapper func(*tree.Expr) *tree.Expr
 
-// mayBeNumber reports whether a key may hold numbers, so that a numeric order may be intended.
+// mayBeNumber reports whether a key is a Dynamic or a text that may spell a number, so that a
+// numeric order may be intended.
 func (r *resolver) mayBeNumber(e *tree.Expr) bool {
 	return e.Type == types.Dynamic || r.mayHoldNumbers(e)
 }
@@ -86,8 +87,8 @@ func (r *resolver) wrapExtreme(e *tree.Expr) {
 	}
 }
 
-// wrapQueryOrder watches the terms of a query's ORDER BY that may hold numbers. A term that is also
-// a result is wrapped among the results.
+// wrapQueryOrder watches the terms of a query's ORDER BY that may hold numbers as texts. A term
+// that is also a result is wrapped among the results.
 func (r *resolver) wrapQueryOrder(q *tree.Query) {
 	for i, o := range q.Order {
 		e := o.Expr
@@ -104,12 +105,12 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 			key = q.Select.Results[at]
 		}
 		r.watchTimeOrder(key)
-		// chooses is true if the term decides which rows a LIMIT keeps. Only then is a reference,
-		// such as 'INV-9', watched as a serial number. An ascending page of pending entries is
-		// exempt; see isPagedByReference.
+		// chooses is true if this is the first term, and so decides which rows a LIMIT keeps. Only
+		// then is a reference, such as 'INV-9', watched as a serial number. An ascending page of
+		// pending entries is exempt; see isPagedByReference.
 		chooses := i == 0 && q.Limit != nil && (o.Descending || !isPagedByReference(key))
 		switch {
-		// The key cannot hold numbers, so it needs no wrapper.
+		// The key is not expected to hold numbers as texts, so it needs no wrapper.
 		case !r.mayBeNumber(key) && !r.mayBeNumber(e) && !(chooses && isSerial(key)):
 		// The term is not among the results. The second such case is for a term with COLLATE.
 		case at < 0 && e == o.Expr:

@@ -103,8 +103,9 @@ func (j entryJoins) sameCommand(a, b *tree.Source) bool {
 }
 
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
-// that tells their entries apart. It also gives the warnings that noteYielded (newer_columns.go)
-// has postponed, unless the two tables turn out to be joined by their log index.
+// that tells their entries apart. meansCommands exempts some joins. It also gives the warnings that
+// noteYielded (newer_columns.go) has postponed, unless the two tables turn out to be joined by
+// their log index.
 func (r *resolver) watchEntryJoins(all *parts) {
 	j := r.findEntryJoins(all)
 	for _, pair := range j.byIndex {

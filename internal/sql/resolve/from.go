@@ -32,7 +32,7 @@ func (r *resolver) source(s *parse.Source, sc *scope) (source *tree.Source) {
 	switch {
 	case s.Query != nil:
 		// A LATERAL subquery can see the earlier items of this FROM. It is marked as lateral in the
-		// tree only if it does name one of their columns.
+		// tree only if it may read one of their columns; see scope.references.
 		outer, before := sc.outer, sc.references
 		if sc.clause = (clause{name: "FROM clause of their own query level"}); s.Lateral {
 			outer = sc

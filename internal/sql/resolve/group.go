@@ -312,7 +312,8 @@ func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (foun
 }
 
 // isDetermined reports whether the keys determine a column that is not itself a key: they include a
-// unique key of its table, or the column with which USING has merged it.
+// unique key of its table, or in Juno's dialect the column with which USING has merged it. With
+// grouping sets the result is always false.
 func (r *resolver) isDetermined(sc *scope, c *tree.Expr) bool {
 	if sc.hasSets {
 		return false

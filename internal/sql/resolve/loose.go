@@ -58,8 +58,8 @@ func looseLiteralError(text string, t types.Type, err error) error {
 }
 
 // unifyLoosely is unifyCompared for Profile.LooseTypes. It converts the values in place. If one
-// value is an amount, all normally become amounts, and if one is a time, all become times. Texts
-// and numbers are compared by value.
+// value is an amount, all normally become amounts, and if one is a time, all normally become times.
+// Texts and numbers are compared by value.
 func (r *resolver) unifyLoosely(operator string, values []value) {
 	r.readFractions(values)
 	r.beginDays(values)

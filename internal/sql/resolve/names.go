@@ -7,7 +7,7 @@ import "slices"
 // SELECT MEMO is called memo.
 //
 // It also records the statement's own spelling, MEMO, in Column.Written, unless some result is in
-// parentheses. The executor prefers that spelling for some plain listings of a table.
+// parentheses. Package db/sql prefers that spelling for some plain listings of a table.
 func (rel *relation) nameAsDefined() {
 	bare := !slices.ContainsFunc(rel.outputs, func(o output) bool {
 		return o.src != nil && o.src.Parens

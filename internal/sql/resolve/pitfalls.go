@@ -42,8 +42,8 @@ func isNeverNull(q *tree.Query) bool {
 
 // watchAccountJoins looks for a sum, count or avg over a join with accounts by name. That table has
 // a row for each currency of an account, so the join can repeat rows. There is no warning if the
-// query reads the currency or an amount of that table. The executor gives the warning only if the
-// ledger has several currencies.
+// query reads the currency or an amount of that table. The warning is given when the statement
+// runs, and only if the ledger has several currencies.
 func (r *resolver) watchAccountJoins(all *parts) {
 	for _, q := range all.queries {
 		s := q.Select

@@ -311,8 +311,9 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	return v
 }
 
-// membership rewrites x = ANY (array) as an IN, which a scan can use. It does so for a constant,
-// for ARRAY[…], for a parameter, and for an uncorrelated ARRAY(query). Otherwise ok is false.
+// membership rewrites x = ANY (array) as an IN. It does so for a constant, for ARRAY[…] and for a
+// parameter, so that a scan can use them. It also rewrites an uncorrelated ARRAY(query), unless a
+// collation could apply. Otherwise ok is false.
 func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) {
 	values, at := []value{x}, e.At
 	ofQuery := e.Args[1].Op == parse.OpArray && e.Args[1].Query != nil // which is never NULL

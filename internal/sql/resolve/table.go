@@ -237,7 +237,8 @@ func systemColumn(name string, n uint32) *column {
 }
 
 // tableArgument converts an argument of a table-valued function of the ledger. takes says what the
-// function expects there. A text that is given for a date or a time is passed on as a text.
+// function expects there. A text that is given for a date or a time is passed on as a text, unless
+// it is a literal or a parameter without a type.
 func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value) value {
 	refuse := func(hint, want string) {
 		r.fail(stateMismatch, v.start(), hint, "%s wants %s here, not %s", t.Name, want,
@@ -363,7 +364,8 @@ func (r *resolver) momentType(v value) types.Type {
 }
 
 // awaited lists a time in Statement.Moments if it is known before the statement runs, and returns
-// it unchanged. The executor waits for the ledger to reach those times before it reads.
+// it unchanged. Package db/sql waits for the ledger to reach those times before it reads, unless
+// they depend on the clock.
 func (r *resolver) awaited(v value) value {
 	// A time is known in advance if it consists of constants, parameters and simple conversions of
 	// them, which are calls of Go functions with one argument and no flags.

@@ -95,7 +95,7 @@ func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
 }
 
 // passesTextColumn reports whether a value is a text column, or chooses among text columns and
-// fixed values, as coalesce(reference, ”) does.
+// fixed values, as coalesce(reference, 'none') does.
 func (r *resolver) passesTextColumn(v value) bool {
 	if v.Type != types.Text && v.Type != types.Dynamic {
 		return false

@@ -20,7 +20,8 @@ type value struct {
 type facts struct {
 	index bool // it is a log index
 	// money is true if it is an amount or may contain one, for example as a part of a text. With
-	// Profile.ExactNumbers nothing reads it as a float.
+	// Profile.ExactNumbers, reading it as a float is normally refused, unless approx(x) asks for
+	// that.
 	money bool
 	// contract marks a Dynamic that comes from hopper(), the SQL function that calls a contract.
 	// Such a value has its numbers as texts.

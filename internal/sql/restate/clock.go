@@ -17,7 +17,7 @@ var (
 	sqliteClocks = map[string]int{
 		"date": 1, "time": 1, "datetime": 1, "julianday": 1, "unixepoch": 1, "strftime": 2,
 	}
-	// takeTimes lists the other functions that take times or dates, with the position of the first
+	// takeTimes lists further functions that take times or dates, with the position of the first
 	// such argument.
 	takeTimes = map[string]int{
 		"instant": 0, "index_at": 0, "end_of_day": 0, "timediff": 0, "age": 0, "balances": 0,
