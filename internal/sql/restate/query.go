@@ -198,7 +198,7 @@ func (w *writer) body(b *parse.Body) (text string, of []types.Type) {
 	if b.Right.SetOp != "" {
 		right = "SELECT * FROM (" + right + ")"
 	}
-	// The type of a column is known only if both operands agree on it.
+	// The type of a column becomes unknown if the operands give it different types.
 	for i := range min(len(of), len(others)) {
 		if of[i] != others[i] {
 			of[i] = 0

@@ -230,7 +230,7 @@ func decodeEscape(s string) (types.Value, error) {
 }
 
 // readUUID parses 32 hexadecimal digits, optionally in braces, and with an optional hyphen after
-// any group of four.
+// any group of four but the last.
 func readUUID(text string) (types.Value, error) {
 	s := text
 	if len(s) > 1 && s[0] == '{' && s[len(s)-1] == '}' {

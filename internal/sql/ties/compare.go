@@ -52,7 +52,8 @@ type Runner func(juno.Query) (juno.Rows, error)
 
 // Compare runs a query, whose text has its settings, and compares the result with recorded rows. If
 // they differ, it may look for them among the candidates, which are the query's rows without its
-// LIMIT and OFFSET. The error is an ErrOrder, or the query's own error.
+// LIMIT and OFFSET. The error is an ErrOrder, or comes from parsing or running the query or its
+// candidates.
 func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error) {
 	rows, err := run(q)
 	if err != nil {

@@ -64,7 +64,7 @@ func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause s
 	}
 	(&parse.Walker{Query: func(q *parse.Query) {
 		body(q.Body)
-		// A LIMIT or OFFSET chooses among tied rows, unless the LIMIT has WITH TIES. The top-level
+		// An OFFSET chooses among tied rows, and so does a LIMIT without WITH TIES. The top-level
 		// one is covered by the candidates.
 		cuts := q.Limit != nil && !q.Ties || q.Offset != nil
 		note(cuts && flatten(q).Body != top.Body && !sortsResults(s, q), "a LIMIT in a subquery")

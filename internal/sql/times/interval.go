@@ -121,7 +121,7 @@ func (v Interval) ISO8601() string {
 	}
 	text += "T" + field(v.Micros/microsPerHour, "H") + field(v.Micros/microsPerMinute%60, "M")
 	if rest := v.Micros % microsPerMinute; rest != 0 || v.Micros == 0 {
-		// at most 8 digits, so the float is precise enough
+		// The seconds have at most 8 digits, so the float is precise enough.
 		text += strconv.FormatFloat(float64(rest)/microsPerSecond, 'f', -1, 64) + "S"
 	}
 	return text

@@ -62,8 +62,8 @@ func periodEnd(e *types.Env, t types.Type, start int64, length types.Value) (int
 }
 
 // overlaps implements OVERLAPS for two results of period. A period includes its start and excludes
-// its end, but two periods with the same start overlap even if they are empty. The result is NULL
-// if the known endpoints do not decide it.
+// its end, but two periods with the same start overlap even if they are empty. An unknown endpoint
+// makes the result NULL, unless one period is known to begin strictly inside the other.
 func overlaps(p, q [2]endpoint) types.Value {
 	if q[0].at < p[0].at {
 		p, q = q, p

@@ -295,8 +295,8 @@ func (s *scanned) clock() (int64, error) {
 	return int64((hour*60+minute)*60+second)*microsPerSecond + micros, nil
 }
 
-// date returns the midnight of the date that was read. Without a year, the date is in 1 BC, as in
-// PostgreSQL. The empty cases are combinations of fields that are not supported.
+// date returns the midnight of the date that was read. Without a year or a Julian day, the date is
+// in 1 BC, as in PostgreSQL. The empty cases are combinations of fields that are not supported.
 func (s *scanned) date() (int64, error) {
 	month, day := cmp.Or(s.month, 1), cmp.Or(s.day, 1)
 	switch {

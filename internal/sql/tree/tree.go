@@ -57,7 +57,8 @@ type Statement struct {
 	// the column cannot hold it.
 	Sentinels []string
 	// Moments are the times that the statement converts to log indexes, as after AS OF, if they are
-	// known before it runs. The executor waits for them before it reads.
+	// constants, parameters or simple conversions of those. Package db/sql waits for them before it
+	// reads, except for those that depend on the clock.
 	Moments []*Expr
 }
 
@@ -83,8 +84,8 @@ type Query struct {
 	Order         []Order
 	Limit, Offset *Expr // Int8; NULL is no limit, and a negative number an error
 	WithTies      bool
-	// Constant is set by the executor if the result does not depend on the rows of an enclosing
-	// query, and so can be used like a parameter.
+	// Constant is set by the executor only if the result does not depend on the rows of an
+	// enclosing query. The result can then be used like a parameter.
 	Constant bool
 }
 
@@ -142,8 +143,8 @@ type Select struct {
 	// Extreme is the call of min or max that chooses the row from which ungrouped columns are read,
 	// as in SELECT rate, max(date). Without one they come from the first row of the group.
 	Extreme *Expr
-	// ReadsRow is set if the statement has such ungrouped columns, and WarnsOfTies if it relies on
-	// Extreme to choose one row.
+	// ReadsRow is set if the SELECT has such ungrouped columns, and WarnsOfTies if it also has
+	// exactly one min or max to choose their row.
 	ReadsRow, WarnsOfTies bool
 }
 
@@ -237,8 +238,8 @@ type Expr struct {
 	Name   string
 	Source *Source
 	Query  *Query
-	// Func is a signature of package builtin, or one that the resolver made, as for a cast or a
-	// check.
+	// Func is a signature of package builtin, or one that the resolver or the executor made, as for
+	// a cast or a check.
 	Func      *types.Signature
 	Aggregate *Aggregate // set for every call of an aggregate
 	Window    *Window    // set for a call with OVER

@@ -109,7 +109,8 @@ type Flags uint16
 // The flags.
 const (
 	// TakesNull calls the implementation with NULL arguments. Otherwise a NULL argument makes the
-	// result NULL, or the set empty, and an aggregate skips the row.
+	// result NULL, or the set empty, and an aggregate skips the row. A Native function may get NULL
+	// without this flag.
 	TakesNull Flags = 1 << iota
 	// Volatile functions may return another value each time, and on each node.
 	Volatile
@@ -123,7 +124,8 @@ const (
 	// ReadsLedger functions need the ledger.
 	ReadsLedger
 	// HasEffects says that a Volatile function does something besides returning a value, as
-	// set_config does. The executor neither skips nor repeats its calls.
+	// set_config does. The executor follows PostgreSQL's rules for when and how often its calls
+	// run.
 	HasEffects
 )
 

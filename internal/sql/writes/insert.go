@@ -152,8 +152,8 @@ func (p *parser) returnColumns(all []juno.ColumnInfo) {
 }
 
 // GeneratedKey is the juno.Returned.Of of the payment_id at the end of RETURNING *. A statement
-// that names that column gets an id for each payment. Drivers add RETURNING * unasked, so it must
-// not change the command that is written.
+// that names that column may get an id for each payment. Drivers add RETURNING * unasked, so it
+// must not change the command that is written.
 const GeneratedKey = "*"
 
 // returnKey adds the table's primary key unless the statement gives it, because an ORM takes the

@@ -33,8 +33,9 @@ func (a Abandoned) WriterName() string {
 	return a.Writer.String()
 }
 
-// LateError is the error of a round that has found late files. Parts are those files: they overlap
-// other files of their timeline, and differ from the directory's log.
+// LateError is the error of a round that has found late files. Parts are those files: they differ
+// from the directory's log, and either overlap other files of their timeline or have the name of a
+// file that the round wants to write.
 type LateError struct {
 	error
 	Parts []Part
@@ -49,7 +50,7 @@ func (e *LateError) Unwrap() error { return e.error }
 // Abandoned returns the files that t, the winning timeline, hides. Timelines of higher rank come
 // first. Within a folder, the run that reaches furthest comes first.
 func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {
-	// An archive without the name of any record has only one timeline.
+	// Timelines are found by their records, so an archive without any is not searched.
 	if len(claims(t.ledger, t.shared)) == 0 {
 		return nil, nil
 	}
@@ -77,9 +78,8 @@ func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Aba
 func (t *Timeline) hiddenOf(
 	ctx context.Context, at objects.Store, other *Timeline,
 ) ([]Part, error) {
-	// A late file can also lie before the branch point. It is then among the last files there,
-	// because the next round after it begins a timeline. So the listing need only go back by this
-	// many parts.
+	// A late file can also lie before the branch point. It is then expected among the last files
+	// there, so the listing goes back only until it has more than this many earlier parts.
 	const earlierParts = 16
 	// last is where t leaves the other timeline. It stays zero if that is not an ancestor of t.
 	var last juno.Pos
@@ -137,7 +137,7 @@ func (t *Timeline) runsOf(
 			return nil, err
 		}
 		// ended is the timeline cut off after this run. The hash of its end stays zero if the file
-		// cannot be read.
+		// is damaged or cold, or its certificate is for another entry.
 		ended := *t
 		ended.end = juno.Pos{Index: p.To - 1}
 		if traced != nil && traced.Proven.Index == p.To-1 {

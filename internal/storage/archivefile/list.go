@@ -82,8 +82,7 @@ func ListWhile(
 		l.Timeline = t
 		return l, nil
 	}
-	// A later timeline has won, or a record is unusable, so the listing is made again for t. The
-	// records were read before these files, so no file of an unknown timeline is missed.
+	// A later timeline has won, or a record is unusable, so the listing is made again for t.
 	return t.list(ctx, v.Store, from, wanted)
 }
 
@@ -106,7 +105,7 @@ func (l *Listing) narrow(from juno.Index, wanted func(*Listing, Part) bool) *Lis
 
 // ListBack lists from the entry from on, and then extends the listing backwards in growing steps,
 // until enough returns true or the listing is complete. hint, unless 0, is the first entry of some
-// part, and is where the second request begins.
+// part, and is where the second listing begins if it lies before from.
 func ListBack(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from, hint juno.Index,
 	enough func(*Listing) bool,

@@ -65,9 +65,9 @@ func parseMembershipMarker(name string, ledger juno.ClusterID) (m membershipMark
 }
 
 // NoteEpochs stores the markers for the changes of membership that a timeline has, or is about to
-// archive. all has every change in the log. NoteEpochs also marks the changes in the first
-// timeline, if that is an ancestor, because an earlier release may have archived them without a
-// marker.
+// archive. all has the changes in the log up to the last entry that is to be archived. NoteEpochs
+// also marks the changes in the first timeline, if that is an ancestor, because an earlier release
+// may have archived them without a marker.
 func (t *Timeline) NoteEpochs(
 	ctx context.Context, at objects.Store, g *juno.Genesis, all []juno.EpochChange,
 ) error {
@@ -123,7 +123,7 @@ func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships
 
 // endOfFirst lists the last files of the ledger's first timeline. oldest is the first element of
 // some timeline's folders. If that timeline branches from the first one, the listing begins at the
-// file with the branch point. Otherwise it is the last page of files.
+// file with the branch point. Otherwise it has at most one page of the last files.
 func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, error) {
 	first := Pin(c.at, c.timeline(nil))
 	if oldest.Writer.First > 0 || oldest.Last.Index == unlimited {
@@ -189,7 +189,7 @@ func (c *chooser) membersInNewest(
 			return p.Read(ctx, c.at, to, nil)
 		}, t)
 		// A file that is cold or forbidden stays so, and is skipped like a damaged one. Any other
-		// failure of the store may pass, and skipping the file could hide a change.
+		// failure to open it may pass, and skipping the file could hide a change.
 		if IsUndelivered(err) && !IsCold(err) && !errors.Is(err, fs.ErrPermission) {
 			return nil, err
 		}

@@ -64,8 +64,8 @@ type Part struct {
 // stateSuffix ends the name of a part with a state.
 const stateSuffix = ".state"
 
-// timelinesFolder holds the files of all timelines but the first. Releases without timelines never
-// list it.
+// timelinesFolder holds the files of all timelines but the first. Releases without timelines do not
+// read those files.
 const timelinesFolder = "timelines"
 
 // New returns a part of a ledger's first timeline.

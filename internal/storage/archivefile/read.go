@@ -46,8 +46,8 @@ type undeliveredError struct{ error }
 // Unwrap serves errors.Is and errors.As.
 func (e undeliveredError) Unwrap() error { return e.error }
 
-// IsUndelivered reports whether a read has failed because the store did not deliver a file. The
-// file may well be intact.
+// IsUndelivered reports whether a read has failed because the store could not open a file. The file
+// may well be intact.
 func IsUndelivered(err error) bool { return errors.As(err, new(undeliveredError)) }
 
 // IsCold reports whether a file is in a storage class from which it must first be restored.

@@ -54,8 +54,8 @@ type Record struct {
 	members *verify.Memberships // that Genesis and Epochs prove, once the record is verified
 }
 
-// Ancestor is an earlier timeline, and the last entry of its folder that counts. That entry ends a
-// file. Its hash is zero if the log of the record's writer had dropped the entry.
+// Ancestor is an earlier timeline, and the last entry of its folder that counts. That entry
+// normally ends a file. Its hash is zero if the log of the record's writer had dropped the entry.
 type Ancestor struct {
 	// Writer is zero for the ledger's first timeline.
 	Writer lineage.Writer

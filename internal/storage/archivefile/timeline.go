@@ -20,8 +20,9 @@ import (
 const (
 	// gapEntry is the entry that the gap marker is named for.
 	gapEntry = OnlyMarkers - 1
-	// recordsReadMax bounds how many objects a reader verifies, so that forged ones cannot delay it
-	// without limit.
+	// recordsReadMax bounds the records in the archive that are tried for the winner, and the
+	// invalid objects that other searches read, so that forged ones cannot delay a reader without
+	// limit.
 	recordsReadMax = 64
 )
 
@@ -39,7 +40,8 @@ type Timeline struct {
 	// chosen. All timelines share that folder for their records.
 	shared []string
 	// unusable are the records that would outrank the timeline, and why each does not. The reason
-	// is errOverruled for a record that lacks a change of membership.
+	// is errOverruled for a record that lacks a change of membership. The timeline's own rank is
+	// among them if IsDamaged is true.
 	unusable map[rank]error
 	// end, unless zero, is the last entry of the timeline's own folder that is shown.
 	end juno.Pos
@@ -177,7 +179,8 @@ func (c *chooser) timeline(r *Record) *Timeline {
 }
 
 // winner returns the timeline of the highest record that is valid and not overruled, or else the
-// first timeline. remembered, unless nil, counts even if the archive has lost or damaged it.
+// first timeline. It tries only the recordsReadMax highest ranks in the archive. remembered, unless
+// nil, counts even if the archive has lost or damaged it.
 func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, error) {
 	t, ranks := c.timeline(nil), claims(c.ledger, c.shared)
 	// The gap marker is uploaded after a record, so without any record one must have been lost.
