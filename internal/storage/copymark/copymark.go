@@ -1,5 +1,6 @@
 // Package copymark marks a ledger's directory as a copy: the result of a backup, a restore or an
-// import, until a node first starts in it.
+// import, until a node first starts in it. A directory that appends another writer's entries is
+// marked too.
 //
 // The original may have gone on since the copy was made, so a reader must not predict the next
 // entries of a copy. For example, it must not show a pending payment as expired because its

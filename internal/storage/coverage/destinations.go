@@ -11,13 +11,13 @@ import (
 const DestinationsName = "archived.to"
 
 // Destinations are the locations to which a directory was archived while its "archive" setting was
-// empty. For example, Regular is the nightly archive, and Others has a copy that was made for an
-// auditor.
+// empty and log_kept was KeepUnarchived. For example, Regular is the nightly archive, and Others
+// has a copy that was made for an auditor.
 type Destinations struct {
 	// Regular is the only archive that lets the node drop entries.
 	Regular string `json:"regular,omitempty"`
 	// Others are the remaining locations. They are remembered because, from their second round on,
-	// they would look like the regular archive at a new address.
+	// they could look like the regular archive at a new address.
 	Others []string `json:"others,omitempty"`
 }
 

@@ -29,8 +29,8 @@ func (t *Tracker) Address() string {
 
 // Ask lists the archive, and updates the answer for a log that has dropped the entries up to
 // dropped. If filesMax is not 0 and the archive has that many files, the last answer stays. Nothing
-// is listed if there is no Address, or if the log does not depend on the archive and the stored
-// answer is intact.
+// is listed if there is no Address, or if the log has dropped nothing, does not depend on the
+// archive, and the stored answer is intact.
 func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) error {
 	address := t.Address()
 	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived && !t.Last().forgotten

@@ -1,10 +1,11 @@
 // Package halt carries a halt from a ledger to its copies. A halted ledger accepts no commands
 // until its administrators resume it.
 //
-// A halt takes effect without consensus, so it is no entry of the log. A node has it in its hard
-// state and in a file beside its log (note.go), a restored copy in its mark (package copymark), and
-// an archive in an order, which is an object with the administrators' signatures. Every halt and
-// resume has a higher number than the ones before it, so the newest [State] of all sources decides.
+// A halt can take effect without consensus, so it need not be an entry of the log. A node has it in
+// its hard state and in a file beside its log (note.go), a restored copy in its mark (package
+// copymark), and an archive in an order, which is an object with the administrators' signatures.
+// Every halt and resume has a higher number than the ones before it, so the newest [State] of all
+// sources decides.
 //
 // The hard state is the record in a node's log that also holds its term and vote. The signed form
 // of a halt or resume is a juno.ModeChange, whose Nonce is the number. A marker is a small object

@@ -24,12 +24,12 @@ type Known struct {
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`
 	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
-	// names another location once the directory is moved, although nobody has edited it. It is
-	// stored only together with a fence or with Resumed.
+	// names another location once the directory is moved, although nobody has edited it. It is set
+	// only together with a fence or with Resumed.
 	Setting string `json:"setting,omitempty"`
 	// Unconfigured says that the fence was stored while the "archive" setting was empty. Such a
 	// directory is still compared with an archive if a command names one, as juno archive --to
-	// does. The fence applies for as long as the setting stays empty.
+	// does. The fence then applies although the setting is empty.
 	Unconfigured bool `json:"unconfigured,omitempty"`
 	// Successor is the ledger that has superseded this one.
 	Successor string `json:"successor,omitempty"`
@@ -57,7 +57,7 @@ func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0
 func (k Known) BindsWithoutSetting() bool { return k.Unconfigured && k.Proven > 0 }
 
 // ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a
-// fence. Only a comparison with the archive may replace such a file.
+// fence. A caller must not replace such a file while that fence could be lost.
 func ReadKnown(fsys vfs.FS, dir string) (Known, error) {
 	const bytesMax = 64 << 10
 	return controlfile.ReadJSON[Known](fsys, filepath.Join(dir, KnownName), bytesMax)

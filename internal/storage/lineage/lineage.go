@@ -42,8 +42,9 @@ const (
 	writersMax = 64
 )
 
-// Writer is one takeover. For example, "5-00c0ffee00c0ffee" has written the entries from 5 on. The
-// zero Writer, whose First is 0, stands for the ledger's first writer or for none.
+// Writer is one takeover, or one resume of a directory that has written before. For example,
+// "5-00c0ffee00c0ffee" has written the entries from 5 on. The zero Writer, whose First is 0, stands
+// for the ledger's first writer or for none.
 type Writer struct {
 	First juno.Index
 	ID    uint64

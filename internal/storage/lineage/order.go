@@ -25,11 +25,13 @@ const (
 type Order struct {
 	// Writer is zero if there is no order.
 	Writer Writer
-	// Replaces has the writers that the directory knew of when it got the order. A promotion or
-	// resume that is neither here nor in the directory's own history fences the directory.
+	// Replaces has the writer of the directory's previous order, and those that it replaced. A
+	// promotion adds the other writers that the directory knew of. A promotion or resume that is
+	// neither here nor in the directory's own history can fence the directory.
 	Replaces Writers
-	// Promoted says that the order is from juno promote, and so needs a promotion record even if no
-	// archived entry conflicts with the log.
+	// Promoted says that the order is from juno promote, or continues a promotion that has no
+	// record yet. It normally needs a promotion record even if no archived entry conflicts with the
+	// log.
 	Promoted bool
 }
 
@@ -49,7 +51,7 @@ func LastOrder(fsys vfs.FS, dir string) (Order, error) {
 }
 
 // ReadOrder returns the order that is in force. An order ends when its directory becomes a copy of
-// another writer, or draws a writer id without an operator.
+// another writer, or draws a writer id without a new order.
 func ReadOrder(fsys vfs.FS, dir string) Order {
 	o, _ := LastOrder(fsys, dir) // takeover.ControlFiles reports the damage
 	if o.Writer.First == 0 || copymark.IsSet(fsys, dir) {

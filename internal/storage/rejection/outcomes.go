@@ -12,7 +12,7 @@ const (
 	// OutcomesFileName is the name of the control file that stores Outcomes.
 	OutcomesFileName = "outcomes.rejected"
 	// OutcomesMax bounds the memory for Outcomes, and the time to collect them. The voters confirm
-	// a state every few seconds, so this many entries are unconfirmed only just after a start.
+	// a state every few seconds, so far fewer entries are normally unconfirmed.
 	OutcomesMax = 500_000
 	// outcomesBytesMax leaves space for the longest error code in every outcome.
 	outcomesBytesMax = OutcomesMax * 100

@@ -15,9 +15,9 @@ import (
 
 // An archive can lose the part in which a takeover begins. The replaced directory would then agree
 // with the archive again, and the unsigned marker of the new writer cannot fence it. So a round
-// that has archived a takeover also stores the signed fence file LEDGER/fence-WRITER-HASH, with the
-// chain hash of the writer's first entry. That file fences a directory only if the archive has lost
-// the takeover (see lostTakeovers).
+// that has archived a resumed takeover also stores the signed fence file LEDGER/fence-WRITER-HASH,
+// with the chain hash of the writer's first entry. That file fences a directory only if the archive
+// has lost the takeover (see lostTakeovers).
 
 // archivedTakeover is what the name of such a file says.
 type archivedTakeover struct {
@@ -43,8 +43,8 @@ func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedT
 }
 
 // NoteRound runs after a successful round, which has archived the entries up to last. For the only
-// voter, it notes in the directory that the archive has files, which later copies inherit. It also
-// stores the fence file of the newest resumed takeover.
+// voter's own archive, it notes in the directory that the archive has files, which later copies
+// inherit. It then also stores the fence file of the newest resumed takeover.
 func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 	if err := g.identify(ctx, r); err != nil {
 		return err

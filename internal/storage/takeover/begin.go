@@ -47,7 +47,8 @@ var ErrBehind = errors.New("the archive has later entries")
 func (g *Guard) Admit(ctx context.Context) error {
 	c := g.Check(ctx)
 	// A copy that cannot list the archive takes over without the later entries, so one failed
-	// request must not count as an outage. A resume compares twice anyway, and a promotion refuses.
+	// request must not count as an outage. A resume compares twice anyway, and a promotion refuses
+	// unless it is forced.
 	if c.copied && !c.listed && !g.Intent.Has(Prepare|Resume|Promote) {
 		c = g.Check(ctx)
 	}

@@ -25,7 +25,7 @@ const (
 	// proveWithin is how long a bucket has to deliver a file, if the archive claims later entries
 	// than the log has.
 	proveWithin = time.Minute
-	// triesMax bounds the damaged or forged files that one search reads.
+	// triesMax bounds how many damaged or forged files a step of a search tries in a row.
 	triesMax = 8
 	// recentEntries limits how far before the end of the log the first listing begins. Even with
 	// one file for each entry, that many fit in one page of a bucket's listing.
@@ -68,7 +68,7 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 }
 
 // search makes a comparison. It lists the archive backwards from the end of the log, so its work
-// does not grow with the archive's age.
+// normally does not grow with the archive's age.
 func (g *Guard) search(ctx context.Context, address string, thorough bool) *search {
 	c := &Comparison{
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
@@ -164,8 +164,8 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 }
 
 // findRelatives looks for the predecessors whose files have the entries that a recovered ledger's
-// log has dropped. It also looks for a successor, which makes the directory obsolete. An ordinary
-// start does not look for a successor.
+// log has dropped. It also looks for a successor, which makes the directory obsolete. Only a single
+// node does that, if it is a copy or is behind, or if the search is thorough.
 func (s *search) findRelatives(ctx context.Context) {
 	g := s.guard.Genesis
 	if s.start > 0 && len(g.Recoveries) > 0 {

@@ -54,7 +54,7 @@ func (g *Guard) NeedsCertificate(ctx context.Context, address string, last juno.
 	return c.Proven < last && !c.differs() && !c.MayBeFenced() && Outdated(g.FS, g.Dir) == ""
 }
 
-// compareAgain compares the log with any archive, and relies on no earlier result.
+// compareAgain compares the log with any archive, and reads even a file that has agreed before.
 func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
 	return g.searchAgain(ctx, address).Comparison
 }

@@ -18,9 +18,9 @@ import (
 // another writer, or it still needs a promotion record. The round then replaces that writer, or
 // reports the fence or the fork.
 //
-// If the archive has files but lacks the directory's timeline, Reclaim uploads the record of that
-// timeline, so that only one directory writes. An archive that is just outdated loses no file by
-// that.
+// If the comparison shows no such reason, and the archive has files but lacks the directory's
+// timeline, Reclaim uploads the record of that timeline, so that only one directory writes. An
+// archive that is just outdated loses no file by that.
 func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
 	c := g.Compare(ctx, r.Address)
 	if c.fenced() || c.alone && (c.Fork > 0 || c.awaitsRecord()) {

@@ -5,8 +5,9 @@ import (
 	"juno/internal/command/outcome"
 )
 
-// errDiffers is the error of a write to a running node that is fenced, or differs from its archive.
-// It is also a juno.ErrRefused, which promises that the write is not in the log and never will be.
+// errDiffers is the error of a write to a running node that is fenced, or to a cluster that differs
+// from its archive. It is also a juno.ErrRefused, which promises that the write is not in the log
+// and never will be.
 var errDiffers error = replacedError{}
 
 type replacedError struct{}

@@ -70,7 +70,8 @@ func (g *Guard) View(store objects.Store, address string) objects.Store {
 // enter uploads whatever must precede the files of a timeline, and returns a store whose listings
 // show that timeline. It uploads the record, and the marker of identify. For releases that cannot
 // read records it also uploads two objects: the gap marker, which makes them report a gap in the
-// archive, and the fence file, which stops their writers.
+// archive, and the fence file, which stops their writers. An archiver without the node's key leaves
+// out the fence file.
 func (g *Guard) enter(
 	ctx context.Context, r Round, t *archivefile.Timeline,
 ) (objects.Store, error) {
@@ -96,8 +97,9 @@ func (g *Guard) canSign(r Round) bool {
 }
 
 // Resolve is called after a round has failed. If the archive has entries of another writer that
-// conflict with the log, a directory with an order begins a timeline that abandons them. The caller
-// then repeats the round with the returned store. Otherwise the error explains the failure.
+// conflict with the log, a directory with an order begins a timeline that abandons them, unless it
+// is fenced, or they may be its own writer's or a stray writer's. The caller then repeats the round
+// with the returned store. Otherwise the error explains the failure.
 func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.Store, error) {
 	s := g.searchAgain(ctx, r.Address)
 	late, isLate := errors.AsType[*archivefile.LateError](failure)
@@ -126,7 +128,7 @@ func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.St
 // one folder. Neither does the writer's first entry. That is a term start, the entry that a node
 // appends whenever it begins to lead, and two directories can write identical ones.
 //
-// So a resumed writer stores the position of its first entry that is not a term start, in the
+// So a writer with an order stores the position of its first entry that is not a term start, in the
 // marker LEDGER/writer-WRITER-wrote-INDEX-HASH. isOwnConflict uses that entry and that marker.
 
 // identityPrefix returns the name of that marker up to its INDEX.
@@ -332,8 +334,8 @@ func (s *search) agreesAtEnd(ctx context.Context, p archivefile.Part) (juno.Pos,
 	t := relay.Trace(nil)
 	switch err := p.Read(ctx, s.store, t, nil); {
 	case archivefile.IsCold(err):
-		// A cold file cannot be read for hours. It is old, and was compared when it was new, so it
-		// is taken to agree unless it reaches a known fork.
+		// A cold file cannot be read for hours. It is old, so it is taken to agree unless it
+		// reaches a known fork.
 		return last, s.Fork == 0 || p.To <= s.Fork, nil
 	case errors.Is(err, snapshot.ErrCorrupt):
 		return last, false, nil

@@ -141,8 +141,8 @@ func (g *Guard) lacking() (first juno.Index, sure bool) {
 }
 
 // CheckWrite refuses commands in a cluster that differs from its archive. A backup never votes, so
-// the difference cannot come from a copy, and the cluster must have lost committed entries. The
-// archive of a single node may have been written by a test copy, so that node goes on unless an
+// the difference cannot come from a backup, and the cluster has probably lost committed entries.
+// The archive of a single node may have been written by a test copy, so that node goes on unless an
 // operator has put another writer in its place.
 func (g *Guard) CheckWrite() error {
 	if c := g.Last(); c.alone && !c.fenced() {
