@@ -237,7 +237,7 @@ func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
 		return nil
 	}
 	old := o.ending(ring)
-	// Only a replacement may name a key that has already ended: it also serves a client whose last
+	// Only for a replacement may the key old have ended already: it also serves a client whose last
 	// key was revoked.
 	if old == nil || old.Subject != o.Subject || (o.Action != KeyReplace && !old.ValidAt(index)) {
 		return fmt.Errorf("%s key %s of %s: %w", o.Action, o.Ends, o.Subject, ErrKeyNotValid)

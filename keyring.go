@@ -41,8 +41,8 @@ func ParseRole(s string) (Role, error) {
 }
 
 // KeyRecord describes a key, its owner, and the entries that it is valid for. Those are the log
-// indexes in [From, Until), where Until 0 means "still valid". A key that has ended never becomes
-// valid again, and its id cannot be reused.
+// indexes in [From, Until), where Until 0 means "still valid". Once its end is committed, a key
+// never becomes valid again, and its id cannot be reused.
 type KeyRecord struct {
 	ID           KeyID
 	Subject      string // a client's name, or a node's ("node3")
@@ -63,7 +63,7 @@ var (
 	// ErrUnknownKey means that the key is not in the keyring.
 	ErrUnknownKey = errors.New("unknown key")
 	// ErrKeyNotValid means that the key is known, but not valid at that index, for example because
-	// it was rotated or revoked.
+	// it was rotated or revoked. A key change also gets it if its subject has no such key to end.
 	ErrKeyNotValid = errors.New("key not valid at this index")
 	// ErrBadSignature means that the key did not sign these bytes for this cluster.
 	ErrBadSignature = errors.New("bad signature")
@@ -345,8 +345,8 @@ func (d *Decoder) KeyRecord() (r KeyRecord) {
 }
 
 // RecordKind says what a Record is. The numbers are part of the format. The write-ahead log
-// (package wal) distinguishes only two ranges: kinds of state, of which it keeps the newest record,
-// and kinds of history, of which it keeps all.
+// (package wal) distinguishes two ranges: kinds of state, of which it keeps the newest record, and
+// kinds of history, of which it keeps all.
 type RecordKind uint8
 
 // Kinds of state: the newest record of a kind replaces the older ones.
@@ -363,7 +363,7 @@ const (
 	RecordProof      RecordKind = 0x20 // commit certificate; index: the position that it proves
 	RecordEpoch      RecordKind = 0x21 // EpochRecord; index: the Config entry
 	RecordCheckpoint RecordKind = 0x22 // CheckpointCertificate; index: the checkpoint's
-	RecordEvidence   RecordKind = 0x23 // contradicting messages; index: the commit index then
+	RecordEvidence   RecordKind = 0x23 // contradicting messages; index: at most the commit index
 )
 
 // RecordKindMin and RecordKindMax bound all kinds; those from RecordHistoryMin on are history.
@@ -394,7 +394,7 @@ func (k RecordKind) String() string {
 }
 
 // Record is a fact that must survive a restart, in canonical bytes. The log stores it beside the
-// entries without interpreting it; packages consensus and verify do that.
+// entries without interpreting those bytes; packages such as consensus and verify do that.
 type Record struct {
 	Kind RecordKind
 	// Index is the entry that the record concerns. Within a kind of history it never decreases, but

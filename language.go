@@ -181,7 +181,8 @@ func checkCurrency(currency string) error {
 }
 
 // withMemo puts a memo and the CodeMark before a transfer. The memo is not quoted, and the start of
-// a text decides its language, so withMemo refuses a memo that begins like a command.
+// a text decides its language, so withMemo refuses a memo that would make the text read as another
+// command.
 func withMemo(memo, transfer string) (string, error) {
 	text := memo + CodeMark + transfer
 	if syntax.OpensCode(memo) && CommandLanguage(text) == DetectLanguage(text) {

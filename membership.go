@@ -260,9 +260,9 @@ func (d *Decoder) members(most int) []Member {
 type ConfigEdit func(next *EpochConfig) error
 
 // Draft returns the change from this membership to the one that edit makes of a copy. The new
-// membership must pass Check, and its new addresses must pass CheckAddress. The change takes effect
-// when enough administrators have approved it (ConfigChange.Approve), the holder of each new key
-// has proven possession (ConfigChange.Possess), and the change is in the log.
+// membership must pass Check, and its new addresses must be empty or pass CheckAddress. The change
+// takes effect when enough administrators have approved it (ConfigChange.Approve), the holder of
+// each new key has proven possession (ConfigChange.Possess), and the change is in the log.
 //
 // A new voter should be an observer first, until it has caught up: the cluster does not wait for
 // it.

@@ -112,7 +112,7 @@ func CheckNewName(s string) error {
 // Clean returns a text from outside as one line that is safe to show on a terminal or to write to a
 // log: control characters, line ends, bytes that are not UTF-8, and the invisible characters that
 // change how text around them looks (bidirectional controls, zero-width and tag characters) are
-// written as escapes, as Go writes them in a string literal. Other text stays as it is.
+// written as escapes, such as \n, \x1b and \u202e. Other text stays as it is.
 //
 // Pass any text from a file, a node or a client through Clean before showing it to a person.
 func Clean(s string) string {
@@ -297,8 +297,8 @@ func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 }
 
 // CheckAddresses checks the addresses of a new ledger's members. It reports the first address that
-// no other machine can reach, or that two members share. The error wraps ErrAddress. Draft does the
-// same for later members.
+// no other machine can reach, or that two members share. An empty address is allowed. The error
+// wraps ErrAddress. Draft does the same for later members.
 func (c *EpochConfig) CheckAddresses() error { return c.checkAddresses(nil) }
 
 // Transport is how the nodes and clients of a cluster reach each other. They must all use the same

@@ -31,7 +31,7 @@ type directory struct {
 }
 
 // dirLock holds the lock on a directory as long as this store has unfinished Writers, so that no
-// other process writes there meanwhile.
+// other process creates files there meanwhile.
 type dirLock struct {
 	mu      sync.Mutex
 	writers int

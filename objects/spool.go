@@ -11,8 +11,8 @@ import (
 
 const (
 	// spoolMemoryBytes is the size up to which an object is kept in memory. The files of an archive
-	// that is extended continuously are far smaller, so a standby can read the newest ones and take
-	// over even if TMPDIR is unusable.
+	// that is extended continuously are usually far smaller, so a standby can read the newest ones
+	// and take over even if TMPDIR is unusable.
 	spoolMemoryBytes = 4 << 20
 	// spoolMemoryMax is the size up to which an object is kept in memory if TMPDIR is missing,
 	// read-only or full.

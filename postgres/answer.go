@@ -10,7 +10,8 @@ import (
 
 // answer is the result of a portal's query, which the client may fetch in parts. If the client
 // pauses between two parts, the rows are closed. The query then runs again at the same log entry,
-// which gives the same rows, and the rows that were already returned are skipped.
+// which gives the same rows, and the rows that were already returned are skipped. A query of the
+// catalog is not tied to a log entry, so its rows may differ.
 type answer struct {
 	// ask runs the query. It is nil until the portal is first executed.
 	ask  func(context.Context) (rows, error)
@@ -94,7 +95,8 @@ func (a *answer) rewind() {
 }
 
 // pause closes the rows after the time keep, unless the client continues before then. An open query
-// would run into its time limit, and occupies one of the slots that all sessions share.
+// of the ledger would run into its time limit, and occupies one of the slots that all sessions
+// share.
 func (a *answer) pause(keep time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -85,8 +85,9 @@ func (c *catalogs) close() {
 
 // catalogFor returns the catalog for a statement, and the cache to release it to. Any client can
 // enlarge the full catalog by deploying contracts. So a statement that cannot see the tables of
-// contracts (see dialect.Statement.Public) gets a small catalog without them, provided that this
-// catalog has every oid that the statement names.
+// contracts (see dialect.Statement.Public) gets a small catalog without them, provided that the
+// ledger's own tables are known, the login is not limited to some accounts, and this catalog has
+// every oid that the statement names.
 func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {

@@ -14,8 +14,8 @@ import (
 	"juno/postgres/system"
 )
 
-// row is a row of a relation, with its values by column name. A string is parsed as the type of its
-// column. A missing column is NULL, or the zero value of its type if it cannot be NULL.
+// row is a row of a relation, with its values by column name. builder.value converts each to the
+// type of its column. A missing column gets the value of builder.zero, usually NULL.
 type row map[string]any
 
 // builder fills the relations. After its first error, which it keeps, it adds no more rows. filling

@@ -59,8 +59,8 @@ func (b *builder) tables(schema juno.Schema) {
 		// A name with a dot, module.table, belongs to a contract.
 		switch module, _, found := strings.Cut(t.Name, "."); {
 		case t.Function, t.Name == "trial":
-			// A table function is added by b.functions. The table trial is left out because it only
-			// serves EXPLAIN CALL, and tools read every table that is listed.
+			// The ledger's own table functions are added by b.functions. The table trial is left
+			// out because it only serves EXPLAIN CALL, and tools read every table that is listed.
 		case !found:
 			b.ledgerTable(t, namespaces)
 		// A module with a name such as public is left out, because its tables would pass for the

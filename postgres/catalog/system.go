@@ -146,8 +146,8 @@ func (b *builder) types() {
 	}
 }
 
-// procedures fills pg_proc with the functions that pg_type names. Drivers join the two to
-// recognize arrays.
+// procedures fills pg_proc with built-in functions, mainly those that pg_type names. Drivers join
+// the two to recognize arrays.
 func (b *builder) procedures() {
 	// The fields of f are the oid, the name, the volatility, the result type and the argument
 	// types.

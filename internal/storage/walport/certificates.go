@@ -8,8 +8,8 @@ import (
 )
 
 // Checkpoints returns the checkpoint certificates of the entries [from, to) in ascending order. If
-// to is 0, there is no upper bound. The history does not depend on them, so a damaged one is left
-// out.
+// to is 0, there is no upper bound. The history does not depend on them, so one that is damaged or
+// cannot be read is left out.
 func Checkpoints(log *wal.Log, from, to juno.Index) (all []*juno.CheckpointCertificate) {
 	for r := range Records(log, juno.RecordCheckpoint, from, to) {
 		if k, err := juno.ParseCheckpointCertificate(r.Bytes); err == nil {

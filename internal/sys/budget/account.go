@@ -173,8 +173,8 @@ func (a *Account) Bytes() int64 {
 	return a.bytes
 }
 
-// Spare reports whether memory is plentiful: less than a quarter of each limit is in use. Data that
-// only makes a statement faster, such as a cache, is kept only then.
+// Spare reports whether memory is plentiful: less than a quarter of each limit is in use. A
+// statement asks before it keeps data that only makes it faster.
 func (a *Account) Spare() bool {
 	if a == nil {
 		return true

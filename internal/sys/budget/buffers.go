@@ -34,7 +34,7 @@ const (
 )
 
 // BufferBytesMax returns the memory for buffered writes: three quarters of Go's soft memory limit,
-// or less if that would not leave otherBytesMin.
+// or less if that would not leave otherBytesMin. It is never less than bufferBytesMin.
 func BufferBytesMax() int64 {
 	heap := debug.SetMemoryLimit(-1)
 	return max(min(heap/4*3, heap-otherBytesMin), bufferBytesMin)
@@ -44,9 +44,9 @@ func BufferBytesMax() int64 {
 // bodies of requests, prepared statements and cursors. The code that keeps such data estimates its
 // size, and reserves that in a Holding first. It is safe for concurrent use.
 //
-// Any caller may take memory while some is free. Once it is used up, a caller from the largest
-// Share is refused. A caller from a smaller one waits instead, and if that does not help, the
-// largest holder of the largest share is ended.
+// Any caller may take memory while some is free; fits and fitsAlone say when it may take more. Once
+// it is used up, a caller from the largest Share is refused. A caller from a smaller one waits
+// instead, and if that does not help, the largest holder of the largest share is ended.
 type Buffers struct {
 	bytesMax   func() int64
 	evictAfter time.Duration
@@ -233,8 +233,8 @@ func (p *Buffers) fitsAlone(h *Holder) bool {
 	return !h.evicted && h.bytes <= most && p.shares.Used()-h.bytes <= p.limit/16
 }
 
-// await waits until a holding that has grown by more bytes to n fits, unless its share is the
-// largest. The caller holds mu.
+// await waits until a holding that has grown by more bytes to n fits, or until it has to give up.
+// The caller holds mu.
 func (p *Buffers) await(ctx context.Context, h *Holder, n, more int64) error {
 	for began := time.Now(); ; {
 		rival, waited := h.share.Rival(), time.Since(began)

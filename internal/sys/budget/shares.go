@@ -40,7 +40,7 @@ type Shares struct {
 func heapOf(total int64) int64 { return total / 4 * 3 }
 
 // Divide returns the shares for the settings memory_bytes (total) and cache_bytes; 0 means that a
-// setting is absent. Without memory_bytes the shares have their defaults, or less if Go's soft
+// setting is absent. Without either setting the shares have their defaults, or less if Go's soft
 // memory limit is low: a node does not assume that it has a large machine to itself.
 func Divide(total, cache int64) (Shares, error) {
 	// most is the largest cache that is chosen automatically, and fits is the largest that the heap
@@ -66,8 +66,8 @@ func Divide(total, cache int64) (Shares, error) {
 var available atomic.Int64
 
 // OwnProcess declares that the process is one of Juno's own programs, and may thus set Go's soft
-// memory limit. It derives that limit from bytes, the memory that the process can have, which is
-// math.MaxInt64 if it is not known.
+// memory limit. Unless GOMEMLIMIT is set, it derives that limit from bytes, the memory that the
+// process can have, which is math.MaxInt64 if it is not known.
 func OwnProcess(bytes int64) {
 	available.Store(bytes)
 	if bytes != math.MaxInt64 {

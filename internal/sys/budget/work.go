@@ -12,9 +12,10 @@ const (
 // Work waits until the server has n bytes of working memory, and takes them until done is called.
 // The error is the cause of ctx.
 //
-// Working memory is for a step that ends without its caller's help, such as signing and executing
-// a large transaction. So a step can wait for it, and a transaction that was buffered is never
-// refused at COMMIT. A step must not call Work or Holding.Grow before it is done.
+// Working memory is for a step that ends without its caller's help, such as signing and executing a
+// large transaction. So a step can wait for it, and a transaction that was buffered is not refused
+// at COMMIT for lack of working memory. A step must not call Work or Holding.Grow before it is
+// done.
 func (b *Book) Work(ctx context.Context, n int) (done func(), _ error) {
 	if b == nil || n <= workBytesFree {
 		return func() {}, nil

@@ -47,7 +47,7 @@ type StateRebuilder interface {
 type BackgroundStates interface {
 	// BeginCheckpoint is Checkpoint, but waits only for the previous checkpoint. Another goroutine
 	// calls done with the hash once the state at pos is durable, or fail if it cannot be made
-	// durable. It calls neither if that state has been replaced by a later one.
+	// durable. It calls neither if ok is false, or if that state has been replaced by a later one.
 	BeginCheckpoint(pos juno.Pos, done func(root juno.Hash), fail func(error)) (ok bool, err error)
 }
 
@@ -76,8 +76,8 @@ type BoundedMachine interface {
 	Lag() (stored juno.Index, bytes int)
 }
 
-// DueMachine is a cluster.Machine with deadlines, which are processed by noop and term-start
-// entries.
+// DueMachine is a cluster.Machine with deadlines, which are processed by noop entries, and before
+// juno.RulesHold by term-start entries too.
 type DueMachine interface {
 	// Due returns a time before which nothing is due after the newest executed entry; false if
 	// nothing has a deadline. It is cheap, and any goroutine may call it.
@@ -189,8 +189,8 @@ type ArchivedLog interface {
 }
 
 // WatchedLog is the db.Log of a db.CompareWithReplay whose caller wants state hashes of the replay,
-// so that it need not execute the log itself. If Reached is not called for an index of Stops, the
-// replay did not get that far.
+// so that it need not execute the log itself. Reached is not called for an index of Stops that the
+// replay does not get to, or has passed already, such as one before its first state.
 type WatchedLog interface {
 	// Stops returns the entries after which the caller wants state hashes, in ascending order.
 	Stops() []juno.Index

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// ErrDamaged marks the error of a node that cannot start, because it needs entries or records that
-// the log cannot read.
+// ErrDamaged marks the error of a node that cannot start, or cannot take a step, because it needs
+// entries or records that the log cannot read.
 var ErrDamaged = errors.New("the log is damaged")
 
 // Gap describes what a log has lost in one place: entries, or the records of one kind about some
@@ -28,9 +28,9 @@ type Patch struct {
 	From juno.NodeID
 	// Entries are not verified: the log proves them by its chain hashes.
 	Entries []juno.Entry
-	// Records have been verified by the caller.
+	// Committed marks the entries as committed, so that a sender of wrong ones is reported.
 	Committed bool
-	// Records are verified.
+	// Records have been verified by the caller.
 	Records []juno.Record
 	// Known has positions that the core knows to be in its log, such as the committed one. The log
 	// can prove entries against them.

@@ -68,8 +68,8 @@ func NewOrName() *Dir {
 	return d
 }
 
-// removeAbandoned removes a directory unless it is in use. Errors are ignored, because the next
-// process tries again.
+// removeAbandoned removes a directory unless it is or may be in use; see emptyKept. Errors are
+// ignored, because the next process tries again.
 func removeAbandoned(path string) {
 	info, err := os.Lstat(path)
 	if err != nil || !info.IsDir() {

@@ -152,8 +152,8 @@ func (w *wideReader) unit() (rune, error) {
 // so a byte order mark counts only before valid UTF-8, or before ASCII in a wider encoding.
 func Secret(data []byte) (string, error) {
 	text, err := Decode(data)
-	// A text that decodes to ASCII is taken as it is. Any other keeps its bytes, apart from a mark
-	// before valid UTF-8.
+	// A text that decodes to ASCII is taken as it is. Other data is refused if it looks like
+	// UTF-16, and otherwise keeps its bytes, apart from a mark before valid UTF-8.
 	if err != nil || strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) {
 		if _, wide := UnmarkedUTF16(data); wide {
 			return "", ErrZeroBytes

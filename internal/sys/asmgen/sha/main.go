@@ -117,7 +117,7 @@ func sum(t tables, names ...string) {
 }
 
 // fourRounds writes four rounds. It also replaces the four words of the message schedule that they
-// use by the words for 16 rounds later.
+// use by the words for 16 rounds later, if there are such rounds.
 func (l lane) fourRounds(step int, constants Mem) {
 	word := func(i int) VecVirtual { return l.words[(step+i)%4] }
 	MOVOU(constants, X0)
