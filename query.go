@@ -16,7 +16,7 @@ type Query struct {
 	// At makes the statement read the ledger as if that entry were the newest; 0 means the newest.
 	// An `AS OF` in the statement takes precedence.
 	At Index
-	// Whole refuses a result that would be incomplete because the node or directory that runs the
+	// Whole refuses a result that would lack rows because the node or directory that runs the
 	// statement lacks old entries, for example because it began with a snapshot.
 	Whole bool
 	// Shared refuses, with ErrLocal, a statement whose result depends on the node. Set it when
@@ -44,8 +44,7 @@ type Column struct {
 	Kind ValueKind
 }
 
-// Head is the newest entry that a query saw. The result reflects all entries up to it, and none
-// after it.
+// Head is the newest entry that a query saw. The result reflects no entry after it.
 type Head struct {
 	Pos
 	Time Millis // commit time of that entry, milliseconds since 1970

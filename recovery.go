@@ -29,7 +29,8 @@ type Recovery struct {
 	// is where its epoch begins.
 	Certificate *QuorumCertificate
 	// Approvals are the signatures by which the administrators at the head approve the recovery.
-	// Halts are their signatures over the order that halts the predecessor permanently.
+	// Halts are their signatures over the order that halts the predecessor permanently. In a ledger
+	// without administrators, the voters sign; see CheckApprovals.
 	Approvals, Halts []Approval
 }
 

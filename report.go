@@ -22,12 +22,12 @@ type NodeReport struct {
 	Leader  NodeID // the leader of Term
 	Epoch   uint32
 	// Observing says that the node does not vote, although the membership has a voter with its id.
-	// One reason is that this voter has another key. The other is Forgotten: the node's key has
-	// signed something that is missing from its log, as after a restore from an old backup, so new
-	// votes could contradict the lost ones.
+	// One reason is that this voter has another key. The other is Forgotten: the node's key may
+	// have signed something that is missing from its log, as after a restore from an old backup, so
+	// new votes could contradict the lost ones.
 	Observing, Forgotten bool
-	// Recalling says that the node has just started, and does not vote until a quorum has told it
-	// what it signed before.
+	// Recalling says that the node has just started or become a voter, and does not vote until a
+	// quorum has told it what it signed before.
 	Recalling bool
 
 	Last      Index // newest entry of the log
@@ -63,8 +63,8 @@ type NodeReport struct {
 	// Programs that know only versions up to 2 report neither.
 	Rules, RulesMax int
 
-	// Stalled says why writes do not complete at this node. It is empty if they do, or if the
-	// node's release does not report it. A halt does not count as a stall.
+	// Stalled says why writes do not complete at this node. It is empty if no stall has been
+	// detected, or if the node's release does not report it. A halt does not count as a stall.
 	Stalled string
 	// Voter says that the node's membership lists it as a voter. Voters and Quorum are the sizes of
 	// that membership and of its quorum; 0: not reported.
@@ -183,7 +183,8 @@ type PeerReport struct {
 	Problem   string // why it does not reach the peer
 	Version   string // the version of the peer's program
 	// HeardMillis is the age of the peer's newest vote, which shows that the peer reaches this
-	// node; -1: no vote has arrived in this run.
+	// node; -1: no vote has arrived in this run. Another engine than Juno's own uses other signs of
+	// life than votes.
 	HeardMillis int64
 	Committed   Index  // the commit index in that vote
 	Refused     uint64 // how many of the peer's messages were refused

@@ -310,9 +310,9 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	return to, err
 }
 
-// show runs SHOW. Three settings are computed. juno.head is the log index at which statements read.
-// juno.transactions is the mode that the ledger can actually provide. And if juno.request is not
-// set, showing it reserves new request numbers for the client.
+// show runs SHOW. juno.head is computed: it is the log index at which statements read. In a session
+// that may write, juno.transactions is the mode that the ledger can actually provide, and showing a
+// juno.request that is not set reserves new request numbers for the client.
 func (s *session) show(p *portal) error {
 	name := strings.ToLower(p.of.statement.Name)
 	if name == "all" {

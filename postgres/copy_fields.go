@@ -93,7 +93,7 @@ func (l *copyLines) next() (row [][]byte, err error) {
 func (l *copyLines) over() (bool, error) {
 	rest, marked := bytes.CutPrefix(l.rest, []byte(`\.`))
 	// after is the next byte, unless that is a line end or the data has ended. So it is empty only
-	// for an empty line, or for a marker on a line of its own.
+	// at the end of the data, for an empty line, or for a marker on a line of its own.
 	after := bytes.TrimLeft(rest[:min(len(rest), 1)], "\r\n")
 	if len(after) > 0 || !marked && len(l.Columns) < 2 {
 		return len(l.rest) == 0, nil

@@ -96,8 +96,8 @@ func (s *session) fetch(p *portal) error {
 }
 
 // move reads the rows that a FETCH or a MOVE selects, and leaves the cursor at the last one of
-// them. Rows are numbered from 1, and position 0 is before the first row. A query can only be read
-// forwards, so moving back runs it again; see seek.
+// them, or beyond it if the rows run out. Rows are numbered from 1, and position 0 is before the
+// first row. A query can only be read forwards, so moving back runs it again; see seek.
 func (s *session) move(cursor *portal, c *dialect.Statement, write rowWriter) (int64, error) {
 	at, count := cursor.answer.seen, c.Count
 	if cursor.answer.over {

@@ -2,9 +2,9 @@ package postgres
 
 import "juno/internal/sys/inside"
 
-// InternalDrain begins a graceful shutdown: no further statement may begin, and each session ends
-// after its running one. It returns at once, and the caller must call Close later. It is for Juno's
-// own programs.
+// InternalDrain begins a graceful shutdown: an idle session ends now, and a busy one after its next
+// ReadyForQuery. It returns at once, and the caller must call Close later. It is for Juno's own
+// programs.
 func (s *Server) InternalDrain(inside.Key) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

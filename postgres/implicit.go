@@ -22,7 +22,7 @@ type implicit struct {
 	script bool
 	// pipelined is true for statements of the extended protocol.
 	pipelined bool
-	// last is true if no statement follows the running one.
+	// last is true if it is known that no statement follows the running one.
 	last bool
 	// open is true if s.tx is a transaction block that the server, and not the client, has begun.
 	open bool
@@ -71,8 +71,8 @@ func (s *session) openImplicit(ctx context.Context) (err error) {
 }
 
 // joinImplicit puts a write outside a block into the implicit transaction. In the mode atomic, some
-// writes cannot join the buffered ones (see transaction.Session.Joins). Those are then committed
-// first, and the write either begins a new transaction or commits by itself.
+// writes cannot join the buffered ones (see transaction.Session.Joins). The buffered writes are
+// then committed first, and the write either begins a new transaction or commits by itself.
 func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) error {
 	if s.inBlock() {
 		return nil

@@ -273,8 +273,8 @@ func bindingOf(config *tls.Config) scram.ChannelBinding {
 	return binding
 }
 
-// nobody returns decoy credentials for an unknown user. They are the same at each attempt with that
-// name, as a real user's would be.
+// nobody returns decoy credentials for an unknown user. While the server runs, they are the same at
+// each attempt with that name, as a real user's would be.
 func (s *Server) nobody(user string) scram.StoredCredentials {
 	h := hmac.New(sha256.New, s.decoy[:])
 	h.Write([]byte(user))

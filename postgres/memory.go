@@ -22,8 +22,8 @@ const (
 	// valueBytes is the memory of an argument, a column, a cell or a setting, without its text.
 	valueBytes = 128
 	// uncountedBytes is how much memory a session may keep for one purpose without reserving it, as
-	// part of the cost of a connection. So the unnamed statement and portal of a payment are never
-	// refused.
+	// part of the cost of a connection. So the unnamed statement and portal of a payment need no
+	// reservation.
 	uncountedBytes = 16 << 10
 )
 
@@ -153,8 +153,8 @@ type parserMeter struct {
 	isLong  bool        // long is held
 }
 
-// beginLong waits until no other session parses a long text, and keeps others from doing so until
-// endLong.
+// beginLong waits until no other session with the same cache of texts parses a long text, and keeps
+// those sessions from doing so until endLong.
 func (m *parserMeter) beginLong() {
 	if !m.isLong {
 		m.long.Lock()

@@ -323,7 +323,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 }
 
 // readInTransaction calls transaction.Session.Read, which adapts a query to the transaction. In a
-// block, or for FOR UPDATE, that method parses the query, so memory is reserved for it.
+// block, or for FOR UPDATE, that method may parse the query, so memory is reserved for it.
 func (s *session) readInTransaction(ctx context.Context, of *prepared, q juno.Query) (
 	read juno.Query, err error,
 ) {

@@ -22,7 +22,7 @@ type numbering struct {
 	tried  juno.RequestID
 	failed bool
 	// lost is the number that was reset because its write failed, or 0. It is kept for checkLost,
-	// until the next write or the next SET of juno.request.
+	// until the next write, or until the client sets or resets juno.request.
 	lost juno.RequestID
 }
 

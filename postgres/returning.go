@@ -29,9 +29,10 @@ func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
 }
 
 // awaitsCommit reports whether the rows of a write's RETURNING * are to be held until its implicit
-// transaction commits. They are held if the transaction has earlier buffered writes, or if further
-// statements follow. A write that is alone in its transaction commits at once instead. In the mode
-// atomic, so does a write with a request number, whose retry must be the same command.
+// transaction commits. Nothing is held in a client's block, or in the mode immediate. Otherwise
+// they are held if the transaction has earlier buffered writes, or if further statements follow. A
+// write that is alone in its transaction commits at once instead. In the mode atomic, so does a
+// write with a request number, whose retry must be the same command.
 func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
 	switch {
 	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,

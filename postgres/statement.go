@@ -126,7 +126,7 @@ func (s *session) learnSchema(ctx context.Context) bool {
 }
 
 // loginSchemaWithin limits the wait for the schema at a login. It is below the shortest
-// connect_timeout of libpq.
+// connect_timeout of libpq 15.
 const loginSchemaWithin = time.Second
 
 // learnSchemaAtLogin fetches the schema, but waits only briefly, so that operators can connect

@@ -23,8 +23,8 @@ const (
 	flushBytes = 64 << 10
 )
 
-// reader reads the messages of a client. A client may be idle between messages, but must complete a
-// message within stuckAfter once it has begun.
+// reader reads the messages of a client. A client may be idle between messages, but once it has
+// begun a message, it has stuckAfter for the header, and as long again for the body.
 type reader struct {
 	conn       net.Conn
 	in         *bufio.Reader

@@ -145,8 +145,8 @@ func (s *session) submit(
 		Resent: s.implicit.resent, Brief: true,
 	}
 	s.noteWrite(false)
-	// The query of an INSERT … SELECT is a quorum read by default, and an ordered one if the
-	// session asks for that.
+	// On a cluster, the query of an INSERT … SELECT is a quorum read by default, and an ordered one
+	// if the session asks for that.
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
@@ -220,7 +220,7 @@ func (s *session) sendCallNotices(r *transaction.Result) {
 }
 
 // unknownOutcome turns the error for a write with an unknown outcome into advice on how to retry it
-// safely. It returns other errors unchanged.
+// safely. It returns other errors unchanged, and also one that has no request number.
 func unknownOutcome(err error, what string) error {
 	u, unknown := errors.AsType[*transaction.UnknownError](err)
 	if !unknown || u.First == 0 {

@@ -189,7 +189,8 @@ func constant(e *parse.Expr) int64 {
 
 // evaluate computes an expression of integer literals with +, - and *. It reports whether
 // PostgreSQL would compute it in the 32-bit type integer, in which it can overflow. It returns 0
-// and false for any other expression.
+// and false for any other expression, and if an operand of a binary operator does not fit that
+// type.
 func evaluate(e *parse.Expr) (n int64, isInteger bool) {
 	switch {
 	case e.Op == parse.OpInteger:
