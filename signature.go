@@ -102,10 +102,10 @@ var (
 	errOtherBytes = errors.New("not the canonical encoding of its point")
 )
 
-// Check returns an error unless a public key is one that an honest key generator can have made: the
-// canonical encoding of a point of the curve that is not of small order. Under a key of small order
-// there are signatures that are valid for every message, so whoever registers one could deny
-// everything that was signed with it. Check takes about 10 µs.
+// Check returns an error unless a public key is the canonical encoding of a point of the curve that
+// is not of small order. Under a key of small order there are signatures that are valid for every
+// message, so whoever registers one could deny everything that was signed with it. Check takes
+// about 10 µs.
 func (p PublicKey) Check() error {
 	var point curve.EdwardsPoint
 	compressed := curve.CompressedEdwardsY(p)
@@ -352,7 +352,7 @@ func (e *equation) sum(all []batchItem, items []int) (sum curve.EdwardsPoint) {
 	// The library chooses Straus below 190 terms, where the tables of the keys help, and
 	// Pippenger above.
 	sum.ExpandedMultiscalarMulVartime(e.keyScalars, e.keyPoints, e.scalars, e.points)
-	// Drop the references to the keys, so that only the cache keeps them alive.
+	// Drop the references to the keys, so that the equation does not keep them alive.
 	clear(e.keys)
 	clear(e.keyPoints)
 	return sum

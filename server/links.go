@@ -81,7 +81,8 @@ func runsTwice(id juno.NodeID) string {
 // changed is called with the state of the connections to a member, from any goroutine.
 func (l *links) changed(p wire.PeerStatus) {
 	if errors.Is(p.Problem, wire.ErrClosed) {
-		// This node has closed the connection, because the membership or its key has changed.
+		// This node has closed the connection, because the member was removed, or its address or
+		// key has changed.
 		return
 	}
 	l.mu.Lock()
@@ -141,7 +142,8 @@ func (l *links) note(s *linkState, p wire.PeerStatus) {
 	s.up, s.ever, s.problem = p.Connected, s.ever || p.Connected, problem
 }
 
-// logChange writes a line about a member if its connection has changed.
+// logChange writes a line about a member if its connection has changed, and the rate limit allows
+// it.
 func (l *links) logChange(s *linkState, p *wire.PeerStatus, problem string, fields []any) {
 	connecting := errors.Is(p.Problem, wire.ErrConnecting)
 	// Log nothing if the connection is still up, or is still down without a new reason.

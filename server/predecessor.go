@@ -17,9 +17,9 @@ import (
 	"juno/verify"
 )
 
-// The nodes of a recovered ledger's predecessor must not go on running, so each new node probes
-// their last addresses. They do not admit the probe, but the handshake still proves that they run
-// with their keys. These constants are the interval and the time limit of the probes.
+// The nodes of a recovered ledger's predecessor must not go on running, so each new node probes the
+// last addresses of its voters. They do not admit the probe, but the handshake still proves that
+// they run with their keys. These constants are the interval and the time limit of the probes.
 const (
 	predecessorEvery  = 30 * time.Second
 	predecessorWithin = 5 * time.Second

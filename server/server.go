@@ -214,8 +214,8 @@ func (s *Server) serving() *rpc.Server {
 
 func (s *Server) complain(err error) { s.net.complain(err) }
 
-// Alive returns nil if the node is working, and blocks while the node hangs. A hanging disk does
-// not count as a hang, because a restarted process would wait for it too.
+// Alive returns nil if the node is working, and blocks while the node hangs, until ctx ends. A
+// hanging disk does not count as a hang, because a restarted process would wait for it too.
 func (s *Server) Alive(ctx context.Context) error { return s.Ledger.Alive(ctx) }
 
 // Address returns the "host:port" that the node listens on, or "" once it is closed.
@@ -226,8 +226,8 @@ func (s *Server) Address() string {
 	return ""
 }
 
-// Close shuts the node down. A leader steps down, the entries in the log are executed, and
-// everything is made durable.
+// Close shuts the node down. A leader tries to hand over to another node, the committed entries are
+// executed, and the log and the state are made durable.
 func (s *Server) Close() error {
 	if err := s.Ledger.Err(); err != nil {
 		s.error(EventFailed, "the node has stopped", "why", err.Error())

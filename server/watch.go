@@ -41,7 +41,8 @@ type watcher struct {
 	looked time.Time
 	// wall is the wall clock at that call, in Unix milliseconds.
 	wall int64
-	// alone is since when too few voters have been reachable, or zero if enough are.
+	// alone is since when too few voters have been reachable, or zero if enough are. Progress in
+	// catching up restarts it; see lookAtQuorum.
 	alone time.Time
 	// lost is true once EventQuorumLost has been logged for the current outage. The next five
 	// fields do the same for a hanging disk, low disk space, few inodes, catching up, and a clock
@@ -61,8 +62,8 @@ type watcher struct {
 	fetched   uint64
 }
 
-// news is the part of a node's status whose changes are logged at once. See cluster.Status for the
-// fields.
+// news is the part of a node's status whose changes the watcher examines at once. See
+// cluster.Status for the fields.
 type news struct {
 	role       consensus.Role
 	term       juno.Term

@@ -54,7 +54,7 @@ type backslashCommand struct {
 	words    []string // the choices for argumentWord
 	least    int      // the least and the most arguments
 	most     int
-	// raw is true if the only argument is the rest of the line, exactly as it was typed.
+	// raw is true if the only argument is the rest of the line, which is not split or unquoted.
 	raw bool
 	// where selects the ledgers for which help and completion offer the command.
 	where where
@@ -255,8 +255,8 @@ func (s *session) backslash(ctx context.Context, u unit) error {
 	return b.run(s, ctx, args)
 }
 
-// suggestion returns a hint for an unknown command: the commands whose names are a prefix of it, or
-// begin with it.
+// suggestion returns a hint for an unknown command: the commands whose names begin with it, or have
+// several characters and are a prefix of it.
 func suggestion(name string) string {
 	var near []string
 	for _, b := range backslashes {

@@ -65,9 +65,9 @@ func firstUnsafe(s string, lines bool) int {
 }
 
 // unsafe reports whether a character can do more to a terminal than be displayed: C0 and C1
-// controls, line separators, and the characters that hide text or change its direction, with which
-// one account can be made to look like another. The joiners and variation selectors that scripts
-// and emoji need count as safe.
+// controls, line separators, private-use characters, and the characters that hide text or change
+// its direction, with which one account can be made to look like another. The joiners and variation
+// selectors that scripts and emoji need count as safe.
 func unsafe(r rune) bool {
 	switch {
 	case r < 0x20, r >= 0x7f && r < 0xa0:

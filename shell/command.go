@@ -90,9 +90,10 @@ func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.D
 	return nil
 }
 
-// misread refuses a command that no ledger could parse, before it is signed. It prints the refusal
-// and returns errFailed, or returns nil for any other command. Positions in the message count from
-// the beginning of the command, so in a script it also names the line at which the command begins.
+// misread refuses a command in which the assembler or Text.Misread has found an error, before it is
+// signed. It prints the refusal and returns errFailed, or returns nil for any other command.
+// Positions in the message count from the beginning of the command, so for a journal command after
+// the first line of a script, it also names the line at which the command begins.
 func (s *session) misread(u unit) error {
 	result := s.ledger.Misread(u.text)
 	if e := u.invalid; e != nil {
@@ -307,8 +308,8 @@ func (s *session) changes(ctx context.Context, index juno.Index) error {
 	return s.plain("", t, FormatTable)
 }
 
-// changeCreated is the value of accounts_history.change for the change that created an account.
-// There is no balance before it.
+// changeCreated is the value of accounts_history.change for the changes of the entry that created
+// an account. There is no balance before that entry.
 const changeCreated = "created"
 
 // before returns the balance before a change.

@@ -124,8 +124,8 @@ var taughtVerbs = []verb{
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
 }
 
-// prototypeVerbs lists the commands of the 2016 prototype. They take no reference, so the help only
-// names their page in the manual, and hints show the command that replaces them.
+// prototypeVerbs lists the commands of the 2016 prototype. The help only names their page in the
+// manual. The hints for CreateAccount and transfer show the commands that replace them.
 var prototypeVerbs = []verb{
 	{begins: "CreateAccount ", example: `Open "alice"`},
 	{begins: "transfer(", example: postExample},
@@ -325,8 +325,8 @@ func (c *completer) sql(text string, skip int) completion {
 	return choose(start-skip, word, candidates)
 }
 
-// insertions returns the completions after INSERT INTO: each table with its columns, up to the
-// first value.
+// insertions returns the completions after INSERT INTO: each table with its required columns and
+// any memo column, up to the first value.
 func insertions() []string {
 	var all []string
 	for table, columns := range juno.WrittenTables { // order: choose sorts

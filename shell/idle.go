@@ -7,8 +7,8 @@ import (
 )
 
 // idleAfter is how long a shell waits for input before it releases the lock of its directory, which
-// stops the node that runs in this process. A program that sends commands one by one is faster than
-// that, and so does not cause a restart of the node for each.
+// stops the node that runs in this process. A program that sends commands one by one is usually
+// faster than that, and then does not cause a restart of the node for each.
 const idleAfter = time.Second
 
 // awaitInput calls read, and releases the directory if that takes long.

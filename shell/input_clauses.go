@@ -62,7 +62,7 @@ func (a *assembler) continuedBy(line string) bool {
 		return true
 	case a.beginsJournal(line):
 		return journal.Continues(a.pending, line)
-	// A line that begins a shell command, a comment that is not SQL's, another file (with its byte
+	// A line that begins a shell command, a comment other than --, another file (with its byte
 	// order mark) or another ledger command ends the waiting command.
 	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), isDot(line),
 		verb != "", describing.MatchString(line), a.isCommand(line):

@@ -264,8 +264,7 @@ const bookChangesText = "SELECT name, currency, change, " +
 	"CASE WHEN kind IN ('asset', 'expense') THEN -delta ELSE delta END, book_balance " +
 	"FROM accounts_history WHERE log_index = ?"
 
-// partRowsMax limits the rows that are shown of one part of \tx. It equals the most steps that a
-// program can have.
+// partRowsMax limits the rows that are shown of one part of \tx.
 const partRowsMax = 10_000
 
 // part prints one part of \tx. In the formats for people it has a title, and is left out if it has

@@ -12,8 +12,8 @@ import (
 // notifyResize sends to a channel whenever the size of the terminal changes.
 func notifyResize(to chan os.Signal) { signal.Notify(to, syscall.SIGWINCH) }
 
-// suspendTimeMax is how long stopJob waits for the system to stop the job. The time for which the
-// job is then stopped does not count.
+// suspendTimeMax is how long stopJob waits for the system to stop the job. It does not limit how
+// long the job then stays stopped.
 const suspendTimeMax = 200 * time.Millisecond
 
 // stopJob suspends all processes of the job, and returns when the job is resumed.

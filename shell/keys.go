@@ -10,7 +10,8 @@ import (
 )
 
 // Some keys are passed to the line editor as characters of the private use area, because it lacks
-// them or handles them wrongly. lineEditor.OnChange removes these marks from the line again.
+// them or handles them wrongly. lineEditor.OnChange removes these marks, except markNewline, from
+// the line again.
 const (
 	// markNewline is a line end inside the edited line, from a paste, from Alt-Enter or from the
 	// history. The painter shows it as ↵; it becomes a line feed when the line is entered.

@@ -16,7 +16,8 @@ import (
 type editor interface {
 	// ReadLine shows the prompt and returns the input, which contains line ends if it was pasted.
 	// It returns errInterrupted at Ctrl-C. It returns io.EOF at Ctrl-D on an empty line, at the end
-	// of the input, and once ctx is done. preset is the initial text of the line.
+	// of the input, and once ctx is done. preset is the initial text of the line; plainEditor
+	// ignores it.
 	ReadLine(ctx context.Context, prompt, preset string) (string, error)
 	// Remember adds an entry to the history that the arrow keys browse.
 	Remember(entry string)

@@ -61,9 +61,9 @@ func (o *Options) fill() {
 }
 
 // Run runs the shell. It returns when the texts, the file or the input are done, at \q, at the
-// first statement of a script that fails, and soon after ctx is done. The result is the exit code
-// of the process. A transaction that is still open is rolled back, which counts as a failure if it
-// has written.
+// first statement of a script that fails, and soon after ctx is done, unless it is blocked in
+// reading a script. The result is the exit code of the process. A transaction that is still open is
+// rolled back, which counts as a failure if it has written.
 //
 // Run handles the signals of the process while it runs. On a terminal, Ctrl-C (SIGINT) cancels the
 // running statement and not the shell, even if ctx comes from signal.NotifyContext and ends at

@@ -58,7 +58,7 @@ type Ledger interface {
 // whose agreement makes the result trustworthy.
 type Cluster interface {
 	Ledger
-	// Quorum reports whether Query returns only results on which a quorum of nodes agrees.
+	// Quorum reports whether quorum reads are on for Query.
 	Quorum() bool
 	// SetQuorum turns quorum reads on or off for later queries. Without them, one node answers.
 	SetQuorum(on bool)
@@ -98,8 +98,9 @@ type Text interface {
 	// begin with a space.
 	Detect(text string) Detection
 
-	// Misread returns the refusal for a command that no ledger could parse, and nil for any other
-	// text. Such a command need not be signed, sent and logged for ever only to be refused.
+	// Misread returns the refusal for a command that no ledger could parse, and nil if it finds no
+	// such error. Such a command need not be signed, sent and logged for ever only to be refused.
+	// The syntax of a Hopper program is left for the ledger to check.
 	Misread(text string) *juno.Result
 
 	// Split cuts SQL at its semicolons; strings and comments are respected. Statements that hold
@@ -122,7 +123,8 @@ type Text interface {
 
 // Detection is the result of Text.Detect.
 type Detection struct {
-	// Command is true if the text is a ledger command, for Submit. Otherwise it is SQL.
+	// Command is true if the text is a ledger command, for Submit. Otherwise it is SQL, or is not
+	// recognized.
 	Command  bool
 	Language juno.Language // the language of a command
 	// Open is true if the command continues in the next line, as a program with an open bracket

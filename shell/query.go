@@ -106,7 +106,8 @@ type shown struct {
 	flushed   time.Time
 }
 
-// show prints a result row by row, and then its footer. The bar is shown until the first row.
+// show prints a result row by row, and in an interactive session its footer. The bar is shown until
+// the first row, or until the last if the result goes to a file.
 func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.Time) error {
 	defer bar.Stop()
 	out, err := s.output()

@@ -132,7 +132,8 @@ func (s *session) includeFile(ctx context.Context, args []string) error {
 }
 
 // editLast runs \e. It opens the unfinished statement, or else the last query, in an editor. The
-// edited text appears at the next prompt, where Enter runs it.
+// edited text appears at the next prompt, where Enter runs it. On a dumb terminal it is dropped
+// instead.
 func (s *session) editLast(context.Context, []string) error {
 	if !s.interactive {
 		return errors.New(`\e needs a terminal`)

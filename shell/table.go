@@ -21,8 +21,8 @@ const (
 	sampleBytesMax = 8 << 20
 	// columnCutMin is the width below which no text column is truncated.
 	columnCutMin = 8
-	// columnReadable is the width that a column keeps if leaving out other columns is enough. It
-	// shows the day and the hour of a timestamp.
+	// columnReadable is the width that a column of up to columnWhole characters keeps if leaving
+	// out other columns is enough. It shows the day and the hour of a timestamp.
 	columnReadable = 16
 	// columnWhole is the width up to which a column is not truncated if truncating wider ones is
 	// enough. It fits a timestamp, which, unlike a hash, is of little use if it is cut.
@@ -31,8 +31,8 @@ const (
 	// that is too wide and has at most rowsVertical rows is printed vertically instead.
 	columnsKeptMin = 3
 	rowsVertical   = 2
-	// columnPadMax is the greatest width to which a column is padded. A single value of a megabyte
-	// must not make every line that long.
+	// columnPadMax is the greatest width to which a column is padded, unless its name is wider. A
+	// single value of a megabyte must not make every line that long.
 	columnPadMax = 200
 )
 
@@ -174,8 +174,8 @@ func (t *tablePrinter) flow() error {
 }
 
 // fit narrows the columns to the width of the screen, and reports whether it succeeded. widest has
-// the width of each column's values. If readable is true, no column is narrowed below
-// columnReadable.
+// the width of each column's values. If readable is true, no column of up to columnWhole characters
+// is narrowed below columnReadable.
 func (t *tablePrinter) fit(widest []int, readable bool) bool {
 	// A line has a blank on both sides of every column, and bars between the columns.
 	excess := 3*len(t.columns) - 1 - t.look.width

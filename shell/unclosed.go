@@ -32,8 +32,8 @@ func (s *session) discardsRest(entry string) bool {
 	return true
 }
 
-// endsInString reports whether a text ends inside a string of any of the languages, since a failed
-// text is valid in none.
+// endsInString reports whether a text ends inside a string of any of the languages, since the
+// language of a failed text may be unclear.
 func endsInString(text string) bool {
 	// The SQL scanner is needed for dollar-quoted strings, such as $$text$$.
 	var sql quoteState

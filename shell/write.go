@@ -70,7 +70,7 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 			s.hintAtAccount(ctx, &row.Result, w.Texts)
 		}
 		// A reference is a name, such as an order number, under which a client's command is applied
-		// at most once. This code means that an earlier entry has used it.
+		// at most once. This code usually means that an earlier entry has used it.
 		if refused == 1 && row.Result.Code == juno.CodeReference {
 			s.say(s.screen.errStyle.hint("hint:"), "that entry stands, and this row paid nothing; "+
 				"ON CONFLICT DO NOTHING skips every row whose reference is used")
