@@ -55,8 +55,9 @@ func (t frameType) String() string {
 const (
 	// frameBytesTarget is the size at which a frame of elements or entries is closed.
 	frameBytesTarget = 256 << 10
-	// frameBytesMax limits what a damaged length can make a reader allocate. The largest frame is a
-	// genesis, a manifest, or a frame of the target size that ends with the largest entry.
+	// frameBytesMax limits what a damaged length can make a reader allocate. It allows for a
+	// genesis, a manifest, or a frame of the target size that ends with the largest entry or
+	// element.
 	frameBytesMax = 8 << 20
 	// windowBytesMax bounds what a hostile zstd stream can make a reader allocate.
 	windowBytesMax = 8 << 20

@@ -29,11 +29,10 @@ type Manifest struct {
 	FileHash  juno.Hash   // SHA-256 of the state file
 	Node      juno.NodeID // the node that signed the manifest
 	// Certificate is a commit certificate of Pos or a later entry, in canonical bytes. It is
-	// detached, which means that it can be verified without the log. It is empty if the node had
-	// none.
+	// detached, which means that it can be verified without the log. It may be empty.
 	Certificate []byte
 	// Checkpoint is the juno.CheckpointCertificate for the state at Pos, in canonical bytes. It is
-	// empty until Certify adds it.
+	// empty unless the caller of Create supplied it, or Certify has added it.
 	Checkpoint []byte
 	Key        juno.KeyID
 	Signature  juno.Signature

@@ -120,7 +120,8 @@ func checkStatement(r *juno.QueryReceipt) error {
 
 // checkRows refuses rows that could have the same hash as other rows. The hash relies on the kinds
 // of the cells to separate cells, and on the fixed width to separate rows. The kinds above
-// juno.Blob, such as juno.Boolean, describe only columns; their cells are stored as another kind.
+// juno.Blob, such as juno.Boolean, describe only columns and arguments; their cells are stored as
+// another kind.
 func checkRows(r *juno.QueryReceipt) error {
 	for i, row := range r.Rows {
 		if len(row) != len(r.Columns) { // rule: query-width

@@ -69,8 +69,8 @@ type Report struct {
 // Cosigner is a key that a command names besides its signer's.
 type Cosigner struct {
 	Key juno.KeyID
-	// Signed says that the key has signed the command. Voters commit a command even without that
-	// signature, and then refuse it when they execute it.
+	// Signed says that the receipt proves that the key has signed the command. Voters commit a
+	// command even without that signature, and then refuse it when they execute it.
 	Signed bool
 	Client string // the key's owner, as in Report.Client
 }

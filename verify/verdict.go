@@ -29,8 +29,8 @@ type Verdict struct {
 	// Base is the proven state that the execution began with; nil if there is none.
 	Base *ProvenState
 	// Missing says why something on which everything else depends, such as the base state, is not
-	// proven; nil if nothing is missing. It is a *ClaimError if that thing is only one node's
-	// claim.
+	// proven, or why a requested check could not be carried out; nil if nothing is missing. It is a
+	// *ClaimError if the base state is only one node's claim.
 	Missing error
 	// Findings has one record for each check.
 	Findings []juno.Finding

@@ -154,8 +154,8 @@ func (OS) Lock(dir string) (io.Closer, error) {
 		return nil, err
 	}
 	name := filepath.Join(dir, lockFileName)
-	// Some network file systems cannot lock a directory. There the lock on the file must suffice,
-	// so an error is ignored.
+	// Windows and some network file systems cannot lock a directory. There the lock on the file
+	// must suffice, so an error is ignored.
 	if held, err := lockFile(d); err == nil && held {
 		return nil, errors.Join(&LockedError{Dir: dir, PID: readPID(name)}, d.Close())
 	}
@@ -239,7 +239,8 @@ func openWithRetry(name string, flag int) (f *os.File, err error) {
 
 // openFile opens a regular file, and refuses anything else. The directory may be a copy of a ledger
 // from an untrusted party: a pipe in it would block for ever, a device might have side effects, and
-// a link could make us read or overwrite a file elsewhere. A link within the directory is followed.
+// a link could make us read or overwrite a file elsewhere. A link within the directory is followed,
+// and on Windows any link is.
 func openFile(name string, flag int) (*os.File, error) {
 	// O_NONBLOCK keeps the open of a pipe from blocking. noFollow makes the open of a link fail, so
 	// that its target can be checked first.

@@ -82,8 +82,9 @@ type FS interface {
 	// SyncDir makes the names in a directory durable.
 	SyncDir(dir string) error
 	// Lock locks a directory for this process until the lock is closed, or the process ends. If the
-	// directory is locked already, the error is a *LockedError, even if the files in it have been
-	// changed or removed. The directory must exist.
+	// directory is locked already, the error is a *LockedError. Where the system can lock the
+	// directory itself, that holds even if the files in it have been changed or removed. The
+	// directory must exist.
 	Lock(dir string) (io.Closer, error)
 	// FreeBytes returns how many bytes can still be written below dir.
 	FreeBytes(dir string) (int64, error)
@@ -117,8 +118,9 @@ type File interface {
 type Info struct {
 	Bytes int64 // length; 0 for a directory
 	IsDir bool
-	// Shared says that others than the owner have some permission on the file. A file system
-	// without such permissions says false.
+	// Shared says that others than the owner have some permission on the file. It is false for a
+	// directory, and in a Mem. On Windows it is true for every file, because Go reports the same
+	// permissions for everybody there.
 	Shared bool
 }
 

@@ -127,9 +127,10 @@ func (l *Log) repair(f func(*view) error) error {
 
 var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOptions)
 
-// Repair rewrites every damaged file whose entries can all be read, and returns the damage that it
-// has repaired, with the ranges as they were first found. A file with no entry missing needs no
-// Offer. A crash leaves each file as it was, or repaired.
+// Repair rewrites the damaged files of which no entry or chain hash is missing, and returns the
+// damage that it has repaired, with the ranges as they were first found. Such a file needs no
+// Offer, but it may have to wait for a damaged neighbour that must be rewritten with it. A crash
+// leaves each file as it was, or repaired.
 //
 // Lost history records are given up, unless they were offered or are in keep. Pass a record that
 // must survive in keep: an earlier Offer is not enough, because Repair may itself find the damage
@@ -159,8 +160,9 @@ func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 }
 
 // Scrub rereads one segment of a Tolerant log, bypassing the page cache if the file system allows
-// it, and verifies every checksum and the hash chain. With the last segment it also checks DURABLE
-// and TIP. Damage is reported through Damage and Options.Observer, not as an error.
+// it, and verifies every checksum and the hash chain. It skips a segment that is known to be
+// damaged. With the last segment of a writable log it also checks DURABLE and TIP. Damage is
+// reported through Damage and Options.Observer, not as an error.
 //
 // It scrubs the first segment whose number is from or above, or the last segment if there is none;
 // 0 begins a pass. To continue, even after a restart, pass next as from. next is 0 after the last

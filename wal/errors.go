@@ -22,10 +22,12 @@ var (
 	ErrNoLog = errors.New("wal: directory holds no log")
 	// ErrDiverged is returned by Open if the log ends before Options.Held, or has another chain
 	// hash there. Either the log is an older copy, or its end is lost, or it belongs to another
-	// history than the caller's state.
+	// history than the caller's state. Repair returns it if a rewritten segment does not end where
+	// the next one begins.
 	ErrDiverged = errors.New("wal: history differs from the one that the caller holds")
-	// ErrFailed wraps the first failed write or sync. Every later writing call returns it too. The
-	// process must stop.
+	// ErrFailed wraps the first failed write or sync of the log's own files, as opposed to the
+	// temporary files of Offer and Repair. Every later call that would change the log's files
+	// returns it too. The process must stop.
 	ErrFailed = errors.New("wal: failed, stop the process")
 	// ErrReadOnly is returned by every writing call on a log that was opened for reading, or that
 	// is still waiting for Mend.

@@ -36,9 +36,10 @@ type startState struct {
 }
 
 // loadState loads the base, or the genesis if base is nil. If execute is set, it opens a temporary
-// ledger, so that entries are executed as in a node. If TMPDIR is missing, read-only or full, as in
-// many containers, the state stays in memory instead. The error is db.ErrBase if the elements are
-// not a valid state.
+// ledger, so that entries are executed as in a node. If that ledger fails to open before it reads
+// any of the base's elements, the state stays in memory instead. That happens if TMPDIR is missing
+// or read-only, as in many containers. The error is db.ErrBase if the ledger finds that the
+// elements are not a valid state.
 func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*startState, error) {
 	s := &startState{memory: audit.NewMemory(o.memoryLeft(nil))}
 	elements := genesisElements(g)

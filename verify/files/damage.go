@@ -12,8 +12,8 @@ import (
 	"juno/wal"
 )
 
-// intactBytes is the field Expected of every finding about damage in the log, and identifies such a
-// finding.
+// intactBytes is the field Expected of a finding that reports a wal.CorruptError or a wal.Damage,
+// and identifies such a finding.
 const intactBytes = "bytes that their checksums confirm"
 
 // listDamage adds a finding for each damaged range of the log, if the verification has found

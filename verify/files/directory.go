@@ -48,7 +48,7 @@ var errMoved = errors.New("the beginning of the log moves all the time: verify a
 	"directory, or stop its node")
 
 // attemptsMax limits how often Directory starts again because the node has removed the beginning of
-// the log, or old snapshots. A node does so once for each checkpoint.
+// the log, or old snapshots.
 const attemptsMax = 20
 
 // filesOf returns the names of the files of the log and of the snapshots, in order.

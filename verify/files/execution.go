@@ -109,8 +109,8 @@ func (x *execution) confirmed() (juno.Finding, bool) {
 }
 
 // concludeExecution adds the finding of the execution, if that was left to the comparison of
-// state/. In a faulty directory the comparison ends early or does not run. A second audit then
-// executes the log, and its findings are used.
+// state/. The comparison may end early, not run at all, or reach other state hashes than the
+// recorded ones. A second audit then executes the log, and its findings are used.
 func (d *directory) concludeExecution() error {
 	x := d.execution
 	if x == nil {

@@ -22,8 +22,8 @@ type Options struct {
 	// AlsoKnown are further positions that the history has to go through.
 	AlsoKnown []juno.Pos
 	// Witnesses, unless nil, names the witnesses whose cosignatures the caller requires. The
-	// verdict then ends at the newest entry that they have seen, and does not depend on the keys of
-	// the ledger's nodes.
+	// verdict then ends no later than the newest entry that they have seen, and does not depend on
+	// the keys of the ledger's nodes.
 	Witnesses *verify.Witnesses
 	// Checkpoints are signed statements of the log's size and Merkle root (see verify.Checkpoint),
 	// which may carry the cosignatures of those witnesses. They can come from the ledger
@@ -39,10 +39,10 @@ type Options struct {
 	// From and To limit the report to the entries [From, To); 0 means no limit.
 	From, To juno.Index
 	// StateBytesMax limits the memory of the verification; 0 means StateBytesDefault. The state is
-	// computed in the directory for temporary files, with a cache of 1/32 of this size. The
-	// clients' keys must fit in memory, and so must the whole state if that directory cannot be
-	// written. Unless it is 0, it also limits the state in an export, because a small file may
-	// decompress to a huge state.
+	// computed in the directory for temporary files, with a cache of 1/32 of this size, within
+	// fixed bounds. The clients' keys must fit in memory, and so must the whole state if that
+	// directory cannot be written. Unless it is 0, it also limits the state in an export that is
+	// loaded or kept, because a small file may decompress to a huge state.
 	StateBytesMax int64
 	// StateKept says that the caller keeps the state of an export, so that StateBytesMax bounds it
 	// even if nothing is executed.
@@ -52,7 +52,7 @@ type Options struct {
 	// checked. HashOnly turns it off.
 	CompareState bool
 	// Progress, unless nil, receives the number of bytes read and their total, which is 0 if
-	// unknown. With CompareState the log is read twice.
+	// unknown. With CompareState the log may be read twice.
 	Progress func(done, total int64)
 }
 

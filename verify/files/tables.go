@@ -32,8 +32,9 @@ func (d *directory) hasTables() bool {
 }
 
 // tables compares state/ with a replay of the log, if the caller asked for that and no other check
-// has failed. It removes skippedTables from Verdict.Skipped, or replaces it with the part of state/
-// that remains unchecked.
+// has failed. Unless the comparison ends with an error other than db.ErrBehind, it removes
+// skippedTables from Verdict.Skipped, or replaces it with the part of state/ that remains
+// unchecked.
 func (d *directory) tables() error {
 	v := d.verdict
 	at := slices.Index(v.Skipped, skippedTables)
@@ -81,8 +82,8 @@ func (d *directory) onAnotherEngine() bool {
 	return err == nil && settings.Engine != datadir.OwnEngine
 }
 
-// compare replays the log up to the proven head in a temporary directory, and compares the result
-// with state/.
+// compare replays the log in a temporary directory, and compares the result with state/. The replay
+// runs to the proven head, or to the last entry in state/ if that is later.
 func (d *directory) compare() (_ juno.Finding, err error) {
 	scratch, err := tempdir.New()
 	if err != nil {
