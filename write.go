@@ -16,16 +16,17 @@ import (
 )
 
 // Write is a SQL statement that changes the ledger: an INSERT, or a CALL of a contract. Each of its
-// rows becomes one command, which a client signs and the ledger validates separately, so some rows
+// rows becomes one command. If the commands are submitted separately and not atomically, some rows
 // may be refused while the others are applied.
 //
 // A front end runs a Write in three steps. If Rows is set, it runs that query and passes each row
-// to Add. It then submits Texts, as a Batch if there are several. Finally it answers with Row for
-// each outcome, or with Tag. For the table postings, each text is a Post of a single posting, and
-// the front end has to join the postings of one entry.
+// to Add. It then submits Texts. Finally it answers with Row for each outcome, or with Tag. For the
+// table postings, each text is a Post of a single posting, and the front end has to join the
+// postings of one entry.
 //
-// A row becomes one of the older commands, a transfer or a CreateAccount, if that can express it.
-// Otherwise it becomes a journal command: Post books a journal entry, and Open opens an account.
+// A row normally becomes one of the older commands, a transfer or a CreateAccount, if that can
+// express it. Otherwise it becomes a journal command: Post books a journal entry, and Open opens an
+// account.
 type Write struct {
 	// Into is the table of an INSERT, one of WrittenTables; it is empty for a CALL.
 	Into string
@@ -36,8 +37,8 @@ type Write struct {
 	Rows *Query
 	// Texts are the commands, one for each row, in the order of the rows.
 	Texts []string
-	// Parameters gives the kind that each positional parameter is used as, or Null if any kind will
-	// do.
+	// Parameters gives the kind that each positional parameter is used as, or Null if none is
+	// inferred.
 	Parameters []ValueKind
 	// Returning lists the columns of the RETURNING clause. If there are none, the result is a
 	// command tag; see Tag.
@@ -191,7 +192,7 @@ func (w *Write) Row(i int, o *Outcome) []Value {
 }
 
 // cell returns the value of the column of in the RETURNING row for row i. It is NULL for an empty
-// text, and for a column of the table that the INSERT did not give.
+// text in the outcome, and for a column of the table that the INSERT did not give.
 func (w *Write) cell(i int, o *Outcome, of string) Value {
 	text := func(s string) Value {
 		if s == "" {

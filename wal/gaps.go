@@ -12,7 +12,7 @@ type recordHole struct {
 	// next holds, for each kind, the number of the region's history records before the hole.
 	next [historyKinds]int
 	// within holds, for each kind, the range of records that may be in the hole, according to the
-	// segment's index or summary. It is nil if neither is available.
+	// segment's index or summary. It is nil if neither describes the hole.
 	within *[historyKinds]historyRange
 	exact  bool // within is from the index, and so describes the hole alone
 }

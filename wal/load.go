@@ -40,8 +40,9 @@ func (o *Options) load() (*contents, error) {
 	return load(o.FS, o.Dir, o.Cluster)
 }
 
-// durableEnd returns the offset up to which the last segment is known to be durable. That covers at
-// least its first batch, which was synced before the file got its name.
+// durableEnd returns the offset up to which the last segment is known to be durable. Unless the
+// segment is damaged, that covers at least its first batch, which was synced before the file got
+// its name.
 func (c *contents) durableEnd() int64 {
 	end := c.parser.firstBatchEnd
 	if c.marker.segment == c.last().number() {

@@ -167,7 +167,8 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 }
 
 // readHeader reads the header of a segment, and reports whether it is intact and has the right
-// number. last says that this is the last file. A header of a newer format gives ErrVersion.
+// number. last says that this is the last file. A header that counts as a newer format, by the
+// rules below, gives ErrVersion.
 func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok bool, err error) {
 	path := segmentPath(d.options.Dir, number)
 	f, err := d.options.FS.Open(path)

@@ -112,8 +112,8 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 // torn tail. b holds the file's bytes, and items is their scan. fresh says that TIP is current, so
 // nothing after s.dataEnd was synced.
 //
-// It returns false if it meets a damaged batch header that may have been synced. The length of that
-// batch is then unknown, and so is the end of the segment.
+// It returns false if it meets a damaged batch header that it cannot take for a torn tail. The
+// length of that batch is then unknown, and so is the end of the segment.
 func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 	for s.dataEnd < int64(len(b)) && b[s.dataEnd] != markIndex {
 		// The first batch cannot be torn: it was synced before the file got its name.

@@ -43,9 +43,10 @@ type Options struct {
 	// crypto/rand. The simulator gives a seeded reader.
 	Entropy io.Reader
 	// Held, unless zero, is a position at which the caller holds the state of the ledger, in a
-	// snapshot for instance. Open then verifies the hash chain only in the segments with entries
-	// after it. A log that ends before Held, or has another hash there, gives ErrDiverged. Create
-	// compares it with the new log in the same way.
+	// snapshot for instance. Open then verifies the hash chain only in the last segment and in
+	// those that end after Held. A log that ends before Held, or has another hash there, gives
+	// ErrDiverged. If a Tolerant log has lost its tail, the missing entries up to Held count as
+	// damaged instead. Create compares Held with the new log in the same way.
 	Held juno.Pos
 	// Fenced gives format 2 to every new segment; see Log.Fence.
 	Fenced bool
@@ -56,18 +57,18 @@ type Options struct {
 	//     caller does.
 	//   - Append refuses to truncate to an entry whose chain hash is not known, unless the batch
 	//     has TruncateHash. It returns a *CorruptError and writes nothing.
-	//   - Once damage was found, Append leaves out a proof or checkpoint record that is older than
-	//     one which the log has held.
+	//   - Once a segment was repaired, or found damaged after the directory was loaded, Append
+	//     leaves out a proof or checkpoint record that is older than one which the log has held.
 	//   - The writer keeps a second copy of its tip and state records in the file TIP.
 	Tolerant bool
-	// Observer, unless nil, is notified of damage by the goroutine that found it: in Open, a read,
-	// Scrub or Repair. It must not wait for, or call, Offer or Repair. It is an interface rather
-	// than a function so that Options stays comparable.
+	// Observer, unless nil, is notified of damage by the goroutine that found it, for example in
+	// Open, a read, Scrub or Repair. It must not wait for, or call, Offer or Repair. It is an
+	// interface rather than a function so that Options stays comparable.
 	Observer interface{ Damaged(Damage) }
 	// Boot identifies the present run of the operating system. A log that was written during the
-	// same run has seen no power failure, so its TIP is up to date. If Boot is empty, it is Linux's
-	// boot id when FS is vfs.OS, and unknown otherwise. The simulator uses its count of power
-	// failures.
+	// same run has seen no power failure, so its TIP counts as up to date unless DURABLE is ahead
+	// of it. If Boot is empty, it is Linux's boot id when FS is vfs.OS, and unknown otherwise. The
+	// simulator uses its count of power failures.
 	Boot string
 }
 

@@ -8,8 +8,8 @@ import (
 
 // CheckPath returns an error if the segment that is being written is not at its path: it was
 // removed, or a directory above it was renamed or replaced. The next Open would not find what is
-// written to it. Every sync checks this. The owner of an idle log should call it now and then, from
-// any goroutine. It costs a stat and an fstat.
+// written to it. Every sync of new batches checks this. The owner of an idle log should call it now
+// and then, from any goroutine. It costs a stat and an fstat.
 func (l *Log) CheckPath() error {
 	s := l.view.Load().last()
 	h, err := l.files.acquire(s)

@@ -7,7 +7,7 @@ import (
 	"juno"
 )
 
-// proveRegion makes readable all entries of a region that can be proven from its intact entries and
+// proveRegion makes readable the entries of a region that it can prove from its intact entries and
 // the offers. An entry is proven if it is on a chain that leads to a known hash, since that hash
 // covers all entries before it. proveRegion returns the sources that turned out to be wrong.
 func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
@@ -48,7 +48,7 @@ func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 
 // hashBefore returns the chain hash before entry i, as the segment or region of entry i states it.
 // i must be the first entry of a span, or follow the tip. It returns noHash if damage hides that
-// hash too.
+// hash too, or if the read fails.
 func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
 	if i > v.tip.Index {
 		return v.tip.Hash

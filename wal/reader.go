@@ -66,8 +66,8 @@ const loadAttemptsMax = 10
 
 // retryLoad calls attempt, which loads a log that another process may be writing. The writer may
 // begin, seal or drop a segment between two steps of the load, which then looks like damage. Real
-// damage gives the same error again, so retryLoad repeats the load until it succeeds or an error
-// recurs.
+// damage gives the same error again, so retryLoad repeats the load after such an error, unless it
+// is the same as the previous one or loadAttemptsMax is reached.
 func retryLoad(attempt func() error) error {
 	before := ""
 	for n := 1; ; n++ {

@@ -7,8 +7,9 @@ import "juno"
 const RecordBytesMax = 4 << 20
 
 // BatchBytesMax limits the encoded records of a batch. Most batches are near 1 MiB. The largest
-// replace a long uncommitted tail, which must happen atomically. That is up to 128 MiB of entries,
-// the most that the consensus core keeps without a commit certificate, plus their overhead.
+// replace a long uncommitted tail, which must happen atomically. That is up to about 128 MiB of
+// entries, beyond which the consensus core by default accepts no more without a commit, plus their
+// overhead.
 const BatchBytesMax = 192 << 20
 
 // Batch holds the changes that one step of the consensus core makes durable atomically.

@@ -33,7 +33,7 @@ func (l *Log) Find(k juno.RecordKind, i juno.Index) (juno.Record, error) {
 // Records returns the history records of a kind whose indexes are in [lo, hi), ascending; hi 0
 // means no upper limit. Records with the same index come in the order in which they were appended.
 // An error ends the sequence, except for the gaps of a Tolerant log (see Options.Tolerant). It sees
-// the log as it is at the call.
+// the log as it is at the call, unless new damage or a repair makes it continue in a newer view.
 func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
 	v := l.view.Load()
 	return func(yield func(juno.Record, error) bool) {

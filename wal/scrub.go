@@ -119,8 +119,8 @@ func (l *Log) repairSideFiles() (repaired []Damage, err error) {
 		if err := l.syncAppended(); err != nil {
 			return err
 		}
-		// Rewrite TIP first, and then DURABLE with its position already in it. After a crash at any
-		// point, one of the two says how far the log was synced.
+		// Rewrite TIP first, and then DURABLE with its position already in it. Unless both are
+		// damaged, one of the two says how far the log was synced after a crash at any point.
 		old := l.tipFile
 		if err := errors.Join(l.openTip(), old.Close()); err != nil {
 			return err

@@ -27,7 +27,7 @@ func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 		return 0, err
 	}
 	defer func() { _ = f.Close() }() // only read from
-	// A read-only file system refuses to sync.
+	// A read-only file system may refuse to sync.
 	err = f.Sync()
 	if err != nil && !errors.Is(err, syscall.EINVAL) && !errors.Is(err, syscall.EROFS) {
 		return 0, err

@@ -22,7 +22,8 @@ type survey struct {
 	file int32 // its index in region.segments
 	b    []byte
 	seed seed
-	// summary is nil if it is lost. In the last segment it may cover only a prefix.
+	// summary is nil if it is lost, or once the survey has passed the bytes that it covers. In the
+	// last segment it may cover only a prefix.
 	summary     *summary
 	runs        []run                // the summary's runs that have not begun yet
 	checkpoints map[int64]checkpoint // the checkpoints of its index, by offset; nil if that is lost
@@ -109,7 +110,7 @@ func (s *survey) segment(member *segment) (err error) {
 			s.cause(0, "the header is damaged")
 		}
 	}
-	// A segment that is not the last must have had a footer. If none was found and the file ends
+	// A segment that is not the last normally has a footer. If none was found and the file ends
 	// with an intact item, an empty hole stands for the missing rest.
 	endsWithHole := len(items) > 0 && items[len(items)-1].mark == 0
 	if s.summary == nil && member.dataEnd == 0 && !endsWithHole {

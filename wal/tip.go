@@ -22,9 +22,9 @@ const (
 	tailLostName   = "TAIL_LOST"
 )
 
-// tipCopy is the content of the file TIP: a second copy of everything that only the last segment
-// knows. Synced bytes never change, so an outdated copy still describes a prefix of that segment
-// correctly.
+// tipCopy is the content of the file TIP: a second copy of the last segment's header and summary,
+// and of the state records. Synced bytes never change, so an outdated copy still describes a prefix
+// of that segment correctly.
 type tipCopy struct {
 	closed  bool          // the log was closed, and not opened for writing since
 	boot    string        // Options.Boot of the writer

@@ -43,10 +43,10 @@ type Report struct {
 }
 
 // Verify verifies every byte of every segment of a log, the hash chain through all of them, and the
-// indexes. It changes nothing, and does not need the log to be open. It returns the first damage,
-// by segment and offset, as a *CorruptError with file, offset and index. If Visit or Record fails,
-// it returns the error from the lowest segment that had one. A log that is being written may seem
-// to have a torn tail.
+// indexes. It changes nothing, and does not need the log to be open. It returns damage as a
+// *CorruptError with file, offset and index. Damage that OpenReader finds comes first; otherwise it
+// is the first by segment and offset. If Visit or Record fails, it returns the error from the
+// lowest segment that had one. A log that is being written may seem to have a torn tail.
 func Verify(o VerifyOptions) (Report, error) {
 	r, err := OpenReader(o.FS, o.Dir, o.Cluster)
 	if err != nil {

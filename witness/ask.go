@@ -29,8 +29,8 @@ type Answer struct {
 	Size juno.Index
 	Err  error
 	// Forgot is not 0 if the witness has forgotten an earlier cosignature, and is then the number
-	// of entries that it had cosigned. That means that its disk was rolled back, and its operator
-	// should be informed.
+	// of entries that it had cosigned. That suggests that its disk was rolled back, and its
+	// operator should be informed.
 	Forgot juno.Index
 }
 
@@ -62,8 +62,8 @@ var ErrAhead = errors.New("the witness has cosigned more entries of this ledger 
 // askTime is the timeout for one witness.
 const askTime = 15 * time.Second
 
-// client sends the requests to witnesses. It follows no redirects, so that only the configured
-// addresses are contacted.
+// client sends the requests to witnesses. It follows no redirects, so that a witness cannot direct
+// a request to another address.
 var client = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error {
 	return http.ErrUseLastResponse
 }}

@@ -24,7 +24,7 @@ const (
 )
 
 // Ledger is the ledger's side of the protocol. It asks witnesses, and stores their cosignatures.
-// Its methods may be called from many goroutines at once.
+// Its methods may be called from many goroutines at once, but only one Ask may run at a time.
 type Ledger struct {
 	fsys   vfs.FS
 	dir    string

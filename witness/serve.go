@@ -23,7 +23,7 @@ const requestBytesMax = 128 << 10
 // Handler serves a witness over HTTP, as c2sp.org/tlog-witness specifies. Logs post to
 // /add-checkpoint. Monitors get the newest cosigned checkpoint of a log from
 // /ORIGINHASH/checkpoint, or from /checkpoint/ORIGIN. The witness's public key is at /. The handler
-// writes to log what it cosigns and refuses.
+// writes to log what it cosigns, and most refusals.
 func (w *Witness) Handler(log *slog.Logger) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /add-checkpoint", func(out http.ResponseWriter, r *http.Request) {
@@ -74,7 +74,7 @@ func (w *Witness) serveHead(out http.ResponseWriter, log *slog.Logger, origin ju
 }
 
 // about returns a logger with the contents of a checkpoint, which may be nil. It includes the
-// signatures, because a signed checkpoint is evidence if it contradicts another one.
+// verified signatures, because a signed checkpoint is evidence if it contradicts another one.
 func about(log *slog.Logger, c *verify.Checkpoint) *slog.Logger {
 	if c == nil {
 		return log

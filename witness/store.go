@@ -184,7 +184,8 @@ func readLogs(fsys vfs.FS, dir, prefix string) ([]*verify.NoteKey, error) {
 }
 
 // AddLog lets a witness know one more key of a log, and does nothing if it knows the key already.
-// The witness may be open elsewhere. Concurrent calls wait for each other, also in other processes.
+// The witness may be open elsewhere. Concurrent calls wait up to a minute for each other, also in
+// other processes.
 func AddLog(fsys vfs.FS, dir string, key *verify.NoteKey) (err error) {
 	if key.Kind() != verify.NoteByLog {
 		return fmt.Errorf("%s is the key of a witness, want that of a ledger", key.Name())

@@ -41,8 +41,8 @@ const (
 	blockEntries = 1 << blockLevels
 )
 
-// NewTree returns the tree of a history. Its first use reads the whole history, at a million
-// entries a second, unless Load finds the saved hashes of an earlier tree.
+// NewTree returns the tree of a history. Its first use reads the history up to the requested size,
+// at a million entries a second, unless Load finds the saved hashes of an earlier tree.
 func NewTree(h History) *Tree { return &Tree{history: h} }
 
 // grow hashes the complete blocks of the first size entries, as far as they are not hashed yet.
