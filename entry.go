@@ -284,8 +284,9 @@ func parseHex(b []byte, s string) error {
 func upperCase(r rune) bool { return 'A' <= r && r <= 'F' }
 
 // ClusterID is the hash of the genesis configuration. It is h_0 of the chain and part of the
-// signatures of commands and votes, so those of one cluster are not valid in another. A recovery
-// gives a ledger a new ClusterID, but leaves h_0 as it is; see [Genesis.ID] and [Genesis.Origin].
+// signatures of commands and votes, so one cluster's signatures are not valid in another. A
+// recovery gives a ledger a new ClusterID, but leaves h_0 as it is; see [Genesis.ID] and
+// [Genesis.Origin].
 type ClusterID = Hash
 
 // Pos is a position in one history: the index of an entry and the chain hash at it. If two

@@ -76,8 +76,9 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 // fill copies the files of source into d, and returns the index of the last copied entry.
 func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
 	// Remove the default settings that beginOn has written, so that the copy has the source's file
-	// or none. The other small files say which node this is, who has written the ledger, and
-	// whether it is halted or was replaced by a recovery. Each of them may be missing.
+	// or none. The other small files say which node this is, how the membership has changed, who
+	// has written the ledger, what is known of its archive, and whether it is halted or was
+	// replaced by a recovery. Each of them may be missing.
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}

@@ -111,10 +111,11 @@
 //
 // The results, the state hash and the rows of the state and its history are functions of the log.
 // They do not depend on how the entries were batched, on restarts, or on the size of the cache.
-// Rows that describe the node itself, such as those of [Tables], differ between nodes, and so may
-// the extent of the retained history. A failure of the store stops the ledger for good (ErrFailed).
-// So does damage to the store that is found after Open, and the next Open then returns ErrDamaged
-// if the file that marks the failure could be written. A damaged column block is only rebuilt.
+// Rows that describe the node itself, such as the rows of [Tables], differ between nodes, and so
+// may the extent of the retained history. A failure of the store stops the ledger for good
+// (ErrFailed). So does damage to the store that is found after Open, and the next Open then returns
+// ErrDamaged if the file that marks the failure could be written. A damaged column block is only
+// rebuilt.
 //
 // # What it does not do
 //

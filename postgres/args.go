@@ -20,9 +20,9 @@ import (
 type parameter struct {
 	// oid is the type that is reported to the client, or 0 until it is known.
 	oid uint32
-	// written is true for a parameter of an INSERT or a CALL. Its value goes into a command, and so
-	// must have the right kind. A query gets most arguments as text, together with their declared
-	// types.
+	// written is true for a parameter of an INSERT or a CALL, and for a column of COPY FROM. Its
+	// value goes into a command, and so must have the right kind. A query gets most arguments as
+	// text, together with their declared types.
 	written bool
 	called  bool // it is an argument of a CALL
 }

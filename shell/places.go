@@ -17,7 +17,7 @@ type places struct {
 	// of maps each currency that was read to its decimal places, or to -1 if it has no fixed
 	// number. The places of a currency never change.
 	of map[string]int
-	// missing is true if the shell has seen a sign that of lacks a currency.
+	// missing is true if the shell has seen a sign that the map lacks a currency.
 	missing bool
 	whole   []bool // for each column, whether it counts minor units
 	row     []juno.Value

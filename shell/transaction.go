@@ -277,8 +277,8 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	}
 	// Whatever the outcome, reset the access mode and the clock for the next transaction.
 	defer s.txn.Start(false)
-	// Restore the settings from before the block. Its changes, except those of SET LOCAL, are
-	// applied again if it commits.
+	// Restore the settings from before the block. Its changes, except the ones made by SET LOCAL,
+	// are applied again if it commits.
 	mode, settings := s.mode, s.save()
 	s.mode, s.block = ended.modeBefore, block{}
 	s.restore(ended.saved[0])

@@ -14,10 +14,11 @@
 // ledger is to give the verifier its cluster id from a source that you trust. Without a pin, the
 // evidence may be about any ledger, since anyone can create one, and every report says so.
 //
-// The genesis is the document with which a ledger begins, and its hash is the cluster id. Each
-// entry of the log has a chain hash, which covers that entry and all earlier ones. A position is an
-// index with its chain hash. Voters are the nodes whose votes commit entries, and administrators
-// hold the keys that approve changes of the membership. A term is a period with one leader.
+// The genesis is the document with which a ledger begins. The cluster id is its hash or, for a
+// recovered ledger, the chain hash of its last recovery. Each entry of the log has a chain hash,
+// which covers that entry and all earlier ones. A position is an index with its chain hash. Voters
+// are the nodes whose votes commit entries, and administrators hold the keys that approve changes
+// of the membership. A term is a period with one leader.
 //
 // An epoch is a period with one fixed membership, and a Config entry ends it. A certificate holds
 // the votes of a quorum for a position: a commit certificate proves that the position is committed,

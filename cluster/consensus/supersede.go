@@ -11,7 +11,7 @@ import (
 // can follow this one. So the node stops voting and committing, and passes the halt on, which keeps
 // the remaining nodes from forming a second history.
 
-// ErrSuperseded refuses the messages, except those of repairs, on a node that is halted
+// ErrSuperseded refuses the messages, except repair messages, on a node that is halted
 // permanently.
 var ErrSuperseded = fmt.Errorf("%w permanently: another ledger continues it", juno.ErrHalted)
 

@@ -13,7 +13,7 @@ import (
 // adversary controls all nodes that are not correct. It sees every message that a correct node
 // sends, at the moment when it is sent, and every entry that was ever made. It signs only with the
 // keys of its own nodes and its own client, and with the keys of a predecessor (heir.go). It can
-// delay or drop its own messages as it likes, but it cannot delay or drop those of others.
+// delay or drop its own messages as it likes, but it cannot delay or drop the messages of others.
 type adversary struct {
 	w   *World
 	rng *rand.Rand

@@ -15,7 +15,8 @@ func TestScrubAwaitsTheRebuildOfALargeState(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("books")
-	s.run("shell", "books", "-c", `INSERT INTO transfers (source, target, amount, currency, reference)
+	s.run("shell", "books", "-c", `
+		INSERT INTO transfers (source, target, amount, currency, reference)
 		SELECT 'cash', 'shop', 1, 'USD', 'order-' || n FROM generate_series(1, 40000) AS g(n)`)
 
 	files, err := filepath.Glob(s.path("books/state/*.ref"))

@@ -108,8 +108,8 @@ func (l *storeLog) Infof(format string, _ ...any) {
 	}
 }
 
-// memTableFull begins the message that precedes each flush, except those of the memtables that
-// badger finds when it opens.
+// memTableFull begins the message that precedes each flush, except the flushes of the memtables
+// that badger finds when it opens.
 const memTableFull = "Flushing memtable"
 
 // Debugf follows flushes and compactions, and drops all other messages.

@@ -30,7 +30,7 @@ func (s linkScan) NewReader() columns.Reader {
 	return &linkReader{Reader: s.Scan.NewReader(), scan: s, held: s.v.buffer()}
 }
 
-// linkReader runs concurrently with other readers of its view, so it may use only those of the
+// linkReader runs concurrently with other readers of its view, so it may use only the
 // view's caches that are safe for concurrent use.
 type linkReader struct {
 	columns.Reader

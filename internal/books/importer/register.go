@@ -345,7 +345,7 @@ func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
 			e = &entry{usedAt: usedAt{l.LogIndex, l.Reference}, statement: l.Entry}
 			e.date, lost[l.Place().Key()], linkedBy[e] = l.EntryDate, e, l.By
 		}
-		// The links of one import add up to the entry. Those of another would count it twice.
+		// The links of one import add up to the entry. The links of another would count it twice.
 		if linkedBy[e] == l.By {
 			e.postings = append(e.postings, journal.Posting{
 				Debit: l.Amount.Sign() > 0, Amount: l.Amount.Abs(), Currency: g.currency,

@@ -75,8 +75,8 @@ func affordable(outcomes []juno.Outcome) int {
 	dearest := 1
 	for i := range outcomes {
 		r := &outcomes[i].Result
-		// A result with a value and no gas is taken for that of a command that lists accounts,
-		// which scans the state. A replay looks the same.
+		// A result with a value and no gas is taken for the result of a command that lists
+		// accounts, which scans the state. A replay looks the same.
 		if dearest = max(dearest, int(r.Gas)+len(r.Value)); r.Gas == 0 && r.Value != "" {
 			dearest = max(dearest, cost.Scan+2*len(r.Value)) // an observation
 		}

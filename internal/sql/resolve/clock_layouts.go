@@ -44,7 +44,7 @@ var (
 		"%R", "%H:%M")
 )
 
-// isTime reports whether the layout is that of date() or datetime(), whose texts name points in
+// isTime reports whether the layout belongs to date() or datetime(), whose texts name points in
 // time.
 func (l layout) isTime() bool { return l == dateLayout || l == datetimeLayout }
 

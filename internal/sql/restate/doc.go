@@ -21,10 +21,10 @@
 // is a time or a date is guessed from its name.
 //
 // A template is SQL text of the dialect juno in which $1, $2 … stand for translated operands; fill
-// puts them in. Besides SQLite's functions, the templates mainly use these of that dialect: exact(x)
-// converts to an exact number, approx(x) to a float, to_integer(x) to an integer, and instant(x) to
-// a time. Profile.SQLiteTokens and Profile.LooseTypes are set in the dialect juno and clear in the
-// dialect postgres.
+// puts them in. Besides SQLite's functions, the templates mainly use these of that dialect:
+// exact(x) converts to an exact number, approx(x) to a float, to_integer(x) to an integer, and
+// instant(x) to a time. Profile.SQLiteTokens and Profile.LooseTypes are set in the dialect juno and
+// clear in the dialect postgres.
 //
 // AS OF reads a table as it was at an earlier entry of the ledger's log. Its moment is the log
 // index or the time that follows those words. The rules version of a ledger is the version of its
