@@ -405,7 +405,8 @@ func (n *notary) help(node juno.NodeID, epoch uint32, proven juno.Index) {
 	switch {
 	case int64(epoch) < int64(len(n.ends)):
 		body = juno.AppendEpochChange(nil, &n.ends[epoch])
-	case n.proven() > proven:
+	// A node that has installed a state is ahead, but has no certificate until it stores its first.
+	case n.proof != nil && n.proven() > proven:
 		c := n.proof
 		if c.Pos.Index-proven > helpEvery {
 			if older, err := n.options.ProofFrom(proven + helpEvery); err == nil && older != nil {
