@@ -353,7 +353,7 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 // read returns the ledger with the read consistency that the request has chosen.
 func (g *Gateway) read(r *http.Request) Ledger { return g.readIn(r.Context()) }
 
-// readIn is read for the context of a request.
+// readIn is like the method read, but takes the request's context.
 func (g *Gateway) readIn(ctx context.Context) Ledger {
 	if view, chosen := ctx.Value(readingKey{}).(Ledger); chosen {
 		return view

@@ -17,9 +17,10 @@
 //     an entry of the ledger's log. The number of that entry, its index, is also called a position
 //     here.
 //   - The mode is the setting juno.transactions. In the mode strict, a transaction's writes are
-//     buffered and applied atomically. The mode atomic, the default, is the same, except that some
-//     writes with RETURNING are sent at once, and that below rules version 4 a statement outside a
-//     block is normally sent row by row. The mode immediate sends every write at once.
+//     buffered and applied atomically. The mode atomic, the default, is the same, with the
+//     exceptions that transaction.Mode lists. For example, some writes with RETURNING are sent at
+//     once or row by row, and outside a block a statement that is too large for one atomic batch is
+//     committed in parts. The mode immediate sends every write at once.
 //   - A request number identifies a command, which is executed at most once under it. A client
 //     chooses one with SET juno.request, so that it can retry a write safely. A repeated command is
 //     replayed: it gets its first result again.

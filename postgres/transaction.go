@@ -180,8 +180,8 @@ func (s *session) abort(err error) error {
 	if s.implicit.started && !s.inBlock() {
 		s.putBack(s.implicit.before)
 	}
-	// Add to the error which writes stay committed. An error with SQLSTATE 25000 (invalid
-	// transaction state) already names the ones of its own transaction.
+	// Add to the error which writes stay committed. A transaction.Error with SQLSTATE 25000
+	// (invalid transaction state) already names the ones of its own transaction.
 	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" {
 		err = transaction.WithCommitted(err, s.tx.Committed())
 	}

@@ -92,7 +92,7 @@ func withoutTLS(conn net.Conn) net.Conn {
 	return conn
 }
 
-// Accept implements net.Listener. On a full port it waits until admit finds room, normally for at
+// Accept implements net.Listener. On a full port it waits until admit finds space, normally for at
 // most loginWithin. Meanwhile further callers wait in the kernel's backlog.
 func (l *Callers) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()

@@ -25,8 +25,8 @@ type cellParts struct {
 }
 
 // copyCellParts checks a workbook against the limits, and writes to the file target a copy with
-// only the parts that hold cells. The copy is needed because excelize loads every part that it
-// finds: pictures, styles, pivot caches.
+// only the parts that are needed to read the cells. The copy is needed because excelize loads every
+// part that it finds: pictures, styles, pivot caches.
 func copyCellParts(data *io.SectionReader, target string) (_ *cellParts, err error) {
 	if data.Size() > workbookBytesMax {
 		return nil, fmt.Errorf("a workbook has at most %d MiB", workbookBytesMax>>20)

@@ -69,9 +69,9 @@ func (b *books) hadUnmarkedOut(account string) bool {
 }
 
 // hasRowsOf reports whether a standing entry looks like an imported row of an account's statement:
-// its first posting is to the account, and its reference is derived or begins with the account's
-// name. It goes by the references, because below rules version 4 there is no other record of an
-// import.
+// its first posting is to the account or a subaccount, and its reference is derived or begins with
+// that account's name. It goes by the references, because below rules version 4 there is no other
+// record of an import.
 func (b *books) hasRowsOf(account string) (found bool, err error) {
 	read := readStored(func(s *entry) {
 		found = len(s.postings) > 0 && imports.Covers(account, s.postings[0].Account) &&

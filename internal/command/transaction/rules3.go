@@ -51,9 +51,9 @@ func (s groupProtocol) sender(ctx context.Context, b *buffer, items []*item) (se
 // try implements protocol. It reports on one item at most, because a group stops at its first
 // refusal.
 func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
-	// Try the new items after all earlier ones. Take as many new items as fit into one command, and
-	// shrink the range by a quarter until they do. Not all need to fit now, because ON CONFLICT may
-	// still drop some.
+	// Try the new items after all earlier ones. Take new items until their texts exceed bytesMax,
+	// and then shrink the range by a quarter until they fit into one command with the earlier ones.
+	// Not all need to fit now, because ON CONFLICT may still drop some.
 	before, size := complete(b.items[:b.tried]), 0
 	for r.upto = b.tried; r.upto < len(b.items) && size <= bytesMax; r.upto++ {
 		size += len(b.items[r.upto].Text)

@@ -37,7 +37,7 @@ var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
 var ErrName = errors.New("the name of a book has up to 63 of the characters A-Z a-z 0-9 _ . -, " +
 	"and does not begin with -")
 
-// IsName reports whether a book may have a name.
+// IsName reports whether a text is a valid name for a book.
 func IsName(name string) bool { return namePattern.MatchString(name) }
 
 // Book is one subdirectory of a root, such as tenants/north.

@@ -306,7 +306,7 @@ func (s *search) ancestorsIn(
 				continue
 			}
 			tried[p.Name] = true
-			// A file that ends before the log cannot be compared, and is taken to agree.
+			// A file that ends before the log begins cannot be compared, and is taken to agree.
 			last, agrees := juno.Pos{Index: p.To - 1}, true
 			if compared = last.Index >= s.start; compared {
 				last, agrees, failure = s.agreesAtEnd(ctx, p)
