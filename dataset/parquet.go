@@ -27,7 +27,7 @@ const (
 	// decimalSuffix ends the name of the DECIMAL column that accompanies a column of exact amounts.
 	decimalSuffix = "_decimal"
 
-	// These are the keys of a file's metadata.
+	// These are the keys of a file's metadata that verification checks.
 	keyTable  = "juno.table"
 	keyLedger = "juno.ledger"
 	keyIndex  = "juno.log_index" // the entry at which its rows were read

@@ -33,7 +33,8 @@ func (s *session) discardsRest(entry string) bool {
 }
 
 // endsInString reports whether a text ends inside a string of any of the languages, since the
-// language of a failed text may be unclear.
+// language of a failed text may be unclear. A quote directly after a word counts as an apostrophe,
+// unless that word is a keyword that takes a value.
 func endsInString(text string) bool {
 	// The SQL scanner is needed for dollar-quoted strings, such as $$text$$.
 	var sql quoteState

@@ -60,8 +60,8 @@ type Net struct {
 
 	bytesPerSecond int  // the rate at which a party can receive; 0 for no limit
 	uplinks        bool // the limit is for what a party sends instead
-	// stallPermille is how many segments in a thousand are lost under a limited bandwidth. A loss
-	// holds their connection up for a round trip.
+	// stallPermille is how many segments in a thousand are lost under a limited bandwidth. After a
+	// loss, a connection that has more to send pauses for a round trip.
 	stallPermille int
 }
 

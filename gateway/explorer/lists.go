@@ -78,5 +78,5 @@ func buildEvidence(v *visit) (any, error) {
 	}, err
 }
 
-// buildVerify builds the page Verify, whose template needs no data from the ledger.
+// buildVerify builds the page Verify, which needs no query.
 func buildVerify(*visit) (any, error) { return nil, nil }

@@ -5,9 +5,9 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// Both lists were taken from a PostgreSQL server. Oids, the numbers of objects, are fixed there
-// below 16384, and clients rely on some of them. The package is pure, and pg_type is the only
-// relation whose rows it holds.
+// Both lists were taken from a PostgreSQL server. Oids, the numbers of objects, are the same on
+// every server below 10000, and clients rely on some of them. The higher ones are as on that
+// server. The package is pure, and pg_type is the only relation whose rows it holds.
 package system
 
 import (

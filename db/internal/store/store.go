@@ -150,7 +150,7 @@ func Open(
 	// Badger can create iterators from now on, so the audit may pin the inputs of a compaction.
 	s.audit.allowPins(true)
 	s.noticeFiles()
-	// If badger finds a damaged table while it opens, it leaves the table out and only logs that.
+	// Badger only logs some errors, so it may have opened in spite of one.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
 		_ = s.Close()
 		return nil, err

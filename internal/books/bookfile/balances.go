@@ -233,8 +233,9 @@ func (f *File) tryReading(how reading) error {
 	if err != nil {
 		return err
 	}
-	// The balance of a card is what its holder owes, so it rises with money that goes out. For any
-	// other account, such a balance means that the signs of the amounts are probably wrong.
+	// The balance of a liability, such as a card, is what its holder owes, so it rises with money
+	// that goes out. For any other account, such a balance means that the signs of the amounts are
+	// probably wrong.
 	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" &&
 		f.options.positiveBalance != balanceOwed {
 		return f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]}, "the balance "+

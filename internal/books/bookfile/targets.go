@@ -48,7 +48,8 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 		(direction+kind == "" || isExchangeMark(direction) || isExchangeMark(kind)):
 		b.revised = true
 		return &target, nil
-	// The row is an outgoing payment, or the amount that arrived is the one that was read already.
+	// The row is an outgoing payment or has the amount zero, or the amount that arrived is the one
+	// that was read already.
 	case m.gross.Sign() <= 0, target.currency == m.currency && target.gross.Equal(m.net()):
 		return nil, nil
 	// A row without an id is recognized by its content. The new amount would change the reference

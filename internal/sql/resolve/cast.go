@@ -191,7 +191,7 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	if r.LooseTypes {
 		v = r.prepareCast(e, v, to)
 	}
-	// The type name and the text domains of information_schema have the collation "C".
+	// The type "name" and the text domains of information_schema have the collation "C".
 	if to == types.Name && !isCollatable(v.Type) || to.Element() == types.Name && v.unknown() ||
 		isCollatable(domains[e.Type.Name]) {
 		v.collation = max(v.collation, implicitASCII)
