@@ -14,11 +14,12 @@ import (
 // ErrTransport means that the remote node uses another transport, such as ZeroMQ instead of TLS.
 var ErrTransport = errors.New("other transport")
 
-// zmtpSignature begins every connection of ZeroMQ, at both ends (ZeroMQ RFC 23).
+// zmtpSignature begins every connection of ZeroMQ, at both ends (ZeroMQ RFC 23). Its eight middle
+// bytes are padding, which may differ between senders.
 const zmtpSignature = "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f"
 
 // TLSRefusal is the fatal alert protocol_version (RFC 8446 §6). A TLS listener sends it if the
-// bytes that it has received are not TLS. No ZeroMQ message begins with its first byte, so
+// bytes that it has received are not TLS. No ZeroMQ greeting begins with its first byte, so
 // CheckTransport can tell the two apart.
 var TLSRefusal = []byte{tlsAlert, 3, 3, 0, 2, 2, 70}
 

@@ -16,7 +16,7 @@ import (
 	"juno/cluster/wire"
 )
 
-// These are the flags of a ZMTP frame, and of the encrypted message inside it (ZeroMQ RFC 37).
+// These are the flags of a ZMTP frame (ZeroMQ RFC 37), and of the encrypted message inside it.
 const (
 	flagMore    = 1 // another part follows
 	flagLong    = 2 // the length takes eight bytes instead of one

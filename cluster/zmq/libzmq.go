@@ -42,7 +42,8 @@ const (
 )
 
 // relay implements stream.Channel. It passes the encrypted frames of a TCP connection to a libzmq
-// socket and back, and checks their lengths and their number, which libzmq cannot.
+// socket and back, and checks their lengths and their number. libzmq could limit only the length of
+// each frame.
 //
 // The socket has two sides. Its Pipe carries the encrypted bytes that libzmq would otherwise
 // exchange with the network. Its Send and Receive carry the plain messages.

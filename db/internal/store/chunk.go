@@ -12,8 +12,8 @@ import (
 )
 
 // To build a table with a value that does not fit one block, badger needs three times the memory of
-// that value, and it builds up to 26 tables at a time. A store therefore cuts long values into
-// chunks. A chunk has the version of the value itself, and the key
+// that value, and its compactions build up to 26 tables at a time. A store therefore cuts long
+// values into chunks. A chunk has the version of the value itself, and the key
 //
 //	~ | version, inverted (8) | length of the value's key (uvarint) | that key | number (4)
 //

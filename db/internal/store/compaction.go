@@ -9,7 +9,7 @@ import (
 
 const (
 	// levelZeroSpare is the number of tables that may arrive in level 0 while it is being
-	// compacted. With one more, badger would merge the tables of level 0 with each other.
+	// compacted. With one more, badger could merge the tables of level 0 with each other.
 	levelZeroSpare = 3
 	// compactionCheckInterval is the interval at which the levels are checked. compactionTimeout is
 	// the longest time that AwaitCompaction waits for a compaction.
@@ -17,9 +17,9 @@ const (
 )
 
 // AwaitCompaction holds a write back while level 0 has too many tables, or is nearly full while a
-// lower level waits for a compaction. Badger would otherwise merge all of level 0 into one table,
-// in memory. The wait ends after compactionTimeout at the latest, or when stopped, which may be
-// nil, is closed.
+// lower level waits for a compaction. Badger could otherwise merge many tables of level 0 into one
+// table, in memory. The wait ends after compactionTimeout at the latest, or when stopped, which may
+// be nil, is closed.
 func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	s.writing.Lock()
 	defer s.writing.Unlock()

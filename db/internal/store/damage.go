@@ -17,11 +17,12 @@ import (
 	"juno/vfs"
 )
 
-// Badger does not report damage: a read that meets a damaged block says that there is no such key,
-// an iterator skips the rest of the table, and so does a compaction. So the store verifies what
-// badger has read. A read ends with the blocks that decide its result (read.go), and a compaction
-// must have written as many records as its inputs had (audit.go). The tables that a store has when
-// it is opened are also verified in the background, and before the first compaction takes effect.
+// Badger does not report damage: a read that meets a damaged block finds an older version or no
+// such key. An iterator skips the rest of the table, and so does a compaction. So the store
+// verifies what badger has read. A read ends with the blocks that decide its result (read.go), and
+// a compaction must have written as many records as its inputs had (audit.go). The tables that a
+// store has when it is opened are also verified in the background, and before the first compaction
+// takes effect.
 
 // StartsName is a file that makes the next start verify all tables before badger runs. A start that
 // leaves the tables unverified creates it, and so does Copy. It is removed once the tables are

@@ -9,9 +9,9 @@ import (
 	"juno/vfs"
 )
 
-// storeLog is badger's logger. Badger retries a failed flush for ever, and leaves out tables that
-// it cannot read, and it reports both only in its log. An error in that log is therefore an error
-// of the store (Errorf has the exceptions). The debug messages are also the only way to follow a
+// storeLog is badger's logger. Badger retries a failed flush for ever, and also retries a failed
+// compaction. It reports both only in its log. An error in that log is therefore an error of the
+// store (Errorf has the exceptions). The debug messages are also the only way to follow a
 // compaction, and blocking in the logger is the only way to hold one back.
 //
 // Badger runs its regular compactions in goroutines called compactors, which it numbers from 0. Its
@@ -44,8 +44,8 @@ const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v fo
 var errFlush = errors.New("badger: " + flushFailed)
 
 // Errorf fails the store, with two exceptions. A shortage of file descriptors is temporary, and
-// badger tries again. A failure to open may say nothing about the store's contents (see
-// isRefusedOpen).
+// badger tries a flush or a compaction again, but not the creation of a memtable (see noMemTable).
+// A failure to open may say nothing about the store's contents (see isRefusedOpen).
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
 	switch {
@@ -108,8 +108,8 @@ func (l *storeLog) Infof(format string, _ ...any) {
 	}
 }
 
-// memTableFull begins the message that precedes each flush, except the flushes of the memtables
-// that badger finds when it opens.
+// memTableFull begins the message that badger logs for each flush, except the flushes of the
+// memtables that badger finds when it opens.
 const memTableFull = "Flushing memtable"
 
 // Debugf follows flushes and compactions, and drops all other messages.

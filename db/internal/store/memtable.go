@@ -11,10 +11,10 @@ import (
 // These are the two sizes of a memtable. A ledger with a large cache gets the large one.
 //
 // Badger builds each table in a buffer of twice the size of a table on the disk, and enlarges that
-// buffer for a memtable that does not fit. It uses up to 26 such buffers at once, and keeps eight
-// for reuse. A small memtable fits the buffer, so compactions take the same memory in a young store
-// as in an old one. Large memtables take more memory, but compactions then rewrite each record less
-// often.
+// buffer for a memtable that does not fit. Its compactions use up to 26 such buffers at once, and
+// it keeps eight for reuse. A small memtable fits the buffer, so compactions take the same memory
+// in a young store as in an old one. Large memtables take more memory, but compactions then rewrite
+// each record less often.
 const (
 	SmallMemTableBytes = 3 << 20
 	LargeMemTableBytes = 16 << 20
@@ -23,10 +23,10 @@ const (
 	LargeMemTablesFrom = 2 * budget.CacheBytesDefault
 )
 
-// tableBytes is the size of a table in every level, unless memory is scarce. It is larger than
-// badger's default, because each table costs a file descriptor, and time at every start.
-// Compactions would not reduce their number later: the pages of balances stay in tables of the size
-// that they were first written with.
+// tableBytes is the size of a table in every level below level 0, unless memory is scarce. It is
+// larger than badger's default, because each table costs a file descriptor, and time at every
+// start. Compactions would not reduce their number later: the pages of balances stay in tables of
+// the size that they were first written with.
 const tableBytes = 4 << 20
 
 // This fails to compile if a value that is not cut into chunks could exceed one of badger's
