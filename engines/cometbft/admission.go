@@ -60,8 +60,8 @@ const (
 	newcomersMax = 128
 	// handshakeMax is how long CometBFT gives a handshake.
 	handshakeMax = 6 * time.Second
-	// dialEvery is the least time between two outbound connections to one peer. CometBFT would
-	// redial a peer that hangs up at once.
+	// dialEvery is the least time between two outbound connections to one peer. CometBFT would at
+	// once redial a persistent peer that hangs up.
 	dialEvery = time.Second
 	// behindAfter is the age of its newest block from which a node may not know the current
 	// members.

@@ -31,8 +31,8 @@ func (n *Node) raise(at time.Time, text string) {
 	n.alarms = append(kept, cluster.AlarmStatus{Time: juno.Millis(at.UnixMilli()), Text: text})
 }
 
-// FinalizeBlock implements abci.Application. It also raises alarms for the votes that the block
-// carries, whose signatures CometBFT has verified.
+// FinalizeBlock implements abci.Application. It also raises alarms for the conflicting votes that
+// the block carries. The validators that signed the block have verified their signatures.
 func (n *Node) FinalizeBlock(
 	ctx context.Context, r *abci.RequestFinalizeBlock,
 ) (*abci.ResponseFinalizeBlock, error) {

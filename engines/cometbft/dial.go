@@ -19,8 +19,8 @@ import (
 )
 
 // silentConnectionMax is how long a CometBFT connection may be idle, while its member sends no
-// heartbeats either, before it is closed. CometBFT would keep it for minutes, and refuse the
-// member's next connection as a duplicate.
+// heartbeats either, before it is closed. CometBFT could keep it for more than a minute, and refuse
+// the member's next connection as a duplicate.
 const silentConnectionMax = 2 * emptyBlocksEvery
 
 // addressedTransport is a cluster.Transport that knows the addresses in force, after flags and

@@ -44,13 +44,13 @@ func isDenied(err error) bool {
 		causedBy(err, syscall.EPERM)
 }
 
-// causedBy reports whether an error has a cause. It also searches the error's text, which is all
-// that badger keeps of a cause.
+// causedBy reports whether an error has a cause. It also searches the error's text, which is often
+// all that badger keeps of a cause.
 func causedBy(err error, cause syscall.Errno) bool {
 	return errors.Is(err, cause) || strings.Contains(err.Error(), cause.Error())
 }
 
-// openFailed begins the message with which badger logs the error that its Open returns.
+// openFailed begins the message with which badger logs most failures of its Open.
 const openFailed = "Received err"
 
 // isRefusedOpen reports whether an error in badger's log is a failure to open that says nothing

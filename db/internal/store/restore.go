@@ -201,8 +201,8 @@ func (r *restorer) writeLast() error {
 // full, and a memtable can exceed its size by 15 %.
 const flushedAfter = memTables + 3
 
-// flush forces the restored records into tables, so that a Copy of the store has them too. Badger
-// flushes only full memtables, so flush fills them by repeating the last record.
+// flush forces the restored records into tables, so that a Copy of the store has them too. While it
+// runs, badger flushes only full memtables, so flush fills them by repeating the last record.
 func (r *restorer) flush() error {
 	for end := r.bytes + flushedAfter*r.s.memTable; r.last != nil && r.bytes < end; {
 		if err := r.writeLast(); err != nil {

@@ -14,9 +14,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Badger keeps all versions of a key in one table, and builds a table in memory. An element that is
-// overwritten often would make that table too large. Its changes are therefore spilled: each change
-// gets a key of its own,
+// Badger builds a table in memory, and a compaction never splits the versions of a key between
+// tables. An element that is overwritten often would make that table too large. Its changes are
+// therefore spilled: each change gets a key of its own,
 //
 //	H | length of the element's key (uvarint) | that key | index, inverted (8)
 //

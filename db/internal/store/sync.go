@@ -16,10 +16,10 @@ import (
 
 // failedName is the file that marks a failed store.
 //
-// After a failed sync, Linux keeps the pages readable and never writes them. The next process would
-// find a complete store, and would build a sync point on files that have holes on the disk. Tables
-// are safe, because badger lists a table only after its own sync has succeeded (audit.go deals with
-// a table that it then omits). The other files are protected in two ways:
+// After a failed sync, Linux may keep the pages readable and never write them. The next process
+// would find a complete store, and would build a sync point on files that have holes on the disk.
+// Tables are safe, because badger lists a table only after its own sync has succeeded (audit.go
+// deals with a table that it then omits). The other files are protected in two ways:
 //
 //   - a store that has failed gets the file failedName, and is never opened again;
 //   - that may not be possible on a failing disk, and the process may die first. So every start

@@ -73,7 +73,7 @@ var (
 )
 
 // openTableCheck opens a table, and reads the parts that badger reads when it opens it. Badger does
-// that in its own goroutines, where a damaged end of a table would end the process at every start.
+// that in its own goroutines, where a damaged end of a table could end the process at every start.
 func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 	t := &tableCheck{file: table.NewFilename(listed.id, dir), id: listed.id, level: listed.level}
 	f, err := os.Open(t.file)
@@ -129,7 +129,8 @@ func (t *tableCheck) blame(err *error) {
 	}
 }
 
-// load reads the index and verifies the blocks at both ends, which badger reads while opening.
+// load reads the index and verifies the blocks at both ends. Badger reads the index and the last
+// block while opening.
 func (t *tableCheck) load(c options.CompressionType) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer t.blame(&err)
