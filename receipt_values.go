@@ -131,7 +131,7 @@ func countFields(text []byte) int {
 }
 
 // checkSurrogates refuses, in valid JSON, the escape of half a surrogate pair. encoding/json reads
-// it as U+FFFD, and other parsers do not.
+// it as U+FFFD, and some other parsers do not.
 func checkSurrogates(text []byte) error {
 	const escapeBytes = len(`\ud800`)
 	// unit returns the UTF-16 code unit of the \u escape at an offset, or 0 if none begins there.

@@ -246,8 +246,8 @@ func (e *lineEditor) Paint(line []rune, pos int) []rune {
 	return out
 }
 
-// silent is an AutoCompleter without candidates. Readline's own menu divides by zero if a candidate
-// is wider than the screen, and cannot correct the case of the typed text.
+// silent is an AutoCompleter without candidates. Readline's own menu can divide by zero if a
+// candidate is wider than the screen, and cannot correct the case of the typed text.
 type silent struct{}
 
 func (silent) Do([]rune, int) ([][]rune, int) { return nil, 0 }

@@ -92,13 +92,13 @@ type voter struct {
 	anonymous bool
 }
 
-// newVoter returns the signer for comet.NewNode. That function asks for the public key once, to see
-// whether the other validators can decide blocks without this node. If they cannot, CometBFT skips
-// block sync, and catches up by only one block per round trip.
+// newVoter returns the signer for comet.NewNode. CometBFT uses the result of the first GetPubKey to
+// see whether the other validators can decide blocks without this node. If they cannot, it leaves
+// block sync before it has caught up, and then gains only one block per round trip.
 //
-// CometBFT rounds a third of the voting power down, so with four or five voters it wrongly
-// concludes that the others cannot. The first GetPubKey therefore hides the key if the cluster
-// tolerates a fault.
+// CometBFT rounds a third of the voting power down, so it wrongly concludes that the others cannot
+// if there are four voters, or five with firstPower. The first GetPubKey therefore hides the key if
+// the cluster tolerates a fault.
 func newVoter(n *Node, file *privval.FilePV) *voter {
 	members := n.prefix.Config()
 	if n.options.Known.Epoch > members.Epoch {

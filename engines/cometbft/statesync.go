@@ -16,9 +16,9 @@ import (
 
 // A node that is new, or has lost its files, installs a state instead of executing all blocks. It
 // uses CometBFT's state sync, in which peers offer snapshots and send them in chunks. CometBFT
-// would verify them with a light client, through servers that somebody has to run and trust. Here
-// the members send the proof instead, over Juno's own transport: see bootstrap. A state is
-// installed only if a quorum of voters has signed its hash.
+// would verify them with a light client, which needs RPC servers and a trusted block hash. Here the
+// members send the proof instead, over Juno's own transport: see bootstrap. A state is installed
+// only if a quorum of voters has signed its hash.
 
 // finder asks the other members for bootstraps.
 type finder struct {

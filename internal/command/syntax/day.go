@@ -14,7 +14,8 @@ const goLayout = "2006-01-02 15:04:05 -0700"
 // offset of their zone, and Day accepts those forms. Any other time is refused: its day depends on
 // a zone.
 func Day(text string) (string, error) {
-	// pgx sends a time.Time as its String, whose last word names the zone in any way.
+	// For a parameter of type text, pgx sends a time.Time as its String, whose last word names the
+	// zone in any way.
 	written := text
 	if words := strings.Fields(text); len(words) == 4 {
 		written = strings.Join(words[:3], " ")

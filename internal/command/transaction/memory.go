@@ -69,7 +69,7 @@ func (g *Growing) memory() int {
 	case g.packed == nil:
 		return g.rows*rowMemory(w, "") + textCopies*g.textBytes
 	}
-	// Go's allocator rounds the size of a text up by at most an eighth.
+	// Go's allocator rounds the size of a text up. The estimate allows an eighth for that.
 	n := g.rows*packedBytes + g.textBytes/8*9 + len(g.packed.entries)*keyBytes/2
 	if len(w.Returning) > 0 {
 		n += g.rows*(resultBytes+cellBytes*(len(w.Columns)+len(w.Returning))) + g.textBytes

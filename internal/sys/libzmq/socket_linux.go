@@ -33,7 +33,7 @@ type Options struct {
 }
 
 // Socket is a DEALER socket with a single connection, which ends in this process. Its queues have
-// no limits, so the caller must bound what it puts in on either side: libzmq 4.3 aborts if a
+// no limits, so the caller must bound what it puts in on either side: libzmq 4.3 can abort if a
 // connection breaks while a queue is full (libzmq issue 4364).
 type Socket struct {
 	// Pipe is the other end of the connection. Only Close may close it.
