@@ -85,7 +85,7 @@ func (a *auditCall) checkFlags() error {
 		return cli.Usagef("--at 0: want the index of an entry, from 1")
 	case given["package-version"] && (o.Version < 1 || o.Version > handover.Version):
 		return cli.Usagef("--package-version %d: want 1 to %d", o.Version, handover.Version)
-	// SQL counts a numeric offset westward, as PostgreSQL does, which few users expect.
+	// SQL counts an offset such as +02:00 westward, as PostgreSQL does, which few users expect.
 	case !strings.Contains(a.zone, "/") && strings.ContainsAny(a.zone, "0123456789"):
 		return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", a.zone)
 	}

@@ -9,7 +9,7 @@ import (
 	"juno/internal/sql/resolve"
 )
 
-// Some callers name the kinds of their arguments only once they know what a statement takes: the
+// Some callers name the kinds of their arguments only once they know what a statement takes: some
 // drivers of PostgreSQL ask before they send a value. The kind of a parameter is inferred from its
 // context: a column that it is compared with, an operator, an argument of a function. A parameter
 // without such a context takes a text.

@@ -195,7 +195,7 @@ func (s *liteRows) Cell(column int) (v types.Value, _ error) {
 		v.Class = types.Blob
 	default:
 		v.Class = types.String
-		// SQLite marks the results of its JSON functions with a subtype. The mark is kept in the
+		// SQLite marks the JSON that its functions return with a subtype. The mark is kept in the
 		// otherwise unused Int, so that liteCall can pass the text on as JSON.
 		if lite.Xsqlite3_value_subtype(tls, cell) == jsonSubtype {
 			v.Int = types.JSONText

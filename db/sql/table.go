@@ -292,7 +292,7 @@ var known struct {
 	byName map[string]*tableInfo
 }
 
-// catalog returns all tables, ours and the two of SQLite's JSON, in the order they are shown in.
+// catalog returns all tables, ours and two of SQLite's for JSON, in the order they are shown in.
 func catalog() []*tableInfo {
 	known.once.Do(func() {
 		known.tables = append(ledgerTables(), functionTables()...)

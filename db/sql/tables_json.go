@@ -9,7 +9,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// jsonTables returns the two table-valued functions of SQLite.
+// jsonTables returns json_each and json_tree, two of SQLite's table-valued functions.
 func jsonTables() []*tableInfo {
 	columns := []columnInfo{
 		{name: "key", doc: "name or place of the element"},

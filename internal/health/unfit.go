@@ -28,7 +28,7 @@ const (
 
 // ErrUnfit is wrapped by the error of a request that this node did not execute, and that
 // another node may serve. The HTTP port reports it as status 503 and the PostgreSQL port as
-// SQLSTATE 57P03, on which clients try their next address.
+// SQLSTATE 57P03, on which libpq tries its next host if it is still connecting.
 var ErrUnfit = errors.New("this node cannot serve the request")
 
 // The errors of a Verdict. Each is an ErrUnfit. All but ErrStopped also wrap the error of package

@@ -199,7 +199,7 @@ func (a *aggregate) accumulate(s *state, args []value) (chosen bool) {
 }
 
 // displaces reports whether a later value replaces the extreme so far. Of equal values, which can
-// look different, PostgreSQL returns the last and SQLite the first.
+// look different, PostgreSQL returns the last (but the first for bpchar), and SQLite the first.
 func (a *aggregate) displaces(v, best value) bool {
 	order := a.direction * a.collation.compare(v, best)
 	return order > 0 || order == 0 && a.call.Func.Native == ""

@@ -99,8 +99,9 @@ func allTrue(conditions []*tree.Expr) *tree.Expr {
 }
 
 // dropResultsOfExists replaces the results in EXISTS (SELECT f() …) by NULL if they have effects.
-// PostgreSQL does not compute them unless the query has an aggregate, a window function, a
-// set-returning function, grouping sets, HAVING or OFFSET.
+// PostgreSQL normally does not compute them either. Both do if the query has a set operation, an
+// aggregate, a window function, a set-returning function, grouping sets, HAVING or OFFSET.
+// PostgreSQL also does in some other cases, such as FOR UPDATE or a LIMIT that is not constant.
 func (p *preparer) dropResultsOfExists(q *tree.Query) {
 	if q.Select == nil || q.Select.Having != nil || q.Select.Sets != nil || q.Offset != nil {
 		return

@@ -16,7 +16,7 @@ var (
 	ErrExponent = fmt.Errorf("the exponent is outside -%d to %[1]d", ExponentMax)
 )
 
-// PlainNumber rewrites a number in any finite form of PostgreSQL's numeric input, such as " +.50 "
+// PlainNumber rewrites a number in the usual forms of PostgreSQL's numeric input, such as " +.50 "
 // or "1.5E+3", exactly and with the fewest digits: "0.5", "1500".
 func PlainNumber(text string) (string, error) {
 	text = strings.TrimSpace(text)

@@ -18,7 +18,8 @@ func (s *Session) Start(readOnly bool) {
 func (s *Session) ReadOnly() bool { return s.readOnly }
 
 // SetReadOnly changes the access mode until the transaction or its newest savepoint ends. As in
-// PostgreSQL, a read-only transaction can become writable only before it has done anything.
+// PostgreSQL, a read-only transaction can become writable only before its first query, and not
+// inside a savepoint.
 func (s *Session) SetReadOnly(on bool) error {
 	switch {
 	case on || !s.readOnly:
