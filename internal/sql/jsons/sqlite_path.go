@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// IsPath reports whether SQLite reads a key after -> or ->> as a path.
+// IsPath reports whether a key after -> or ->> begins like a full SQLite path. SQLite itself reads
+// more keys as paths: the short form '[0]', and every key that begins with $.
 func IsPath(key string) bool {
 	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
 }

@@ -94,7 +94,8 @@ func toText(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Str(Text(args[0])), nil
 }
 
-// Text returns the text that SQLite makes of a value, and "" for NULL.
+// Text returns a value as a text in SQLite's style, and "" for NULL. A float gets the fewest digits
+// that identify it, where SQLite may print more.
 func Text(v types.Value) string {
 	switch v.Class {
 	case types.Integer:

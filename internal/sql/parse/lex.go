@@ -231,7 +231,7 @@ func (l *Lexer) unexpected(t *Token) {
 	l.fail(t.Start, "unexpected character "+strconv.Quote(l.text[t.Start:l.pos]))
 }
 
-// Lower folds a word as PostgreSQL does: letters of ASCII only.
+// Lower folds a word as PostgreSQL does in a UTF-8 database: letters of ASCII only.
 func Lower(s string) string {
 	for i := range len(s) {
 		if s[i] >= 'A' && s[i] <= 'Z' {
