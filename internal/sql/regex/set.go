@@ -74,7 +74,8 @@ var classes = map[string]func(rune) bool{
 	"xdigit": func(r rune) bool { return isDigit(r) || 'a' <= r|0x20 && r|0x20 <= 'f' },
 }
 
-// IsAlphanumeric reports whether PostgreSQL takes a character for a letter or digit.
+// IsAlphanumeric reports whether PostgreSQL takes a character for a letter or digit in a Unicode
+// locale such as C.UTF-8.
 func IsAlphanumeric(r rune) bool { return isDigit(r) || isAlpha(r) }
 
 func isDigit(r rune) bool { return '0' <= r && r <= '9' }

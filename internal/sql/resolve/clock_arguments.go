@@ -23,8 +23,8 @@ const (
 	clockForm   = `([01]\d|2[0-4]):[0-5]\d(:[0-5]\d(\.\d+)?)?\s*(z|[+-](0\d|1[0-4]):[0-5]\d)?\s*`
 )
 
-// These match what SQLite can read: a time that is not a number, a modifier such as '+1 day', and a
-// layout of strftime.
+// These match roughly what SQLite can read: a time that is not a number, a modifier such as
+// '+1 day', and a layout of strftime.
 var (
 	timeForm = regexp.MustCompile(
 		`^(?i:now|subsec(ond)?|` + clockForm + `|-?\d{4}-\d\d-\d\d[\sT]*(` + clockForm + `)?)$`)

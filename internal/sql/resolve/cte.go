@@ -139,7 +139,7 @@ func (e *cte) assume(r *resolver, rel *relation) {
 	r.settled(e.assumed)
 }
 
-// checkRecursion refuses the forms of recursion that PostgreSQL refuses.
+// checkRecursion refuses some of the forms of recursion that PostgreSQL refuses.
 func (r *resolver) checkRecursion(e *cte) {
 	if !e.tree.Recursive || r.LooseNames {
 		return

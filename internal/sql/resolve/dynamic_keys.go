@@ -9,7 +9,7 @@ import (
 )
 
 // This file handles keys of the type Dynamic. SQLite keeps the number 10 and the text '10' apart
-// when it groups or sorts, whereas = finds them equal. So each Dynamic key of a grouping is
+// when it groups or sorts, whereas Juno's = finds them equal. So each Dynamic key of a grouping is
 // replaced by the form, number or text, in which its value first occurred. That changes no key that
 // occurs in only one form.
 //

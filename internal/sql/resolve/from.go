@@ -125,7 +125,7 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 }
 
 // numberDuplicates renames columns that have the name of an earlier one to name:1, name:2 and so
-// on, as SQLite does.
+// on. SQLite does the same up to name:4, and then uses random numbers.
 func (r *resolver) numberDuplicates(columns []*column, at int) {
 	seen := make(map[string]int, len(columns))
 	for _, c := range columns {

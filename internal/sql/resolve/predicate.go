@@ -137,7 +137,9 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 	values := append([]value{x}, r.listBeside(x, e.Args[1:], sc)...)
 	r.watchList(x, values[1:], e.Not)
 	if len(values) > 2 && !r.LooseTypes {
-		// PostgreSQL gives the items one type if they have one, and otherwise compares one by one.
+		// The items get one type if they have one, and are otherwise compared one by one.
+		// PostgreSQL does the same, but always compares separately an item that reads a column
+		// of this query.
 		t, bad := r.commonType(values)
 		if bad >= 0 {
 			equations := make([]value, len(values)-1)

@@ -6,8 +6,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// checkDirectives makes a call of SQLite's printf or format fail on a directive that it lacks.
-// SQLite would end the result there.
+// checkDirectives makes a call of SQLite's printf or format fail on an unknown directive. SQLite
+// would end the result at a directive that it lacks.
 func (r *resolver) checkDirectives(s *types.Signature, args []value) {
 	if s.Native != "printf" && s.Native != "format" || args[0].isNull() {
 		return
@@ -27,7 +27,7 @@ func (r *resolver) checkDirectives(s *types.Signature, args []value) {
 	}
 }
 
-// knownDirectives returns a format unchanged, or fails if it has a directive that SQLite lacks.
+// knownDirectives returns a format unchanged, or fails if it has an unknown directive.
 func knownDirectives(c *types.Call, args []types.Value) (types.Value, error) {
 	if d := unknownDirective(args[0].Text); d != "" {
 		err := types.Errorf("22023", "unrecognized format directive %.20q", d)
@@ -37,7 +37,8 @@ func knownDirectives(c *types.Call, args []types.Value) (types.Value, error) {
 	return args[0], c.Work(len(args[0].Text))
 }
 
-// unknownDirective returns the first directive of a layout that SQLite lacks, or "".
+// unknownDirective returns the first unknown directive of a layout, or "". A directive is unknown
+// if SQLite lacks it, or if it is SQLite's %j or %J.
 func unknownDirective(layout string) string {
 	for {
 		_, directive, _ := strings.Cut(layout, "%")
