@@ -125,8 +125,8 @@ func (r *resolver) equatesTextColumn(operator string, values []value) bool {
 // adaptsToText reports whether a value is an integer that is converted to a text when it is
 // compared with a text column. In PostgreSQL's dialect, only a constant or a parameter is.
 //
-// Juno's dialect follows SQLite, and converts any integer that is not itself a column of a table. A
-// column of a client's file counts as such a column. So does an OpOutput, which is a placeholder
+// Juno's dialect converts any integer that is not itself a column of a table, much as SQLite does.
+// A column of a client's file counts as such a column. So does an OpOutput, which is a placeholder
 // for the result of a subquery, and may stand for one.
 func (r *resolver) adaptsToText(v value) bool {
 	return r.isFixedInteger(v) ||

@@ -114,7 +114,7 @@ func typed(v juno.Value, t types.Type) juno.Value {
 	return value
 }
 
-// truths maps PostgreSQL's spellings of a boolean to "true" and "false".
+// truths maps PostgreSQL's usual spellings of a boolean to "true" and "false".
 var truths = map[string]string{
 	"t": "true", "true": "true", "yes": "true", "y": "true", "on": "true", "1": "true",
 	"f": "false", "false": "false", "no": "false", "n": "false", "off": "false", "0": "false",

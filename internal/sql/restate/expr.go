@@ -298,7 +298,7 @@ func (w *writer) binary(x *parse.Expr) term {
 		return fill(types.Text, plain, w.asText(args[0], x.At), w.asText(args[1], x.At))
 	case "->":
 		return fill(0, plain, w.terms(x.Args)...)
-	// SQLite's ->> turns a number into a float, and true into 1.
+	// SQLite's ->> turns a number with a fraction into a float, and true into 1.
 	case "->>":
 		return fill(types.Text, "CAST(iif(typeof($1 ->> $2) IN ('text', 'null'), $1 ->> $2, "+
 			"$1 -> $2) AS text)", w.terms(x.Args)...)

@@ -157,8 +157,8 @@ func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	return when(len(all) > 0, " ORDER BY "+strings.Join(all, ", "))
 }
 
-// checkPosition refuses a constant that is no position of a column. SQLite would ignore it, and so
-// hide a mistake such as ORDER BY 'name'.
+// checkPosition refuses a constant that is no position of a column. SQLite would ignore most
+// such constants, and so hide a mistake such as ORDER BY 'name'.
 func (w *writer) checkPosition(x *parse.Expr) {
 	inner := x
 	for inner.Op == parse.OpUnary && inner.Text == "-" {

@@ -32,8 +32,8 @@ func PostgresHasFunction(name string, args int) bool {
 	return false
 }
 
-// unlistedTypes lists the types of PostgreSQL that system.OIDOf does not know, besides arrays and
-// the row types of relations.
+// unlistedTypes lists the types in PostgreSQL's pg_catalog that system.OIDOf does not know, besides
+// arrays and the row types of relations.
 var unlistedTypes = strings.Fields(`xid8 regcollation gtsvector txid_snapshot pg_snapshot
 	int4multirange int8multirange nummultirange tsmultirange tstzmultirange datemultirange
 	anynonarray anyenum anyrange anymultirange anycompatible anycompatiblearray

@@ -93,7 +93,7 @@ func (q quantity) numeric(p *types.Profile) (types.Value, error) {
 }
 
 // scale returns the number of decimal places to print. A Julian day gets as many as PostgreSQL
-// gives a numeric quotient: 16 significant digits, counted in groups of four.
+// gives a numeric quotient: at least 16 significant digits, counted in groups of four.
 func (q quantity) scale() int {
 	if q.per != microsPerDay {
 		return len(strconv.FormatInt(q.per, 10)) - 1
@@ -114,7 +114,8 @@ func (q quantity) scale() int {
 // extract returns the field of a value of type t that a name means.
 func extract(e *types.Env, t types.Type, name string, v types.Value) (quantity, error) {
 	u := unitOf(name)
-	// PostgreSQL has a separate error for a word that it knows from dates, such as "today".
+	// For a date or a timestamp, PostgreSQL has a separate error for a word that it knows from
+	// dates, such as "today".
 	if u == 0 && isKeyword(strings.ToLower(name)) {
 		return quantity{}, unsupportedUnit(name, t)
 	} else if u == 0 {

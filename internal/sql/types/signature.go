@@ -124,8 +124,7 @@ const (
 	// ReadsLedger functions need the ledger.
 	ReadsLedger
 	// HasEffects says that a Volatile function does something besides returning a value, as
-	// set_config does. The executor follows PostgreSQL's rules for when and how often its calls
-	// run.
+	// set_config does. The executor aims to run its calls when and as often as PostgreSQL does.
 	HasEffects
 )
 
