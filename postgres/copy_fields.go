@@ -54,7 +54,7 @@ func (l *copyLines) header() error {
 		return err
 	}
 	// A header of one field, without a line end, suggests a UTF-16 file without a byte order mark:
-	// psql sends only the first character of such a file.
+	// psql sends only the first character of such a file, if it is little-endian ASCII text.
 	if !l.Match && !l.feeds && !l.returns && len(names) == 1 && len(l.Columns) > 1 {
 		return errors.New("the data ends in its first field; if the file is UTF-16, save it " +
 			"as UTF-8")

@@ -7,7 +7,7 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// A driver sends a batch as many INSERTs before one Sync, and reads no response until then. So the
+// A driver sends a batch as many INSERTs before one Sync, and does not wait for responses. So the
 // INSERTs are deferred: they are validated together later, or committed at once. Their success
 // responses wait in the output buffer meanwhile. If one INSERT is refused, its response and all
 // later ones are removed, so that the client sees the error where PostgreSQL would have sent it.

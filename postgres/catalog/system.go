@@ -10,7 +10,8 @@ import (
 	"juno/postgres/system"
 )
 
-// The oids of built-in roles, namespaces and relations, as PostgreSQL has them.
+// The oids of built-in roles, namespaces and relations, as PostgreSQL has them. Only
+// informationOID is not fixed there, and may differ between servers.
 const (
 	// ownerOID is the role of the session's user.
 	ownerOID         = 10
@@ -114,7 +115,7 @@ func emptyNull(s string) any {
 func (b *builder) namespace(oid uint32, name string) {
 	values := row{"oid": oid, "nspname": name, "nspowner": ownerOID}
 	// The schema public gets PostgreSQL's default owner and privileges. With any others, pg_dump
-	// would write statements that revoke them.
+	// would write statements that set them.
 	if oid == publicOID {
 		values["nspowner"] = databaseOwnerOID
 		values["nspacl"] = "{pg_database_owner=UC/pg_database_owner,=U/pg_database_owner}"

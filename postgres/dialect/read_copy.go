@@ -8,7 +8,7 @@ import (
 )
 
 // copyOptions reads [WITH] ( name value, … ), and the older form without parentheses. An option
-// that would have no effect is an error, as in PostgreSQL.
+// of another format or direction is an error, as it mostly is in PostgreSQL.
 func (p *parser) copyOptions(c *CopyOptions) {
 	given := map[string]int{} // the position of each option
 	if c.Format == "binary" {
@@ -142,8 +142,8 @@ func (c *CopyOptions) checkCharacters() {
 	case slices.Contains(special, '\n') || slices.Contains(special, '\r') ||
 		strings.ContainsAny(c.Null, "\r\n"):
 		parse.Fail(stateOption, -1, "", "COPY delimiter, quote and null cannot contain a line end")
-	// In the text format these characters have a meaning after a backslash, so an escaped delimiter
-	// would be misread. PostgreSQL refuses the same ones.
+	// In the text format some of these characters have a meaning after a backslash, so an escaped
+	// delimiter could be misread. PostgreSQL refuses all of them too.
 	case !csv && strings.IndexByte(`\.abcdefghijklmnopqrstuvwxyz0123456789`, c.Delimiter) >= 0:
 		parse.Fail(stateOption, -1, "", "COPY delimiter cannot be %q", string(rune(c.Delimiter)))
 	case csv && c.Delimiter == c.Quote:

@@ -91,8 +91,8 @@ func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement
 	return nil
 }
 
-// failsWhenRun reports whether a query has constants that SQLite accepts, and that PostgreSQL's
-// rules refuse only when it runs.
+// failsWhenRun reports whether a query has constants that SQLite accepts, and that the dialect
+// postgres refuses only when it runs. PostgreSQL itself refuses some of them earlier.
 func failsWhenRun(q *parse.Query, resolved *tree.Statement) (fails bool) {
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		switch e.Op {

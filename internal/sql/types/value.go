@@ -55,7 +55,7 @@ func Boolean(b bool) Value {
 // TextBytesMax bounds one value.
 const TextBytesMax = 8 << 20
 
-// FeatureNotSupported is the SQLSTATE of everything that PostgreSQL answers and Juno does not.
+// FeatureNotSupported is the SQLSTATE with which Juno refuses a feature that it lacks.
 const FeatureNotSupported = "0A000"
 
 // Errorf returns an error with a SQLSTATE. The caller may set its hint and offset.
