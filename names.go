@@ -217,8 +217,8 @@ func normalizeAddress(address string) (string, error) {
 	return netip.AddrPortFrom(ip, uint16(number)).String(), nil
 }
 
-// cutPort splits host:port. It requires brackets around an IPv6 address, and refuses them around
-// any other host.
+// cutPort splits host:port. It requires brackets around a host that contains a colon, as an IPv6
+// address does, and refuses them around any other host.
 func cutPort(address string) (host, port string, ok bool) {
 	at := strings.LastIndexByte(address, ':')
 	if at <= 0 {

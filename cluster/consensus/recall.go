@@ -58,8 +58,8 @@ func (c *Core) askRecall() {
 	}
 }
 
-// errRecalling refuses a message until the node knows what it has signed. The sender will repeat
-// the message.
+// errRecalling refuses a message until the node knows what it has signed. The message is dropped as
+// if it were lost. Votes and appends are repeated, but evidence and revolutions are not.
 var errRecalling = errors.New("this node does not know yet what it has signed")
 
 // allowedDuringRecall reports whether a node processes messages of a kind during a recall. These

@@ -26,8 +26,9 @@ type Source interface {
 	// An empty ledger returns [1, 1).
 	Held() (lo, hi juno.Index)
 
-	// FirstEntry returns the first entry that the tables of the log can show: 1, or the entry after
-	// the snapshot that an imported or pruned ledger begins with.
+	// FirstEntry returns the first entry that the tables of the log can show: the first that can
+	// still be read, from the log or its archive, and whose result is known. If the state began
+	// with a snapshot, it is after that snapshot.
 	FirstEntry() juno.Index
 
 	// IndexAt returns the last entry committed at or before t, 0 if the log that is held begins

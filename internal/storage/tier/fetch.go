@@ -123,7 +123,8 @@ func (f *fetcher) locate(index juno.Index) (s span, err error) {
 
 // openUnlisted tries to open the file that has exactly the entries of a span, by guessing its name.
 // That saves a listing, which takes a request for every 1,000 files. It guesses only if neither
-// anchor is a multiple of spanEntries, because such anchors are likely to be ends of files.
+// anchor is a multiple of spanEntries, because anchors at other indexes are likely to be ends of
+// files.
 func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	step := f.o.spanEntries
 	p := &file{Part: archivefile.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
