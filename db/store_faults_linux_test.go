@@ -130,10 +130,22 @@ const copySuffix = "-copy"
 
 func faultScenario(t *testing.T) *sysfault.Scenario {
 	p := paymentsAndHolds()
-	l := mustOpen(t, p.options(t.TempDir()))
-	if err := p.payUntil(t, l, store.LevelZeroTables-3); err != nil {
+	// The copy must not catch a sync point that is being made. A merged file could then reach far
+	// beyond the last sync point, and the faulty process would never write to that set of files.
+	o := p.options(t.TempDir())
+	o.PointEvery = 10 * paymentCount
+	l := mustOpen(t, o)
+	err := p.payUntil(t, l, store.LevelZeroTables-4)
+	if err == nil {
+		_, err = l.Checkpoint(t.Context())
+	}
+	if err == nil {
+		err = p.payUntil(t, l, store.LevelZeroTables-3)
+	}
+	if err != nil {
 		t.Fatal(err)
 	}
+	l.store.AwaitFiles()
 	crashed := t.TempDir()
 	copyDir(t, l.store.Dir(), crashed)
 	want := p.finish(t, l)
