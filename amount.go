@@ -428,7 +428,7 @@ func (a Amount) String() string {
 }
 
 // smallDecimal prints a fraction as a decimal without using big numbers. It returns false unless
-// the decimal is finite and all its digits together fit an int64.
+// the decimal has at most MinorScaleMax places and all its digits together fit an int64.
 func (a Amount) smallDecimal() (string, bool) {
 	twos, fives, _ := twosAndFives(a.den)
 	places := min(max(twos, fives), MinorScaleMax)

@@ -32,8 +32,9 @@ type Login struct {
 	Verifier string
 	// Writes allows the user to write. Options.Sign signs the commands.
 	Writes bool
-	// Limit restricts the login to some accounts or to one client. It has the syntax of a token
-	// file: accounts=… and client=…. If it is empty, there is no limit.
+	// Limit restricts the login to some accounts. It has the syntax of a token file: accounts=…,
+	// optionally followed by client=…, which also shows the login the commands that this client has
+	// signed. If it is empty, there is no limit.
 	Limit string
 	// Monitor lets a login without a limit see and end the sessions of all users.
 	Monitor bool

@@ -208,9 +208,9 @@ func (l *line) isUnrelatedTo(it *item) bool {
 	return row.says() && memo.says() && !row.agrees(memo) && l.sharedNames(it) == nil
 }
 
-// usualRows returns, for each amount, a row that is new or whose entry names the row's party. Such
-// a row suggests that the amount is a common one, such as dues, so that an entry with an unrelated
-// text probably belongs to another party.
+// usualRows returns, for each amount, a row that is new or whose entry names the row's party and
+// was not matched by its reference. Such a row suggests that the amount is a common one, such as
+// dues, so that an entry with an unrelated text probably belongs to another party.
 func usualRows(lines []*line) map[amountKey]*line {
 	usual := map[amountKey]*line{}
 	for _, l := range lines {

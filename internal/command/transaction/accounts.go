@@ -8,8 +8,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// AccountsOf returns the accounts that a command names and does not open itself. It does not look
-// into programs, or into the preconditions and the Do statements of a group.
+// AccountsOf returns the accounts that a command names, except the ones that its Open statements
+// open. The account of a CreateAccount is included. It does not look into programs, or into the
+// preconditions and the Do statements of a group.
 func AccountsOf(text string) (names []string) {
 	c, err := journal.Parse(text)
 	if err != nil {

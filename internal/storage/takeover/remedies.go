@@ -56,7 +56,8 @@ func (c *Comparison) adopt() string {
 		return "juno recover, with the archive as the only source"
 	}
 	keys := c.dir
-	// An overruled directory has a key that was replaced, so the keys must come from the other one.
+	// An overruled directory may have a key that was replaced, so the keys must come from the other
+	// one.
 	if c.overruled {
 		keys = "OTHER"
 	}
