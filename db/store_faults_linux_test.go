@@ -75,7 +75,12 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	}()
 	release := l.store.HoldCompactions()
 	sysfault.Phase("flush")
-	if err = mergeSortedFiles(t, l); err == nil {
+	// Sorted files can reach beyond the last sync point, and get no new file for the entries that
+	// they cover already. So the process first gets past the entry at which the crash happened.
+	if err = p.payUntil(t, l, store.LevelZeroTables-1); err == nil {
+		err = mergeSortedFiles(t, l)
+	}
+	if err == nil {
 		err = p.payUntil(t, l, store.LevelZeroTables)
 	}
 	if err == nil {
@@ -130,8 +135,8 @@ const copySuffix = "-copy"
 
 func faultScenario(t *testing.T) *sysfault.Scenario {
 	p := paymentsAndHolds()
-	// The copy must not catch a sync point that is being made. A merged file could then reach far
-	// beyond the last sync point, and the faulty process would never write to that set of files.
+	// The only sync point is made here, one table before the crash. A sync point in the background
+	// could be incomplete in the copy, and the number of entries to replay would vary.
 	o := p.options(t.TempDir())
 	o.PointEvery = 10 * paymentCount
 	l := mustOpen(t, o)
