@@ -126,7 +126,10 @@ type Engine struct {
 	plans   *lru[planKey, *plan]
 	known   *contractSet // the newest contracts that a statement has named
 	running map[*answer]struct{}
-	closed  bool
+	// freed is closed when the next answer is closed, unless that answer failed with juno.ErrBusy.
+	// It is nil until a restarted statement asks for it.
+	freed  chan struct{}
+	closed bool
 }
 
 // New returns an engine over source. It fails if SQLite cannot be started with a cap on its memory.
@@ -204,8 +207,8 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 }
 
 // schedule starts a statement once it has a slot. If that fails with juno.ErrBusy, as when
-// suspended statements hold the memory that it needs, it tries once more, queuing behind the
-// others. A query.Report is not tried again.
+// suspended statements hold the memory that it needs, it restarts the statement (restart.go). A
+// query.Report is not restarted.
 func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err error) {
 	running, quick := e.lanes(budget.ClientOf(ctx))
 	if running.tryEnter() {
@@ -216,11 +219,7 @@ func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err 
 	if !errors.Is(err, juno.ErrBusy) || q.Report != nil {
 		return rows, err
 	}
-	t := &turn{lane: running, of: e, used: timeSlice, last: time.Now().Add(restartDelay)}
-	if err := t.acquire(ctx); err != nil {
-		return nil, err
-	}
-	return e.start(ctx, q, t)
+	return e.restart(ctx, q, running)
 }
 
 // start plans a statement and runs it to its first row. The argument in holds a slot that the
@@ -431,6 +430,10 @@ func (e *Engine) take() (*conn, error) {
 func (e *Engine) give(a *answer) {
 	e.mu.Lock()
 	delete(e.running, a)
+	if e.freed != nil && !errors.Is(a.err, juno.ErrBusy) {
+		close(e.freed)
+		e.freed = nil
+	}
 	switch {
 	case a.broken:
 		a.run.conn.abandon()

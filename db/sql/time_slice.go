@@ -17,8 +17,6 @@ const (
 	// A statement queues as if it had arrived later, by delayFactor times the time that it has
 	// computed. So short statements go first.
 	delayFactor = 100
-	// restartDelay is that delay for a statement that is restarted after juno.ErrBusy.
-	restartDelay = 5 * time.Minute
 	// restTime is how long a slot stays unused after a slice while writes lack CPU time.
 	restTime = 8 * timeSlice
 	// lingerTime is how long a slot is kept while the reader encodes a batch of rows, which can
