@@ -28,7 +28,7 @@ func TestShownLimits(t *testing.T) {
 	}{
 		{"/sql?sql=" + rows, "row#", 500},
 		{"/journal?reference=wide", "shown", 6},
-		{"/journal?reference=wide", "731", 12},
+		{"/journal?reference=wide", "731 QQ", 12},
 		{"/tree?account=many", "731 QQ", 2 * 6}, // the account and the total
 	} {
 		if page := r.text(c.path); strings.Count(page, c.text) != c.want {
