@@ -128,7 +128,7 @@ func TestWindowOpensAgain(t *testing.T) {
 		units[i] = &unit{first: juno.RequestID(10 - i), count: 1, hashes: make([]juno.Hash, 1)}
 	}
 	units[1].item.Commands = [][]byte{make([]byte, bytesUnderWayMax+1)}
-	c.launch(w, 0, units)
+	c.launch(t.Context(), w, 0, units)
 	if c.fits(11, 1) {
 		t.Error("a command fits beside too many bytes")
 	}

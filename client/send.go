@@ -1,7 +1,10 @@
 package client
 
 import (
+	"context"
+	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"juno"
@@ -16,15 +19,24 @@ const (
 )
 
 // launch registers the commands of units, and queues the units for sending. Their outcomes go to
-// w.outcomes, beginning at position at.
-func (c *Client) launch(w *waiting, at int, units []*unit) {
-	now := time.Now()
+// w.outcomes, beginning at position at. If other units with some of the same numbers are in flight,
+// launch first waits for their outcomes, or until ctx ends.
+func (c *Client) launch(ctx context.Context, w *waiting, at int, units []*unit) {
+	var gaveUp error
 	c.mu.Lock()
+	for gaveUp == nil && c.collides(units) {
+		c.mu.Unlock()
+		gaveUp = c.awaitCollision(ctx, units)
+		c.mu.Lock()
+	}
+	now := time.Now()
 	wasIdle := len(c.units) == 0
 	for _, u := range units {
 		u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
 		var unsent error
-		if c.closed {
+		if gaveUp != nil {
+			unsent = gaveUp
+		} else if c.closed {
 			unsent = ErrClosed
 			// Otherwise the key may have been rotated during the signing.
 		} else if c.following.Load() && u.key != c.KeyID() {
@@ -40,8 +52,8 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 				c.settle(k, juno.Outcome{Request: k.request, Err: unsent})
 				continue
 			}
-			// SubmitAt can reuse a number that is still in flight. The new command replaces the old
-			// one, and the callers that waited for the old one get the new one's outcome.
+			// An equal unit may be in flight, or Ask may wait for the number. The new command
+			// replaces the old one, and the callers that waited for that get the new one's outcome.
 			if old := c.commands[k.request]; old != nil && !old.settled {
 				k.wanted = append(k.wanted, old.wanted...)
 				if old.unit != nil {
@@ -66,6 +78,43 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		c.wakeRetry()
 	}
 	ring(c.queued)
+}
+
+// collides reports whether a number of the units is in flight in a unit with other numbers or
+// commands. Such units cannot share an outcome, and a verdict does not say which of them it is
+// about. The caller holds mu.
+func (c *Client) collides(units []*unit) bool {
+	for _, u := range units {
+		var equal *unit
+		for i := range u.count {
+			k := c.commands[u.first+juno.RequestID(i)]
+			if k == nil || k.settled || k.unit == nil || k.unit == equal {
+				continue
+			}
+			if k.unit.first != u.first || !slices.Equal(k.unit.hashes, u.hashes) {
+				return true
+			}
+			equal = k.unit
+		}
+	}
+	return false
+}
+
+// awaitCollision waits until the units no longer collide. Its error is juno.ErrUnknown, because the
+// unit in flight may have some of the same commands.
+func (c *Client) awaitCollision(ctx context.Context, units []*unit) error {
+	err := c.await(ctx, func() bool { return !c.collides(units) })
+	if err == nil {
+		// The remaining verdicts on the other unit can arrive during this round trip, so that they
+		// are not counted for the new units.
+		c.askNumbers(ctx)
+		err = ctx.Err()
+	}
+	if err != nil {
+		return fmt.Errorf("another call was using the request number: %w (%w)", juno.ErrUnknown,
+			err)
+	}
+	return nil
 }
 
 // sendQueued is the goroutine that sends the units that launch has queued. Callers that got their

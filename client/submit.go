@@ -43,7 +43,8 @@ func (c *Client) Submit(
 // SubmitAt is like Submit, but uses consecutive request numbers that begin with first, which is at
 // least 1. If a number was used before for the same command, that command's first outcome is
 // returned and nothing is executed. If it was used for another command, the outcome has
-// juno.ErrReused.
+// juno.ErrReused. If another call of this client is sending other commands under some of the
+// numbers, SubmitAt waits for their outcomes first.
 func (c *Client) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
@@ -149,7 +150,7 @@ func (c *Client) submitAll(
 			c.prepareLarge(u)
 			return u
 		},
-		func(at int, units []*unit) { c.launch(w, at, units) },
+		func(at int, units []*unit) { c.launch(ctx, w, at, units) },
 	)
 	if err != nil {
 		c.notSent(w, at, err)
@@ -184,7 +185,7 @@ func (c *Client) SubmitSigned(
 		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
 	}
 	w := newWaiting(1, nil)
-	c.launch(w, 0, []*unit{{
+	c.launch(ctx, w, 0, []*unit{{
 		item:  rpc.Submission{Type: kind, Payload: payload},
 		first: ask.Request, count: 1, hashes: []juno.Hash{ask.Hash}, key: ask.Key,
 	}})
