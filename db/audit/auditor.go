@@ -33,8 +33,10 @@ type Options struct {
 	// From and To bound the entries that are reported on: [From, To). Earlier entries are still
 	// validated and executed, but the signatures of their commands and batches are not verified.
 	// For later entries only the chain and the certificates are verified, which may prove the
-	// entries inside the range. A From of 0 stands for the first entry, and a To of 0 for the end
-	// of the entries that will come.
+	// entries inside the range. The signature of a batch that lies partly in the range is verified
+	// over all its commands, so the caller should give the entries up to the end of that batch. A
+	// From of 0 stands for the first entry, and a To of 0 for the end of the entries that will
+	// come.
 	From, To juno.Index
 
 	Signatures bool // check signatures, and that every entry is valid at its position
@@ -188,7 +190,7 @@ func (a *Auditor) Entries(entries []juno.Chained) {
 		link := headers.With(&e.Entry, hash)
 		a.link(e, &link)
 		a.atomicEnd = max(a.atomicEnd, executor.AtomicEnd(&e.Entry))
-		if a.valid != nil && e.Index > o.StateAt.Index && o.before(e.Index) {
+		if a.valid != nil && e.Index > o.StateAt.Index && a.valid.wants(e.Index) {
 			a.valid.entry(&e.Entry)
 		}
 		if a.proofs != nil {
@@ -332,6 +334,7 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 	var all []*juno.Finding
 	all = append(all, &a.chain)
 	if a.valid != nil {
+		a.valid.conclude()
 		all = append(all, &a.valid.finding)
 	}
 	if a.proofs != nil {

@@ -45,7 +45,7 @@
 // # Guarantees
 //
 // If the chain, signatures and proofs pass, the checked commands were signed by their clients. That
-// is not shown for a batch of which only a part lies in the checked range. The entries up to
+// is not shown for a batch whose end was not given, which the finding notes. The entries up to
 // [Auditor.Proven] were also committed, in that order, by quorums of the memberships that follow
 // from the genesis or the state that the caller trusts. The exception is a disaster recovery: its
 // own entry, and possibly the last entries before it, rest on the genesis instead. Later entries

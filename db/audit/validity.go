@@ -21,6 +21,10 @@ type validity struct {
 	// newer is why the entry at newerAt was refused, if a later release may accept it.
 	newer   error
 	newerAt juno.Index
+	// before reports whether an entry lies before the end of the range.
+	before func(juno.Index) bool
+	// batchHead and batchEnd are the first and the last entry of the newest batch.
+	batchHead, batchEnd juno.Index
 }
 
 func newValidity(prefix *state.Prefix, pool *pool, o *Options) *validity {
@@ -29,7 +33,7 @@ func newValidity(prefix *state.Prefix, pool *pool, o *Options) *validity {
 			Check: CheckSignatures, From: max(o.From, o.StateAt.Index+1),
 			OK: true,
 		},
-		prefix: prefix, pool: pool,
+		prefix: prefix, pool: pool, before: o.before,
 	}
 }
 
@@ -43,34 +47,51 @@ func (v *validity) entry(e *juno.Entry) {
 		v.pool.keep(&v.finding, fault{v.prefix.Last() + 1, "all entries", "a gap", detailMissing})
 		return
 	}
-	if e.Index >= v.finding.From {
-		v.signature(e)
+	if e.Index >= v.finding.From && v.before(e.Index) && v.signature(e) {
+		v.finding.Items++
 	}
 	if err := v.prefix.Append(e); err != nil {
 		v.refuse(e, err)
+	} else if e.Type == juno.EntryBatchHead {
+		v.batchHead, v.batchEnd = e.Index, e.Index+juno.Index(v.prefix.BatchLeft())
+		// The head of a batch that reaches into the range has the signature for commands in it.
+		if e.Index < v.finding.From && v.batchEnd >= v.finding.From {
+			v.signature(e)
+		}
 	}
 }
 
-// signature queues the signature of an entry. The commands of a batch have none of their own: the
-// head of the batch signs their hash.
-func (v *validity) signature(e *juno.Entry) {
+// wants reports whether an entry must be validated. That includes the rest of a batch that reaches
+// beyond the range, because only all its commands together give the hash that its head signs.
+func (v *validity) wants(index juno.Index) bool { return v.before(index) || index <= v.batchEnd }
+
+// conclude notes in the finding if the entries have ended inside a batch. It is called when all
+// signatures are verified.
+func (v *validity) conclude() {
+	if v.finding.OK && v.prefix.BatchLeft() > 0 {
+		v.finding.Detail = fmt.Sprintf("the commands of the batch in entries %d to %d are not "+
+			"proven to be signed: its end was not read", v.batchHead, v.batchEnd)
+	}
+}
+
+// signature queues the signature of an entry, and reports whether the entry counts as checked. The
+// commands of a batch have none of their own: the head of the batch signs their hash.
+func (v *validity) signature(e *juno.Entry) bool {
 	envelope, signed, err := juno.ClientEnvelope(e)
 	if err != nil || !signed {
 		// Two kinds of entries count as checked although nothing is queued for them: a command of a
 		// batch, which its head signs, and a key operation, whose signatures Prefix.Append checks.
-		if err == nil && (e.Type == juno.EntryCommand || e.Type == juno.EntryKeyOp) {
-			v.finding.Items++
-		}
-		return // Prefix.Append reports any fault
+		// Prefix.Append also reports any fault.
+		return err == nil && (e.Type == juno.EntryCommand || e.Type == juno.EntryKeyOp)
 	}
 	signer, known := v.prefix.Keyring().Lookup(envelope.Key)
 	if !known {
 		// Prefix.Append refuses an entry with an unknown key.
-		return
+		return false
 	}
-	v.finding.Items++
 	s := item{public: signer.Public, index: e.Index, finding: &v.finding, what: signer.Subject}
 	v.pool.add(s, v.prefix.Keyring().Cluster(), &envelope)
+	return true
 }
 
 // refuse records an entry that is not valid at its position.
