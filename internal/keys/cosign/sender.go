@@ -50,7 +50,9 @@ type Ledger interface {
 
 // Submit signs commands one after the other, each with all its signatures, and submits them.
 // Their request numbers begin at first or, if that is 0, at the client's next number. If Resume
-// has completed a command or a deal, Submit sends that instead of signing the texts.
+// has completed a command or a deal, Submit sends that instead of signing the texts. An error
+// means that nothing was sent. If a later command cannot be signed, it and the commands after it
+// are not sent, and their outcomes have the error.
 func (s *Sender) Submit(
 	ctx context.Context, l Ledger, first juno.RequestID, texts []string,
 ) ([]juno.Outcome, error) {
@@ -76,9 +78,8 @@ func (s *Sender) Submit(
 			if err == nil {
 				payload, err = s.finish(ctx, c)
 			}
-			// The earlier commands were sent, so a failure of the signer must not discard their
-			// outcomes.
-			if i > 0 && errors.Is(err, juno.ErrSigner) {
+			// The earlier commands were sent, so a failure must not discard their outcomes.
+			if i > 0 && err != nil {
 				for ; i < len(texts); i++ {
 					outcomes[i].Err = fmt.Errorf("not sent: %w", err)
 				}
