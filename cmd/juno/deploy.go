@@ -14,6 +14,7 @@ import (
 	"juno/db/hopper"
 	"juno/internal/cli"
 	"juno/internal/command/rules2"
+	"juno/internal/command/typed"
 	"juno/internal/serve/backend"
 	"juno/shell"
 )
@@ -182,7 +183,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 		return fmt.Errorf("%s. An upgrade keeps the module's rows and vaults: review them and "+
 			"its versions in the table modules, then repeat with --adopt", foreign)
 	}
-	journal, err := hasJournalRules(ctx, to)
+	journal, err := new(typed.Rules).Journal(ctx, to.Query)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -56,15 +55,4 @@ func foreignVersion(versions []moduleVersion, client string) string {
 	}
 	return fmt.Sprintf("version %d was deployed by %s, who is no operator, in entry %d", v.number,
 		juno.Clean(v.client), v.index)
-}
-
-// hasJournalRules reports whether a ledger has the rules version juno.RulesJournal or a later one.
-// It calls a Hopper function that was added in that version, because this test works with the nodes
-// of every release.
-func hasJournalRules(ctx context.Context, l shell.Ledger) (bool, error) {
-	_, err := firstColumn(ctx, l, "SELECT hopper(?)", `(can-receive? "a" "XXX" 0)`)
-	if _, refused := errors.AsType[*juno.QueryError](err); refused {
-		return false, nil
-	}
-	return err == nil, err
 }

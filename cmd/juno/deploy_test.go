@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os/exec"
 	"path/filepath"
@@ -174,5 +175,33 @@ func TestDeployOverUnknownHistory(t *testing.T) {
 	got := foreignVersion([]moduleVersion{{number: 1, index: 7}}, "bank")
 	if !strings.Contains(got, "does not retain the entry") {
 		t.Errorf("a version without its entry: %q", got)
+	}
+}
+
+// hiddenRules is a ledger that fails every query which can show its rules version.
+type hiddenRules struct {
+	shell.Ledger
+	err error
+}
+
+func (f hiddenRules) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if strings.Contains(q.Text, "hopper(") || strings.Contains(q.Text, "rules_version") {
+		return nil, f.err
+	}
+	return f.Ledger.Query(ctx, q)
+}
+
+// A query that fails for another reason than the rules must not select the earlier contract.
+func TestDeployWithUnknownRules(t *testing.T) {
+	b := newReleasedBooks(t)
+	b.upgrade()
+	d := b.open("bank")
+	defer d.Close()
+	late := &juno.QueryError{Message: "the statement took too long", Offset: -1, Code: "57014"}
+	var out strings.Builder
+	err := deploy(t.Context(), cli.Console{Out: &out, Err: &out}, hiddenRules{d, late},
+		[]moduleText{bundledModule(t, "hold", false)})
+	if !errors.Is(err, late) || out.Len() > 0 {
+		t.Errorf("output %q, error %v", &out, err)
 	}
 }
