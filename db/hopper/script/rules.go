@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/command/iso4217"
+	"juno/internal/command/payment"
 )
 
 // accountTerms and policy mirror the optional interfaces that package hopper looks for in a state
@@ -25,10 +26,35 @@ type (
 )
 
 // policyOverlay is an overlay whose base supplies the account terms and the policy of rules version
-// 3. It does not pass on the payment rules of version 4.
+// 3.
 type policyOverlay struct {
 	overlay
 	policy
+}
+
+// paymentRules mirrors the interface that package hopper looks for from rules version 4 on.
+type paymentRules interface {
+	OpensAccounts() (bool, error)
+	RefuseDebit(account string, g *hopper.Guard) *juno.RefusalError
+	CheckFunds(account, currency string, floor bool, before, left juno.Amount) (
+		*hopper.Error, error)
+	PendingDebits(account, currency string) (juno.Amount, error)
+}
+
+// paymentOverlay is a policyOverlay whose base also supplies the payment rules.
+type paymentOverlay struct {
+	policyOverlay
+	paymentRules
+	signers []hopper.Signer
+}
+
+// RefuseDebit returns the refusal for signers who do not satisfy the guard of an account. The base
+// cannot word it, because it does not know the sender.
+func (o paymentOverlay) RefuseDebit(account string, g *hopper.Guard) *juno.RefusalError {
+	if g.Kind == hopper.GuardClient && len(o.signers) > 0 {
+		return payment.NotOwner(account, g.Name, o.signers[0].Client)
+	}
+	return payment.Guarded(account, g, false)
 }
 
 // testLedger is the state of a script that has no Runner.Base. It has the built-in functions and
@@ -100,10 +126,15 @@ func (s *session) ledger() hopper.State {
 	if s.Base == nil {
 		return testLedger{s.state}
 	}
-	if p, ok := s.Base.(policy); ok {
-		return policyOverlay{overlay{s.state, s.Base}, p}
+	o := overlay{s.state, s.Base}
+	p, ok := s.Base.(policy)
+	if !ok {
+		return o
 	}
-	return overlay{s.state, s.Base}
+	if rules, ok := s.Base.(paymentRules); ok {
+		return paymentOverlay{policyOverlay{o, p}, rules, s.env.Signers}
+	}
+	return policyOverlay{o, p}
 }
 
 // exec runs a command as a ledger would, which includes checking the terms of the accounts that it
