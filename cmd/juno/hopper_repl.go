@@ -27,7 +27,7 @@ var hopperReplVerb = cli.Verb{
 
 The REPL shows each command's result and effects. A form may span several lines. :help lists the
 REPL's commands; :save FILE saves the session, and :send submits it to the ledger. If the input is
-not a terminal, the exit code is 1 when any command was refused.
+not a terminal, the exit code is 1 when any command was refused, and 4 when an outcome is unknown.
 `,
 	Setup: cli.NoFlags(hopperRepl),
 }
@@ -58,6 +58,8 @@ type repl struct {
 	// signs is the form that sets the first signer, such as (as $alice).
 	signs   string
 	session *script.Session
+	// deliver is the method submit, unless a test replaces it.
+	deliver func(context.Context, *script.Command) error
 
 	// pending is the beginning of a form that continues on the next line.
 	pending string
@@ -67,12 +69,21 @@ type repl struct {
 	tried []*script.Command
 	// refused counts the inputs that have failed, for the exit code.
 	refused int
+	// unknown is set once the outcome of a command that was sent is unknown.
+	unknown bool
 }
 
 // hopperRepl implements juno hopper repl. If the input is not a terminal, a refused input makes it
 // fail at the end.
-func hopperRepl(ctx context.Context, c cli.Console, words []string) (err error) {
+func hopperRepl(ctx context.Context, c cli.Console, words []string) error {
 	r := &repl{console: c, signs: "(as $alice)", path: strings.Join(words, "")}
+	r.deliver = r.submit
+	return r.run(ctx)
+}
+
+// run answers the inputs until they end.
+func (r *repl) run(ctx context.Context) (err error) {
+	c := r.console
 	defer func() { err = errors.Join(err, r.close()) }()
 	if err := r.begin(ctx); err != nil {
 		return err
@@ -98,6 +109,8 @@ func hopperRepl(ctx context.Context, c cli.Console, words []string) (err error) 
 		r.try(r.pending)
 	}
 	switch {
+	case r.unknown && !person:
+		return juno.ErrUnknown
 	case r.refused == 1 && !person:
 		return errors.New("a command was refused")
 	case r.refused > 1 && !person:
@@ -238,6 +251,7 @@ func forShell(text string) bool {
 // refuse prints the error of an input, and counts it.
 func (r *repl) refuse(err error) {
 	r.refused++
+	r.unknown = r.unknown || errors.Is(err, juno.ErrUnknown)
 	fmt.Fprintln(r.console.Out, explained(err))
 }
 

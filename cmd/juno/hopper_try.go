@@ -100,12 +100,27 @@ func (r *repl) send(ctx context.Context) error {
 	}
 	var failed error
 	for _, c := range r.tried {
-		if failed = r.submit(ctx, c); failed != nil {
-			failed = fmt.Errorf("%w; this command and those after it are not in the ledger", failed)
+		if failed = r.deliver(ctx, c); failed != nil {
+			failed = fmt.Errorf("%w; %s", failed, whatWasSent(failed))
 			break
 		}
 	}
 	return errors.Join(failed, r.begin(ctx))
+}
+
+// errAfterSending marks a failure that came after the ledger had applied the command.
+var errAfterSending = errors.New("close the ledger")
+
+// whatWasSent says which commands are in the ledger after submit has failed.
+func whatWasSent(failed error) string {
+	switch {
+	case errors.Is(failed, errAfterSending):
+		return "this command is in the ledger, and those after it are not"
+	case errors.Is(failed, juno.ErrUnknown):
+		return "this command may be in the ledger, and those after it are not: look at the " +
+			"table commands before you type it again"
+	}
+	return "this command and those after it are not in the ledger"
 }
 
 // submit sends one command of the session to the ledger. Its first signer is the sender, and the
@@ -118,7 +133,13 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, d.Close()) }()
+	defer func() {
+		closing := d.Close()
+		if err == nil && closing != nil {
+			closing = fmt.Errorf("%w: %w", errAfterSending, closing)
+		}
+		err = errors.Join(err, closing)
+	}()
 	var others []string
 	for _, s := range c.Signers[1:] {
 		others = append(others, s.Client)
