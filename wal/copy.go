@@ -2,6 +2,8 @@ package wal
 
 import (
 	"errors"
+	"fmt"
+	"io/fs"
 	"path/filepath"
 
 	"juno"
@@ -12,11 +14,18 @@ import (
 // copiesMax limits the attempts of Copy.
 const copiesMax = 5
 
-// Copy copies a log, which another process may be writing, to a directory that does not exist. It
-// returns the start and the tip of the copy, which holds everything that was durable before the
-// call. Concurrent appends do no harm. A concurrent truncate or Drop can spoil the copy, so after
-// an error Copy removes the copy and starts again, for at most five attempts.
+// Copy copies a log, which another process may be writing, to a directory that is empty or absent.
+// It refuses any other directory with an error that wraps fs.ErrExist. It returns the start and the
+// tip of the copy, which holds everything that was durable before the call. Concurrent appends do
+// no harm. A concurrent truncate or Drop can spoil the copy, so after an error Copy removes the
+// copy and starts again, for at most five attempts.
 func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno.Pos, err error) {
+	switch names, err := fsys.List(to); {
+	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return start, tip, err
+	case len(names) > 0:
+		return start, tip, fmt.Errorf("wal: copy to %s, which is not empty: %w", to, fs.ErrExist)
+	}
 	for range copiesMax {
 		if start, tip, err = copyOnce(fsys, from, to, cluster); err == nil {
 			return start, tip, nil
