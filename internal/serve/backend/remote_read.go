@@ -54,6 +54,12 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		rows.Head().Hash != (juno.Hash{}) {
 		t.confirmed(rows.Head())
 	}
+	if pinned && q.At < head.Index { // the caller has named an earlier entry
+		if head, err = k.headAt(ctx, q.At); err != nil {
+			_ = rows.Close() // it was only read
+			return nil, err
+		}
+	}
 	if pinned {
 		// A limited caller must not see the chain hash.
 		if scope.From(ctx).Limited() {
@@ -62,6 +68,20 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return pinnedRows{vouchedRows{rows}, head}, nil
 	}
 	return vouchedRows{rows}, nil
+}
+
+// headAt asks one node for the head of a query that reads at an entry. That is the entry itself, or
+// the end of its atomic batch.
+func (k *Remote) headAt(ctx context.Context, at juno.Index) (juno.Head, error) {
+	rows, err := k.Client.Query(ctx, juno.Query{Text: "SELECT 1", At: at}, client.Local)
+	if err != nil {
+		return juno.Head{}, err
+	}
+	defer rows.Close()
+	for _, more := rows.Next(); more; { // the stream names its head after the rows
+		_, more = rows.Next()
+	}
+	return rows.Head(), rows.Err()
 }
 
 // vouchedRows are rows that name the nodes which have confirmed them.
