@@ -317,12 +317,15 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 		}
 		for i := range record {
 			// A ledger that begins with a snapshot has NULL where it lacks the history. Such a
-			// difference does not show that the file is wrong, so this error is no errWrong.
+			// difference does not show that the file is wrong, and a later one still may.
 			if record[i].IsNull() != got[i].IsNull() &&
-				v.report.Manifest.beforeSnapshot(f, schema.Fields()[i].Name()) {
-				return fmt.Errorf("row %d, column %s cannot be compared: the ledger, or the one "+
-					"that the dataset was written from, begins with a later snapshot", n,
-					schema.Fields()[i].Name())
+				v.report.Manifest.beforeSnapshot(f, schema.Fields()[i].Name(), got[i].IsNull()) {
+				if v.uncompared == nil {
+					v.uncompared = fmt.Errorf("%s of %s: row %d, column %s cannot be compared: "+
+						"the ledger, or the one that the dataset was written from, begins with a "+
+						"later snapshot", f.Path, v.from, n, schema.Fields()[i].Name())
+				}
+				continue
 			}
 			if !parquet.Equal(record[i], got[i]) { // rule: compare-value
 				return wrongf("row %d, column %s: %.80q; the ledger has %.80q", n,

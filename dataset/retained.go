@@ -37,8 +37,10 @@ const fullLedger = "a node that holds the whole log, or a ledger made by juno re
 var historyColumns = []string{"opened_index", "opened_at", "updated_index", "updated_at"}
 
 // beforeSnapshot reports whether a NULL in a column may stand for an entry that the ledger or the
-// writer of the dataset did not retain. For a dataset that begins with entry 1, it assumes that
-// both have every entry.
-func (m *Manifest) beforeSnapshot(f *File, column string) bool {
-	return m.From > 1 && f.Table == "accounts" && slices.Contains(historyColumns, column)
+// writer of the dataset did not retain. inFile is true if the NULL is the file's. A dataset that
+// begins with entry 1 is compared only with a ledger that has every entry, but a ledger that begins
+// with a snapshot may have continued it.
+func (m *Manifest) beforeSnapshot(f *File, column string, inFile bool) bool {
+	return (inFile || m.From > 1) && f.Table == "accounts" &&
+		slices.Contains(historyColumns, column)
 }

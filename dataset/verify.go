@@ -1,6 +1,7 @@
 package dataset
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -137,6 +138,9 @@ type verifier struct {
 	proof  *juno.Receipt // the receipt of the head
 	chain  juno.Pos      // the last link that was followed
 	byNode bool          // a node has signed the manifest
+	// uncompared describes the first value that could not be compared. It is the error of a pass
+	// that finds nothing wrong.
+	uncompared error
 }
 
 // run performs the checks in order, and records their findings in v.report.
@@ -187,7 +191,7 @@ func (v *verifier) run(ctx context.Context) error {
 		}
 	}
 	v.check("rows", 0, rows.Items, nil)
-	v.report.Compared = v.Against != nil
+	v.report.Compared = v.Against != nil && v.uncompared == nil
 	if v.chain != m.Head { // rule: dataset-chain
 		err = fmt.Errorf("the files in log/ end at %d/%s", v.chain.Index, v.chain.Hash)
 	}
@@ -198,8 +202,9 @@ func (v *verifier) run(ctx context.Context) error {
 	wrong, err := v.vouched(ctx)
 	if wrong != nil { // rule: dataset-signer
 		v.report.Findings[signed].Fail(m.Head.Index, "", "", wrong.Error())
+		return err
 	}
-	return err
+	return cmp.Or(err, v.uncompared)
 }
 
 // check records the outcome of one check, and returns the position of its finding in the report.
