@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/consensus"
 	"juno/internal/command/replay"
 	"juno/internal/command/submit"
 	"juno/internal/recovery"
@@ -94,12 +95,21 @@ type keyLedger struct {
 	client *Client
 }
 
-// Record implements submit.Records.
-func (k keyLedger) Record(_ context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
-	if r, known := k.node.Key(id); known {
-		return &r, nil
+// Record implements submit.Records. If the entry that brings the key is not committed, it waits
+// until that entry is committed or another leader has replaced it.
+func (k keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
+	var record *juno.KeyRecord
+	err := k.node.Watch(ctx, func(s *cluster.Status) bool {
+		record = nil
+		if r, known := k.node.Key(id); known {
+			record = &r
+		}
+		return record == nil || record.From <= s.Committed.Index+1
+	})
+	if err != nil {
+		return nil, fmt.Errorf("the entry that brings key %s: %w: %w", id, juno.ErrUnknown, err)
 	}
-	return nil, nil
+	return record, nil
 }
 
 // Complete implements submit.Records.
@@ -170,13 +180,14 @@ func await(ctx context.Context, ticket *cluster.Ticket) (juno.Outcome, error) {
 }
 
 // finishKeyChanges completes or discards the key changes that an interrupted process has left in
-// keys/; see submit.Settle. ring is the keyring at the end of the log.
-func (l *Ledger) finishKeyChanges(ring *juno.Keyring) error {
+// keys/; see submit.Settle. ring is the keyring at the end of the log. A change after the entry
+// final stays unfinished, because another leader may yet replace it.
+func (l *Ledger) finishKeyChanges(ring *juno.Keyring, final juno.Index) error {
 	names, err := l.dir.PendingNames()
 	if err != nil {
 		return err
 	}
-	records := ringRecords{ring, l.alone()}
+	records := ringRecords{ring, final, l.alone()}
 	for _, name := range names {
 		if _, err := submit.Settle(context.Background(), l.dir, records, name); err != nil {
 			return err
@@ -185,15 +196,31 @@ func (l *Ledger) finishKeyChanges(ring *juno.Keyring) error {
 	return nil
 }
 
-// ringRecords adapts a keyring to submit.Records.
+// finalIndex returns the newest entry of the stored log that is known to stay in it.
+func (l *Ledger) finalIndex(stored *consensus.Stored, peers bool) juno.Index {
+	if !peers {
+		return l.log.wal().LastIndex()
+	}
+	final := l.db().Applied()
+	for _, r := range stored.Records {
+		if r.Kind == juno.RecordProof {
+			final = max(final, r.Index)
+		}
+	}
+	return final
+}
+
+// ringRecords adapts a keyring to submit.Records. It omits the keys that came after the entry
+// final.
 type ringRecords struct {
 	ring  *juno.Keyring
+	final juno.Index
 	alone bool
 }
 
 // Record implements submit.Records.
 func (r ringRecords) Record(_ context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
-	if k, known := r.ring.Lookup(id); known {
+	if k, known := r.ring.Lookup(id); known && k.From <= r.final+1 {
 		return &k, nil
 	}
 	return nil, nil

@@ -379,7 +379,8 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.executeUpTo(k.Index, o); err != nil {
 		return err
 	}
-	prefix, unread, err := l.replayValidator(l.hasPeers(o))
+	peers := l.hasPeers(o)
+	prefix, unread, err := l.replayValidator(peers)
 	if err != nil {
 		return err
 	}
@@ -395,11 +396,11 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.guard.Begin(l.log.wal().LastIndex()); err != nil {
 		return err
 	}
-	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {
-		return err
-	}
 	stored, err := l.log.Stored()
 	if err != nil {
+		return err
+	}
+	if err := l.finishKeyChanges(prefix.Keyring(), l.finalIndex(stored, peers)); err != nil {
 		return err
 	}
 	stored.Unread = unread
