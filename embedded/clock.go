@@ -49,3 +49,22 @@ func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error
 		return now
 	}, nil
 }
+
+// entryClock is the clock that gives entries their times. If the clock that it reads is set back,
+// it stays after every time for which a query was answered, so that the answer remains true.
+type entryClock struct {
+	read  func() juno.Millis
+	floor atomic.Int64 // the earliest time that now returns
+}
+
+// now returns the time for the next entry.
+func (c *entryClock) now() juno.Millis { return max(c.read(), juno.Millis(c.floor.Load())) }
+
+// pass keeps the clock after the time t from now on. It never advances the clock: Options.Clock may
+// be behind the machine's clock, and then only stays at or after its present reading.
+func (c *entryClock) pass(t juno.Millis) {
+	floor := int64(min(t+1, c.read()))
+	for old := c.floor.Load(); old < floor && !c.floor.CompareAndSwap(old, floor); {
+		old = c.floor.Load()
+	}
+}

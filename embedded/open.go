@@ -409,6 +409,7 @@ func (l *Ledger) startNode(o *Options) error {
 	if err != nil {
 		return err
 	}
+	l.clock.read = clock
 	known, err := l.knownMembers()
 	if err != nil {
 		l.warn(err.Error())
@@ -426,7 +427,7 @@ func (l *Ledger) startNode(o *Options) error {
 		},
 		Quarantine: l.quarantine, Entered: l.entered, FindKey: l.findNodeKey, Denied: l.deny,
 		Known: known,
-		Clock: clock,
+		Clock: l.clock.now,
 		Rand:  rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
 	}
 	l.node, err = o.Engine.start(EngineOptions{

@@ -49,7 +49,8 @@ func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 //
 // Times never decrease along the log, so on any node an entry with a later time is proof enough. If
 // the ledger has one voter, the clock is enough too, because it gives the next entries their times.
-// That assumes that the clock is not set back.
+// That assumes that the clock is not set back, unless the voter runs in this process and is not
+// restarted (see entryClock).
 func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	if l.Head().Time > t {
 		return nil
@@ -96,6 +97,7 @@ func (l *Ledger) awaitClockPassed(ctx context.Context, t juno.Millis) error {
 			return ctx.Err()
 		}
 	}
+	l.clock.pass(t)
 	last, err := l.node.Stamp()
 	if err != nil {
 		return err

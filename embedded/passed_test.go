@@ -75,3 +75,35 @@ func TestMomentsStay(t *testing.T) {
 			len(m.answers))
 	}
 }
+
+func TestAMomentStaysWhenTheClockIsSetBack(t *testing.T) {
+	const began = 1000 * day
+	var clock testClock
+	clock.set(began)
+	l, err := Open(newLedger(t, true), Options{Clock: clock.now})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	must(t, l, "operator", "CreateAccount a")
+	ask := func(at juno.Millis) string {
+		return query(t, l, fmt.Sprintf("SELECT count(*) FROM log AS OF TIMESTAMP '%s'", at))
+	}
+	clock.set(began + 9000)
+	first := ask(began + 5000)
+	clock.set(began + 1000)
+	must(t, l, "operator", "CreateAccount b")
+	if again := ask(began + 5000); again != first {
+		t.Errorf("the answer was %s, and is now %s", first, again)
+	}
+	if got := l.Head().Time; got != began+5001 {
+		t.Errorf("the next entry has the time %s, want %s", got, began+5001)
+	}
+	// A question about a time that only the machine's clock has passed does not advance the ledger.
+	clock.set(began + 9000)
+	ask(began + day)
+	must(t, l, "operator", "CreateAccount c")
+	if got := l.Head().Time; got != clock.now() {
+		t.Errorf("an entry has the time %s at %s", got, clock.now())
+	}
+}
