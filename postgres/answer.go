@@ -11,7 +11,7 @@ import (
 // answer is the result of a portal's query, which the client may fetch in parts. If the client
 // pauses between two parts, the rows are closed. The query then runs again at the same log entry,
 // which gives the same rows, and the rows that were already returned are skipped. A query of the
-// catalog is not tied to a log entry, so its rows may differ.
+// catalog is not tied to a log entry, so its portal keeps the rows instead; see keptRows.
 type answer struct {
 	// ask runs the query. It is nil until the portal is first executed.
 	ask  func(context.Context) (rows, error)

@@ -24,7 +24,9 @@ func (s *session) declare(p *portal) error {
 	if len(s.portals) >= portalsMax {
 		return tooManyPortals()
 	}
-	cursor := &portal{of: p.of, args: p.args, hold: c.Hold, savepoints: s.tx.Savepoints()}
+	cursor := &portal{
+		of: p.of, args: p.args, hold: c.Hold, inParts: true, savepoints: s.tx.Savepoints(),
+	}
 	if err := s.open(cursor); err != nil {
 		cursor.close()
 		return p.of.place(err)

@@ -39,8 +39,12 @@ type portal struct {
 	bytes   int  // of the arguments, as they came
 	hold    bool // a cursor that outlives its transaction
 	answer  answer
+	// inParts is true for a cursor, and once the portal is executed with a row limit.
+	inParts bool
 
-	attached int // an estimate of the memory of the uncommitted writes in its query
+	// attached is an estimate of the memory of the uncommitted writes in its query, or of the rows
+	// of the catalog that it keeps.
+	attached int
 	// writes is how many uncommitted writes the transaction had when the query began. The rows may
 	// show them, so the portal must be closed if one of them is rolled back.
 	writes int
@@ -254,8 +258,8 @@ func (s *session) answering(p *portal, f func() error) error {
 }
 
 // asking returns a function that runs a portal's query. That function is called again after a pause
-// (see answer). It then repeats the query with the same clock, so that now() keeps its value, and,
-// unless it is a query of the catalog, at the same log entry.
+// (see answer). It then repeats a query of the ledger at the same log entry and with the same
+// clock, so that now() keeps its value. A query of the catalog returns the rows of its first run.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
 	// The last argument says whether the statement shares an implicit transaction with others, and
@@ -270,8 +274,20 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			s.tx.Lock()
 			s.warnOfUnlocked()
 		}
+		var kept *keptRows
 		return func(ctx context.Context) (rows, error) {
-			return s.queryCatalog(query.WithClock(ctx, clock), p, q)
+			if kept == nil {
+				before := s.settings
+				all, err := s.queryCatalog(query.WithClock(ctx, clock), p, q)
+				if err != nil || !p.inParts {
+					return all, err
+				}
+				if kept, err = s.keepRows(p, all); err != nil {
+					s.restore(before) // undoes set_config
+					return nil, err
+				}
+			}
+			return new(*kept), nil
 		}
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
@@ -356,6 +372,7 @@ type rowWriter func(out []byte, columns []column, row []juno.Value) ([]byte, err
 func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 	count int64, more bool, err error,
 ) {
+	p.inParts = p.inParts || rowsMax > 0
 	err = s.answering(p, func() error {
 		s.setStyles(p.columns)
 		for rowsMax == 0 || count < rowsMax {
