@@ -232,7 +232,7 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 
 // change validates a new value of one setting, and returns the settings with that value.
 func (s *session) change(to settings, name, value string) (settings, error) {
-	if len(name)+len(value) > settingBytesMax || len(to.changed) >= settingsMax {
+	if len(name)+len(value) > settingBytesMax || !to.isWithinLimit(name) {
 		return to, fail("54000", "at most %d settings of %d bytes can be changed", settingsMax,
 			settingBytesMax)
 	}

@@ -149,6 +149,22 @@ func (s settings) get(name string) string {
 	return known[name].value
 }
 
+// isWithinLimit reports whether settingsMax allows a setting to be changed. That limit counts only
+// the names that are not known, each of them once.
+func (s settings) isWithinLimit(name string) bool {
+	_, isKnown := known[name]
+	if _, isSet := s.changed[name]; isKnown || isSet {
+		return true
+	}
+	others := 0
+	for other := range s.changed { // order: a sum
+		if _, isKnown := known[other]; !isKnown {
+			others++
+		}
+	}
+	return others < settingsMax
+}
+
 // with returns a copy of the settings in which one has a new value, and updates the parsed form of
 // that value. The name must be in lower case, and the value must have been validated.
 func (s settings) with(name, value string) settings {
