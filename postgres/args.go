@@ -25,6 +25,13 @@ type parameter struct {
 	// text, together with their declared types.
 	written bool
 	called  bool // it is an argument of a CALL
+	limit   bool // it is a floor or a ceiling, and so can be the text "none"; see isLimit
+}
+
+// isLimit reports whether parameter i of a write gives a floor or a ceiling. These are the only
+// amounts in the table accounts.
+func isLimit(w *juno.Write, i int) bool {
+	return w.Into == "accounts" && w.Parameters[i] == juno.Exact
 }
 
 // take gives a parameter the PostgreSQL type for a kind of value, unless it has a type already or
@@ -73,6 +80,7 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 	switch {
 	case !p.written && (!utf8.ValidString(text) || strings.IndexByte(text, 0) >= 0):
 		return v, fail("22021", `invalid byte sequence for encoding "UTF8" in an argument`)
+	case p.limit && text == "none":
 	case t == types.Numeric && (p.written || strings.Contains(text, "%")):
 		return readAmount(text)
 	case t == types.Date && p.called && format == pgproto3.BinaryFormat:

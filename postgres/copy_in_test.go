@@ -126,3 +126,27 @@ func FuzzCopyIn(f *testing.F) {
 		t.Errorf("more rows than bytes")
 	})
 }
+
+// The limits of an account can be none, in COPY and as parameters. Other amounts cannot.
+func TestLimitNone(t *testing.T) {
+	ledger := open(t)
+	alice, err := ledger.Client("alice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	if _, err := conn.PgConn().CopyFrom(t.Context(), strings.NewReader("x\tnone\tnone\n"),
+		"COPY accounts (name, floor, ceiling) FROM STDIN"); err != nil {
+		t.Error(err)
+	}
+	const account = "INSERT INTO accounts (name, floor) VALUES ('y', $1)"
+	if _, err := conn.Exec(t.Context(), account, "none"); err != nil {
+		t.Error(err)
+	}
+	const pay = "INSERT INTO transfers (source, target, amount, currency) VALUES "
+	wantAnswer(t, conn, pay+"('x', 'bob', 1, 'USD'), ('y', 'bob', 1, 'USD')", "INSERT 0 2\n")
+	_, err = conn.Exec(t.Context(), pay+"('x', 'bob', $1, 'USD')", "none")
+	if stateOf(err) != "22P02" {
+		t.Errorf("got %v, want SQLSTATE 22P02", err)
+	}
+}

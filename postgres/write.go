@@ -52,6 +52,7 @@ func (s *session) describeWrite(p *prepared) error {
 	for i, kind := range w.Parameters {
 		if i < len(p.parameters) {
 			p.parameters[i].take(kind)
+			p.parameters[i].limit = isLimit(w, i)
 		}
 	}
 	for i := range p.parameters {
