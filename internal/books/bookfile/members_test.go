@@ -79,3 +79,18 @@ func TestMemberBoundaries(t *testing.T) {
 		}},
 	})
 }
+
+// Two members are two files, even if the names in messages cannot tell them apart.
+func TestMembersWithEqualNames(t *testing.T) {
+	const report = "\n:20:S\n:25:77\n:34F:EUR0,\n:13D:2603021200+0100\n:61:260302C20,NTRFNONREF\n"
+	long := strings.Repeat("x", 200)
+	for _, names := range [][2]string{
+		{"a", "b"}, {"a", "a"}, {long + "a", long + "b"}, {"\x84.sta", "\x94.sta"},
+	} {
+		text := "== " + names[0] + report + "== " + names[1] + report + ":61:260302D5,NTRFNONREF\n"
+		got := describe(t, archiveOf(t, text), "account a; currency EUR")
+		if strings.Count(got, "a 20 EUR") != 1 || strings.Count(got, "a -5 EUR") != 1 {
+			t.Errorf("%.20q:\n%s", names, got)
+		}
+	}
+}

@@ -94,6 +94,9 @@ type statement struct {
 	interim          bool
 	opening, closing *Balance
 	rows             []Row
+	// filePlace identifies its file, because several files can have one name. It is the number of
+	// statements in the files that were joined earlier.
+	filePlace int
 	// late says that the closing balance may include rows which the statement does not list.
 	// sameDay says that these can only be of its last day.
 	late, sameDay bool

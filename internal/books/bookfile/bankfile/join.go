@@ -14,7 +14,7 @@ import (
 func (f *File) Join(name string, other *File) error {
 	f.options, f.Batches, f.joined = other.options, other.Batches, true
 	for _, s := range other.statements {
-		s.file = name
+		s.file, s.filePlace = name, len(f.statements)
 	}
 	f.statements = append(f.statements, other.statements...)
 	for _, text := range other.Notes {
@@ -165,7 +165,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	// they have an id and are in different interim reports.
 	type listing struct {
 		payment
-		file   string
+		file   int // see statement.filePlace
 		report int // the first line of the interim report
 	}
 	// kept counts the rows that are kept for each payment, and listed counts the rows of each
@@ -189,7 +189,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 			if r.Batch.Place > 0 {
 				return repeated
 			}
-			l := listing{payment: paymentOf(r), file: s.file}
+			l := listing{payment: paymentOf(r), file: s.filePlace}
 			if s.interim && r.ID != "" {
 				l.report = s.line
 			}
