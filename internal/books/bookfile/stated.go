@@ -95,11 +95,11 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 	}
 	c.sameDay = f.source != nil && f.source.sameDay
 	switch {
-	case !c.late || !f.options.postOpening || len(f.openings) > 0:
+	case given || !c.derived || !f.options.postOpening || len(f.openings) > 0:
 	case c.sameDay:
 		f.note("the balance on line %d may include later rows of its day: check the opening "+
 			"balance that follows from it, %s", b.Line, Money(c.opening, c.currency))
-	default:
+	case c.late:
 		f.note("the balance on line %d may include later rows, so no opening balance follows from "+
 			"it; if it includes none, give --balance %s --on %s", b.Line, b.Amount,
 			cmp.Or(b.Date, lastDay))

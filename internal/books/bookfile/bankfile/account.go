@@ -22,7 +22,7 @@ type Account struct {
 	// Interim reports at the end may be an exception; see isProven.
 	Proven bool
 	// Late says that the last balance may not be the balance after the last row, so no row carries
-	// it. SameDay says that it is later by only some hours of the last day.
+	// it. SameDay says that it is of a later time on the last day, whether or not it is Late.
 	Late, SameDay bool
 	// Card says that the file calls the account a credit card or a credit line.
 	Card bool

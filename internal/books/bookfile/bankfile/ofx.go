@@ -286,7 +286,7 @@ func (o *ofxReader) endStatement() {
 	o.statement = nil
 	s.late = s.closing != nil && o.isBalanceLate(s)
 	lastDay, _ := day(ofxDate, o.listEnd)
-	s.sameDay = s.late && s.closing.Date <= lastDay
+	s.sameDay = s.closing != nil && s.closing.Date <= lastDay && o.isBalanceAfterList()
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	// first is the first debit without a minus. Without one, the signs are right.

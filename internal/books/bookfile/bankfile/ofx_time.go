@@ -23,6 +23,14 @@ func ofxInstant(text string) (time.Time, bool) {
 	return t.Add(-offset), err == nil
 }
 
+// isBalanceAfterList reports whether the closing balance and the end of the statement's list both
+// have a time, and the balance's time is later.
+func (o *ofxReader) isBalanceAfterList() bool {
+	end, endHasTime := ofxInstant(o.listEnd)
+	at, balanceHasTime := ofxInstant(o.balanceAt)
+	return endHasTime && balanceHasTime && at.After(end)
+}
+
 // isBalanceLate reports whether the closing balance may include transactions after the end of the
 // statement's list.
 func (o *ofxReader) isBalanceLate(s *statement) bool {
