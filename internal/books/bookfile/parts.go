@@ -156,6 +156,9 @@ func (f *File) eachOfParts(visit func(*Entry) error) error {
 			e.ReferenceCell.row += p.base
 			e.PaymentIDCell.row += p.base
 			e.ReversesCell.row += p.base
+			if e.Joined != nil {
+				e.Joined.row += p.base
+			}
 			if e.Closing != nil {
 				e.Closing.row += p.base
 			}
