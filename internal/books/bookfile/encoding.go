@@ -171,17 +171,40 @@ func (t *textFile) open() io.Reader {
 	if t.encoding != nil {
 		r = t.encoding.NewDecoder().Reader(r)
 	}
-	return &lineEnds{r: r}
+	return newLineEnds(r)
 }
 
-// lineEnds is a reader that turns CR and CRLF into LF, and drops NUL. In a chunk that has CR or
-// NUL, it also drops Ctrl-Z (0x1a), with which DOS programs end a file.
+// lineEnds is a reader that turns CR and CRLF into LF, and drops NUL. It also drops the Ctrl-Z
+// (0x1a) with which DOS programs end a file after its last line. Any other Ctrl-Z is dropped only
+// in a chunk that has CR or NUL. That must stay so, because references derive from the text.
 type lineEnds struct {
-	r       io.Reader
+	r       *bufio.Reader
 	afterCR bool
+	afterLF bool // the last byte that Read has returned is LF
 }
 
-func (l *lineEnds) Read(p []byte) (n int, err error) {
+// newLineEnds gives the reader the smallest buffer, which leaves the chunks of r as they are.
+func newLineEnds(r io.Reader) *lineEnds { return &lineEnds{r: bufio.NewReaderSize(r, 0)} }
+
+func (l *lineEnds) Read(p []byte) (int, error) {
+	n, err := l.convert(p)
+	if n == 0 {
+		return 0, err
+	}
+	if p[n-1] == 0x1a && (n == 1 && l.afterLF || n > 1 && p[n-2] == '\n') {
+		if err == nil {
+			_, err = l.r.Peek(1)
+		}
+		if errors.Is(err, io.EOF) {
+			return n - 1, err
+		}
+	}
+	l.afterLF = p[n-1] == '\n'
+	return n, err
+}
+
+// convert is Read without the treatment of the file's last byte.
+func (l *lineEnds) convert(p []byte) (n int, err error) {
 	for n == 0 && err == nil && len(p) > 0 {
 		var read int
 		read, err = l.r.Read(p)
