@@ -3,6 +3,7 @@ package views
 import (
 	"cmp"
 	"math"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -41,14 +42,23 @@ func (v *View) shiftsByColumn(
 		}
 	}
 	workers := make([]unitSums, max(1, min(WorkersOf(v.ctx), len(q.wanted))))
+	panics := make([]any, len(workers))
 	var group sync.WaitGroup
 	for i := range workers {
 		w := &workers[i]
 		*w = unitSums{accounts: accounts.Len(), held: v.buffer()}
 		defer w.held.Release()
-		group.Go(func() { q.work(v, w) })
+		group.Go(func() {
+			defer debug.SetPanicOnFault(debug.SetPanicOnFault(true)) // blocks may be mapped files
+			defer func() { panics[i] = recover() }()
+			q.work(v, w)
+		})
 	}
 	group.Wait()
+	// A worker's panic is raised again here, where it ends only the statement.
+	if r := cmp.Or(panics...); r != nil {
+		panic(r)
+	}
 	sums := &workers[0]
 	for i := range workers[1:] {
 		sums.merge(&workers[i+1])

@@ -2,6 +2,8 @@ package transaction
 
 import (
 	"cmp"
+	"fmt"
+	"runtime/debug"
 	"sync"
 	"sync/atomic"
 )
@@ -18,15 +20,23 @@ type Concurrent interface {
 }
 
 // eachRead calls check for the recorded reads, concurrently if the ledger allows it. It starts no
-// further check after a failure, and returns the error of the earliest read that failed.
+// further check after a failure, and returns the error of the earliest read that failed. A panic
+// of a check is raised again in the caller's goroutine, once the other checks have ended.
 func (s *Session) eachRead(check func(*recorded) error) error {
 	ledger, ok := s.ledger.(Concurrent)
 	concurrent := ok && ledger.QueriesConcurrently()
 	errs := make([]error, len(s.reads.queries))
+	panics := make([]string, len(errs))
 	var running sync.WaitGroup
 	var failed atomic.Bool
 	for i := 0; i < len(errs) && !failed.Load(); i++ {
 		run := func() {
+			defer func() {
+				if r := recover(); r != nil {
+					panics[i] = fmt.Sprintf("%v\n%s", r, debug.Stack())
+					failed.Store(true)
+				}
+			}()
 			if errs[i] = check(s.reads.queries[i]); errs[i] != nil {
 				failed.Store(true)
 			}
@@ -36,6 +46,9 @@ func (s *Session) eachRead(check func(*recorded) error) error {
 		}
 	}
 	running.Wait()
+	if r := cmp.Or(panics...); r != "" {
+		panic(r)
+	}
 	return cmp.Or(errs...)
 }
 
