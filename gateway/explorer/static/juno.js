@@ -151,7 +151,7 @@ so=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Ad
 _c=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function $e(t){let e=t.replace(/^[ \t\r\n]+/,""),
 n=e.includes(it);if(so.test(e)&&(!n||Is(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Is(e,!0))return 2;if(Bc.
 test(e))return 0;let r=[...e.matchAll(_c)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a($e,"languageOf");var Nc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+a($e,"languageOf");var Nc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Pc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
 function Un(t){let e=$e(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
 test(t.slice(n+it.length));if(e===1&&!o&&Ic(t.slice(0,n))||(e!==1||r>n)&&Cc(t.slice(r+it.length)))throw new TypeError(

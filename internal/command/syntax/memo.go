@@ -53,10 +53,20 @@ func Scan(text string, comments int) (s Scanned) {
 // the verb too.
 var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect pending")
 
+// skipForce returns the text after a verb without its leading blanks, and without the clause
+// "force". That word has no argument, so only what follows it tells a command from prose.
+func skipForce(text string) string {
+	text = SkipBlanks(text)
+	if rest, found := strings.CutPrefix(text, "force"); found && rest != "" && IsBlank(rest[0]) {
+		return SkipBlanks(rest)
+	}
+	return text
+}
+
 // BeginsProse takes the text after a verb, and reports whether it begins with a word that is not in
 // clauses, as prose does.
 func BeginsProse(text string) bool {
-	text = SkipBlanks(text)
+	text = skipForce(text)
 	n := 0
 	for n < len(text) && isLetter(text[n]) {
 		n++
@@ -71,7 +81,7 @@ func BeginsProse(text string) bool {
 func OpensCode(memo string) bool {
 	var s Scanned
 	memo = SkipBlanks(memo)
-	if verb := Verb(memo); verb != "" && beginsClause(SkipBlanks(memo[len(verb):])) {
+	if verb := Verb(memo); verb != "" && beginsClause(skipForce(memo[len(verb):])) {
 		s = Scan(memo, inJournal)
 	} else if !beginsProgram(memo) {
 		return false

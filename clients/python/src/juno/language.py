@@ -27,7 +27,8 @@ PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL
 # The beginning of a program, which is the group, or of a journal command.
 CODE_BEGINS = re.compile(
     rf"(;|\((?![A-Z0-9]))|(?:{JOURNAL_VERBS})"
-    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
+    r'(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?'
+    r'(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
     r'[ \t\r\n"{(]))'
 )
 # A transfer, an AdjustAccount, or the beginning of a program, which is the group.
