@@ -31,8 +31,12 @@ func TestBatchCutByRange(t *testing.T) {
 			from, to juno.Index
 			touches  bool
 		}{
-			{100, 350, true}, {30, 120, true}, {100, 120, true}, {last, last + 1, true},
-			{30, head, false}, {last + 1, 350, name == "command"},
+			{100, 350, true},
+			{30, 120, true},
+			{100, 120, true},
+			{last, last + 1, true},
+			{30, head, false},
+			{last + 1, 350, name == "command"},
 		} {
 			o := Options{
 				Genesis: l.genesis, Start: l.start(), Signatures: true, From: r.from, To: r.to,
