@@ -82,9 +82,10 @@ func (d *Decoder) Answer() (a Answer) {
 // together.
 const KindAnswers Kind = 17
 
-// Ask identifies what a client requested, independently of how the request was signed. A client
-// compares it with a node's answer to tell whether the answer is for its own command, or for
-// another command with the same request id. SameRequest is the full test of a retry.
+// Ask identifies what a client requested. For a command, it does not depend on whether the command
+// was signed alone or in a batch. A client compares it with a node's answer to tell whether the
+// answer is for its own command, or for another command with the same request id. SameRequest is
+// the full test of a retry.
 type Ask struct {
 	Key     KeyID // the key that signed the request
 	Request RequestID
@@ -381,7 +382,8 @@ const KindReading Kind = 18
 // Reading is a node's signed statement of the result of a read: it names the request, the position
 // of the log at which the node read, and the hash of the result. Two readings of the same request
 // at the same position with different hashes prove that one of the two nodes is wrong, unless the
-// request reads node-local data or the nodes run different releases.
+// request reads node-local data or calls a function such as random(), or the nodes run different
+// releases.
 //
 // Signed bytes: version (1), node (4), term (8), asked (32), position (40), answer (32). Canonical
 // bytes: the same, key id (8), signature (64).

@@ -7,8 +7,8 @@ import (
 )
 
 // BatchCommandsMax bounds a client batch that is not atomic, so that the head and its commands fit
-// one AppendEntries. That is the message in which a leader sends up to 4,096 entries to the other
-// nodes (docs/SPECIFICATION.md, N1).
+// one append. That is the message in which a leader sends up to 4,096 entries, or one atomic batch,
+// to the other nodes (docs/SPECIFICATION.md, N1).
 const BatchCommandsMax = 4095
 
 // The limits of an atomic batch: the number of its commands, and the total bytes of their texts.
@@ -65,7 +65,7 @@ func (h *BatchHead) signedBody() []byte {
 }
 
 // numbered reports whether Count is within its limits, and all the batch's request ids are at least
-// 1 and do not overflow.
+// 1 and below math.MaxUint64.
 func (h *BatchHead) numbered() bool {
 	return h.Count >= 1 && h.Count <= h.countMax() && h.FirstRequest >= 1 &&
 		uint64(h.FirstRequest) <= math.MaxUint64-uint64(h.Count)

@@ -26,8 +26,9 @@ func (k CertificateKind) String() string {
 	return fmt.Sprintf("certificate(%d)", uint8(k))
 }
 
-// certificateHeadersMax limits how far a vote may be ahead of the certificate's position. It is the
-// number of entries that can be in flight at once (docs/SPECIFICATION.md, N1).
+// certificateHeadersMax limits how far a vote may be ahead of the certificate's position. It equals
+// the size of a leader's window of entries in flight, although an atomic batch can be longer
+// (docs/SPECIFICATION.md, N1 and N13).
 const certificateHeadersMax = 65536
 
 // QuorumCertificate (a QC) proves that a quorum of voters supported a position in one term. With

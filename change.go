@@ -293,7 +293,7 @@ const modeReasonBytesMax = 1024
 // place of halted. A resume with HoldDeadlines has version 4, and nothing in place of halted.
 type ModeChange struct {
 	Halted    bool   // true halts the ledger; false resumes it, unless a field below says otherwise
-	Nonce     uint64 // must exceed the nonce of the previous change, which prevents replays
+	Nonce     uint64 // must exceed the previous nonce of its sequence, which prevents replays
 	Reason    string // for people; may be empty
 	Approvals []Approval
 	// Rules, if not 0, makes the change an upgrade to that rules version, at least RulesJournal.

@@ -12,7 +12,7 @@ import (
 	"juno/internal/text/newer"
 )
 
-// ErrMalformed marks bytes that none of Juno's encoders can have written.
+// ErrMalformed marks bytes or values that do not fit their format, as this program knows it.
 var ErrMalformed = errors.New("malformed bytes")
 
 // ErrNewer marks input that names a later version of a format, or of the rules, than this program
@@ -356,7 +356,7 @@ func (d *Decoder) Amount() Amount {
 }
 
 // smallAmount converts a numerator and a denominator of at most seven bytes each, and reports
-// whether they are in lowest terms. An empty den stands for 1.
+// whether they are in lowest terms. An empty den stands for 1, and an explicit 1 is refused.
 func smallAmount(num, den []byte, negative bool) (Amount, bool) {
 	u, d := readShort(num), uint64(1)
 	if len(den) > 0 {

@@ -116,8 +116,8 @@
 //	Receipt       FormatReceipt      ParseReceipt
 //
 // The payload of [EntryTermStart] is the hash of the proof that its leader was elected. That hash
-// is zero in the first term of an epoch, which has no election. The payload of [EntryNoop] is
-// empty.
+// is zero in the first term of an epoch, which has no election. Under the CometBFT engine, the
+// payload is the hash of the block that the log begins with. The payload of [EntryNoop] is empty.
 //
 // The input of a hash or a signature usually begins with a tag that says what it is. For example:
 //

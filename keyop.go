@@ -7,7 +7,7 @@ type KeyAction uint8
 
 // The changes of client keys. The numbers are part of the format.
 const (
-	KeyRegister KeyAction = 1 // a client and its first key are introduced
+	KeyRegister KeyAction = 1 // a client that has no valid key gets one
 	KeyRotate   KeyAction = 2 // a client's key introduces the next one and ends itself
 	KeyRevoke   KeyAction = 3 // a key ends, without a successor
 	KeyReplace  KeyAction = 4 // another client gives a client a new key, and its old key ends

@@ -60,12 +60,14 @@ func (r KeyRecord) ValidAt(index Index) bool {
 
 // Errors of Keyring.Open and of key changes.
 var (
-	// ErrUnknownKey means that the key is not in the keyring.
+	// ErrUnknownKey means that the key is not in the keyring, or that a limited client cannot see
+	// it.
 	ErrUnknownKey = errors.New("unknown key")
 	// ErrKeyNotValid means that the key is known, but not valid at that index, for example because
 	// it was rotated or revoked. A key change also gets it if its subject has no such key to end.
 	ErrKeyNotValid = errors.New("key not valid at this index")
 	// ErrBadSignature means that the key did not sign these bytes for this cluster.
+	// ConfigChange.Verify also returns it for a proof of possession by a key that is not new.
 	ErrBadSignature = errors.New("bad signature")
 	// ErrKeyExists means that the key, or another key with its id, is already in the keyring, or
 	// that the name to register is taken.
@@ -346,7 +348,7 @@ func (d *Decoder) KeyRecord() (r KeyRecord) {
 
 // RecordKind says what a Record is. The numbers are part of the format. The write-ahead log
 // (package wal) distinguishes two ranges: kinds of state, of which it keeps the newest record, and
-// kinds of history, of which it keeps all.
+// kinds of history, of which it keeps all until it drops their segments.
 type RecordKind uint8
 
 // Kinds of state: the newest record of a kind replaces the older ones.
@@ -357,8 +359,8 @@ const (
 	RecordHeaders   RecordKind = 0x13 // headers of the uncommitted AppendEntries, to relay
 )
 
-// Kinds of history: every record is kept, and found by its index. The comments give the contents of
-// the record, and the meaning of Record.Index.
+// Kinds of history: no record replaces another, and each is found by its index. The comments give
+// the contents of the record, and the meaning of Record.Index.
 const (
 	RecordProof      RecordKind = 0x20 // commit certificate; index: the position that it proves
 	RecordEpoch      RecordKind = 0x21 // EpochRecord; index: the Config entry

@@ -107,8 +107,8 @@ func DetectLanguage(text string) Language {
 	return LanguageHopper
 }
 
-// hasPrimitive reports whether a program calls a Hoplite primitive, that is, has a list whose first
-// atom begins with '#'. It skips strings and comments.
+// hasPrimitive reports whether a program calls a Hoplite primitive, that is, has an opening
+// parenthesis with only blanks between it and a '#'. It skips strings and comments.
 func hasPrimitive(s string) bool {
 	for i := 0; i < len(s); i++ {
 		switch s[i] {
@@ -241,7 +241,7 @@ func checkAccount(name string) error {
 }
 
 // QuoteName returns the name of an account as it is written in a command. It adds quotes only if
-// the bare name would be misread.
+// the bare name has a space, a quote, a parenthesis, a comma or "->", or ends in "-".
 func QuoteName(name string) string {
 	if strings.ContainsAny(name, " \"(),") || strings.Contains(name, "->") ||
 		strings.HasSuffix(name, "-") {

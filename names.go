@@ -33,7 +33,8 @@ func CheckName(s string) error {
 const CurrencyBytesMax = 32
 
 // ValidCurrency reports whether b can be the code of a currency: a capital letter, then capital
-// letters and digits. So a code and an amount can never be mistaken for each other.
+// letters and digits, at most CurrencyBytesMax in all. So a code and an amount can never be
+// mistaken for each other.
 func ValidCurrency[T string | []byte](b T) bool {
 	if len(b) == 0 || len(b) > CurrencyBytesMax {
 		return false
@@ -81,8 +82,8 @@ func isPlain(s string) bool {
 //     the characters that Unicode calls format (such as those that change the direction of
 //     writing), default-ignorable, private or unassigned.
 //   - It must be in normalization form C.
-//   - It must not be enclosed in typographic quotation marks, which were probably meant as the
-//     quotes of a command.
+//   - It must not be enclosed in curly quotation marks, which were probably meant as the quotes of
+//     a command.
 //
 // Clients call it before they sign. Nodes do not, because the unassigned characters change with
 // each version of Unicode, and names that are in a log must stay valid.
@@ -169,7 +170,8 @@ func hidden(r rune) bool {
 // membership that was once accepted must stay readable, so the rules below apply only to new
 // members and to moves, not to parsing.
 
-// ErrAddress means that no other machine can reach a node at the given address.
+// ErrAddress means that no other machine can reach a node at the given address, or that another
+// member has that address.
 var ErrAddress = errors.New("unusable address")
 
 // CheckAddress returns an error that wraps ErrAddress unless other machines could connect to the
@@ -297,8 +299,8 @@ func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 }
 
 // CheckAddresses checks the addresses of a new ledger's members. It reports the first address that
-// no other machine can reach, or that two members share. An empty address is allowed. The error
-// wraps ErrAddress. Draft does the same for later members.
+// fails CheckAddress, or that two members share. An empty address is allowed. The error wraps
+// ErrAddress. Draft does the same for later members.
 func (c *EpochConfig) CheckAddresses() error { return c.checkAddresses(nil) }
 
 // Transport is how the nodes and clients of a cluster reach each other. They must all use the same

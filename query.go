@@ -14,7 +14,7 @@ type Query struct {
 	// RowsMax stops the statement with an error after that many rows; 0 means the server's limit.
 	RowsMax int
 	// At makes the statement read the ledger as if that entry were the newest; 0 means the newest.
-	// An `AS OF` in the statement takes precedence.
+	// An `AS OF` in the statement can choose an earlier entry, but not a later one.
 	At Index
 	// Whole refuses a result that would lack rows because the node or directory that runs the
 	// statement lacks old entries, for example because it began with a snapshot.
@@ -313,8 +313,8 @@ func CutTrial(statement string) (command string, clients []string, ok bool) {
 		rest = rest[len(word):]
 	}
 	command = strings.TrimRight(strings.TrimSpace(rest), ";"+Blanks)
-	// Find the last AS. It belongs to the command, not to a list of clients, if a double quote or a
-	// closing bracket follows it.
+	// Find the last AS. It belongs to the command, not to a list of clients, if a double quote, a
+	// closing parenthesis or a closing brace follows it.
 	i := len(command) - len(" AS ")
 	for i > 0 && !beginsWithAs(command[i:]) {
 		i--

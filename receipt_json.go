@@ -84,7 +84,7 @@ type receiptResult struct {
 	Value   string `json:"value"`
 	Message string `json:"message"`
 
-	// Gas, At and Effects are present only in the result of a program.
+	// Gas, At and Effects are present only in a result with gas, such as a program's.
 	Gas     uint64 `json:"gas,omitempty"`
 	At      string `json:"at,omitempty"`
 	Effects string `json:"effects,omitempty"`
@@ -144,7 +144,7 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 		w.Result = &receiptResult{
 			Status: res.Status.String(), Code: res.Code, Value: res.Value, Message: res.Message,
 		}
-		if res.Gas != 0 { // At and Effects are signed only in the result of a program
+		if res.Gas != 0 { // At and Effects are signed only in a result with gas
 			w.Result.Gas, w.Result.At, w.Result.Effects = res.Gas, res.At, res.Effects.String()
 		}
 	}

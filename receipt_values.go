@@ -315,7 +315,8 @@ func valueDifference(path string, got, want any) string {
 	return path
 }
 
-// objectDifference is valueDifference for two objects. A member that is null counts as absent.
+// objectDifference is valueDifference for two objects. A member that is null in either object
+// always counts as a difference.
 func objectDifference(path string, got, want map[string]any) string {
 	for _, key := range slices.Sorted(maps.Keys(got)) {
 		if want[key] == nil {

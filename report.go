@@ -27,7 +27,8 @@ type NodeReport struct {
 	// new votes could contradict the lost ones.
 	Observing, Forgotten bool
 	// Recalling says that the node has just started or become a voter, and does not vote until a
-	// quorum has told it what it signed before.
+	// quorum has told it what it signed before. Under CometBFT it says that the node has yet to
+	// find the end of the chain.
 	Recalling bool
 
 	Last      Index // newest entry of the log
@@ -42,7 +43,7 @@ type NodeReport struct {
 
 	Reachable  bool // the node hears from a quorum of voters
 	Halted     bool
-	ModeChange uint64 // the nonce of the newest mode change
+	ModeChange uint64 // the nonce of the newest halt, resume or upgrade
 	Evidence   int    // the proofs that the node holds of misbehaviour by other nodes
 	Quarantine string // why the node has stopped voting; empty: it has not
 
@@ -64,7 +65,8 @@ type NodeReport struct {
 	Rules, RulesMax int
 
 	// Stalled says why writes do not complete at this node. It is empty if no stall has been
-	// detected, or if the node's release does not report it. A halt does not count as a stall.
+	// detected, or if the node's release does not report it. A halt does not count as a stall,
+	// unless the node has halted itself.
 	Stalled string
 	// Voter says that the node's membership lists it as a voter. Voters and Quorum are the sizes of
 	// that membership and of its quorum; 0: not reported.
@@ -154,10 +156,10 @@ type InboundReport struct {
 type PostgresReport struct {
 	Open       int64  // connections that are open
 	Accepted   uint64 // connections accepted in total
-	Refused    uint64 // accepted connections that did not log in
+	Refused    uint64 // accepted connections whose startup or login failed
 	Statements uint64 // statements executed
-	Errors     uint64 // errors sent to clients, not counting refused connections
-	Received   uint64 // bytes received from clients that logged in
+	Errors     uint64 // errors sent to clients, not counting the ones that end a connection
+	Received   uint64 // bytes received from clients after their startup messages
 	Sent       uint64 // bytes sent
 }
 
@@ -171,7 +173,7 @@ func (i InboundReport) Refused() uint64 {
 type WorkReport struct {
 	Syncs       uint64 // syncs of the log, which must precede votes and answers
 	Messages    uint64 // messages sent to other members
-	SyncReplies uint64 // the part of Messages that carried entries requested by a member
+	SyncReplies uint64 // the part of Messages that were sync replies, by which members catch up
 	Signed      uint64 // signatures made
 	Verified    uint64 // signatures checked
 }

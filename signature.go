@@ -415,7 +415,7 @@ const (
 	KindCommand    Kind = 1  // a client's single command
 	KindBatch      Kind = 2  // a client's BatchHead over many commands
 	KindVote       Kind = 3  // a node's Vote
-	KindAppend     Kind = 4  // a leader's AppendEntries header
+	KindAppend     Kind = 4  // a leader's append header, or its notice of a slow batch
 	KindTermChange Kind = 5  // a node's request to move to a new term
 	KindNewTerm    Kind = 6  // a node's signed state for a new term
 	KindResult     Kind = 7  // a node's signed result of a command
@@ -424,8 +424,8 @@ const (
 	KindKeyOp      Kind = 10 // a change of a client key
 	KindMode       Kind = 11 // an approval of a ModeChange, such as a halt
 	KindSync       Kind = 12 // a node's request for what it misses
-	KindReply      Kind = 13 // a node's reply to that request
-	KindLeave      Kind = 14 // a node leaves because its history is contradicted
+	KindReply      Kind = 13 // unused: the reply to that request is not signed
+	KindLeave      Kind = 14 // a node leaves a contradicted history, or reports a halt
 	KindProof      Kind = 15 // proof of possession of a new key
 	KindDataset    Kind = 20 // the manifest of a dataset (package dataset)
 )

@@ -22,7 +22,7 @@ const (
 	Integer
 	Text
 	Exact // an exact amount, in its canonical text: "12.5" or "1%3"
-	Float // inexact, such as the result of the SQL function percentile
+	Float // inexact, such as the result of the SQL function approx
 	Blob
 	Boolean  // 0 or 1; cells are Integer
 	LogIndex // an index of the log; cells are Integer

@@ -15,9 +15,9 @@ import (
 	"juno/internal/command/written"
 )
 
-// Write is a SQL statement that changes the ledger: an INSERT, or a CALL of a contract. Each of its
-// rows becomes one command. If the commands are submitted separately and not atomically, some rows
-// may be refused while the others are applied.
+// Write is a SQL statement that changes the ledger: an INSERT, or a CALL of a contract or of
+// another command. Each of its rows becomes one command. If the commands are submitted separately
+// and not atomically, some rows may be refused while the others are applied.
 //
 // A front end runs a Write in three steps. If Rows is set, it runs that query and passes each row
 // to Add. It then submits Texts. Finally it answers with Row for each outcome, or with Tag. For the

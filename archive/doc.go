@@ -1,7 +1,7 @@
 // Package archive copies the history of a ledger to a directory or a bucket, and reads it back.
 //
 //	last, err := archive.Update(ctx, &archive.Options{Ledger: ledger, ID: id, To: store})
-//	err = archive.Read(ctx, store, id, receiver)
+//	err = archive.Read(ctx, store, id, receiver, nil)
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
@@ -20,8 +20,8 @@
 //
 // LEDGER is the hash that identifies the ledger, so one location can hold several ledgers. The name
 // of a part that begins with a snapshot ends in .state.juno. A part is not changed or removed,
-// because the storage may forbid both. Only a part of more than 1 GiB can be overwritten, if two
-// processes upload it at once.
+// because the storage may forbid both. A part can be overwritten only if two processes upload it at
+// once, and it has more than 1 GiB or the server lacks conditional writes.
 //
 // An export is passed to a receiver (snapshot.Receiver), which has one method for each section: the
 // genesis, the ends of epochs, the snapshot with its manifest and its elements (keys and values),

@@ -125,8 +125,8 @@ func (h *holding) survey(
 }
 
 // afterGap ends a round that has continued after a gap. An archive that has lost its first part, or
-// whose gap was accepted, gets a part with a snapshot, so that it can be restored. Otherwise the
-// gap is an error, unless the tracker reports it.
+// whose parts after an accepted gap form no chain to its end, gets a part with a snapshot, so that
+// it can be restored. Otherwise the gap is an error, unless the tracker reports it.
 func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
 	if o.listing.needsSnapshot {
 		// The new part begins with entry 1, so the next listing must be complete. Writing from

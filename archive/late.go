@@ -55,7 +55,8 @@ func lateError(late ...Part) error {
 		ErrConflict, listNames(names))}, parts...)
 }
 
-// overlapping returns the parts that share an entry with another. all is sorted by first entries.
+// overlapping returns the parts that share an entry with another, ignoring placeholders and parts
+// with a snapshot. all is sorted by first entries.
 func overlapping(all []Part) (found []Part) {
 	// A part with a snapshot overlaps all before it, and a placeholder stands for many parts.
 	all = slices.DeleteFunc(slices.Clone(all), func(p Part) bool { return p.State || p.Name == "" })

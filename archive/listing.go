@@ -35,7 +35,7 @@ type listing struct {
 	// did.
 	from, end juno.Index
 	// held is the entry up to which Held has read the archive back. It returns to 0 with every
-	// complete listing.
+	// listing that finds from at 0, or listed not today.
 	held juno.Index
 	// gap is the first missing entry that the last listing has bridged, or 0; see bridge.
 	gap juno.Index

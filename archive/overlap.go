@@ -16,8 +16,8 @@ var (
 	// such, beside the parts that make up its history. Errors that wrap it also wrap
 	// snapshot.ErrCorrupt.
 	ErrDamaged = errors.New("the archive has damaged files")
-	// ErrConflict means that the parts of an archive disagree about an entry. Errors that wrap it
-	// also wrap snapshot.ErrCorrupt.
+	// ErrConflict means that the parts of an archive disagree about an entry, with each other or
+	// with the ledger that is being archived. Errors that wrap it also wrap snapshot.ErrCorrupt.
 	ErrConflict = errors.New("the archive has conflicting histories")
 )
 

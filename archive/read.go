@@ -14,8 +14,8 @@ import (
 	"juno/snapshot"
 )
 
-// ErrGap means that an archive has parts after missing entries. Errors that wrap it also wrap
-// snapshot.ErrCorrupt.
+// ErrGap means that an archive has parts after missing entries. This package's errors that wrap it
+// also wrap snapshot.ErrCorrupt.
 var ErrGap = errors.New("the archive has a gap")
 
 // Read passes everything that an archive has of a ledger to a receiver, as if it were one export.
@@ -30,8 +30,8 @@ func Read(
 	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), false, progress))
 }
 
-// ReadPartial is like Read, but ends at the first gap instead of failing. A damaged part is left
-// out if other parts have its entries.
+// ReadPartial is like Read, but ends at the first gap instead of failing, unless nothing comes
+// before that gap. A damaged part is left out if other parts have its entries.
 func ReadPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -70,7 +70,8 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if err != nil {
 		return err
 	}
-	// A partial read tolerates gaps and damaged files, unless they leave nothing to read.
+	// A partial read tolerates gaps, and damaged files outside the chain, unless they leave nothing
+	// to read.
 	if !partial || len(parts) == 0 {
 		if err := r.complete(parts, all, damaged); err != nil {
 			return err

@@ -54,8 +54,8 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 		}
 		err = o.write(ctx, after, to, false)
 		if errors.Is(err, errLong) && to > shortest {
-			// Later parts of the round start with the smaller size, unless the snapshot made this
-			// one long.
+			// Later parts of the round start with the smaller size, unless this one has a snapshot,
+			// which may be what made it long.
 			if entries /= 2; least > 0 {
 				o.fitting = max(entries, 1)
 			}

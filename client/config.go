@@ -48,8 +48,9 @@ type Config struct {
 	// OnEpochs, if not nil, is called from any goroutine when the client has proven a new epoch
 	// beyond Epochs. It gets all epoch changes from the genesis on.
 	OnEpochs func([]juno.EpochChange)
-	// Nodes are the nodes to contact first. The other members are reached at their addresses in the
-	// membership. An address given here overrides the address in the membership.
+	// Nodes are the nodes to contact first if Genesis is nil. The other members are reached at
+	// their addresses in the membership. An address given here overrides the address in the
+	// membership.
 	Nodes []Node
 	// Key signs commands; the nodes know the client by it.
 	Key juno.PrivateKey
@@ -94,7 +95,8 @@ func (c *Config) check() error {
 
 // Errors of outcomes and of calls.
 var (
-	// ErrNoQuorum means that too few nodes respond for a trustworthy result.
+	// ErrNoQuorum means that too few nodes respond, or agree, for a trustworthy result. A call to a
+	// single node, such as ExportAfter, also returns it if that node is unreachable.
 	ErrNoQuorum = juno.ErrNoQuorum
 	// ErrClosed means that the client was closed.
 	ErrClosed = errors.New("the client is closed")

@@ -19,8 +19,8 @@ const (
 	BadRows       Fault = "different rows" // rows or a hash of rows that are wrong
 )
 
-// Evidence records a node's misbehaviour, with the node's signed messages where there are any. The
-// cause may be a broken disk as well as malice.
+// Evidence records a node's misbehaviour, in most cases with the messages that show it. The cause
+// may be a broken disk as well as malice.
 type Evidence struct {
 	Node  juno.NodeID
 	Fault Fault

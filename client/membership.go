@@ -206,9 +206,10 @@ const modeLook = 100 * time.Millisecond
 
 // ChangeMode submits a change of the mode, such as a halt or a resume, that enough administrators
 // have approved. It waits until a quorum of voters says that the change is in force; voters is how
-// many do. ErrOvertaken says that another change, with the same or a higher nonce, has set another
-// mode. If ctx ends before that is known, the change may still come into force; the error is
-// juno.ErrUnknown.
+// many do. It cannot tell that for a change of client protection, which the voters' status does not
+// show; use Admin for such a change. ErrOvertaken says that another change, with the same or a
+// higher nonce, has set another mode. If ctx ends before that is known, the change may still come
+// into force; the error is juno.ErrUnknown.
 func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voters int, err error) {
 	handed := c.Admin(ctx, juno.KindMode, change.Payload())
 	asked := time.Now()
@@ -277,7 +278,7 @@ func (c *Client) countModes(
 		resumes := !change.Halted && change.Rules == 0 && change.ProtectClients == nil
 		otherHold := resumes && r.DeadlinesHeld != change.HoldDeadlines
 		switch {
-		case r.ModeChange < change.Nonce: // the voter has not seen the change yet
+		case r.ModeChange < change.Nonce: // the voter has not obeyed the change yet
 		case r.Halted == change.Halted && !otherHold:
 			m.inForce++
 		case r.Halted == change.Halted && r.ModeChange == change.Nonce:

@@ -12,8 +12,9 @@ import (
 var _, _ = query.Partial(&Rows{}), query.Warned(&Rows{})
 
 // Lacks returns the last entry that was not available to the query because the nodes' history
-// begins after it, or 0. The lack of such entries affects only the values of some cells: a query
-// that needs them to find its rows is refused. The result is final when Next has returned false.
+// begins after it, or 0. The lack of such entries can affect the values of some cells, hide earlier
+// versions of modules, or limit a verification to the entries that are held. Any other query that
+// needs them to find its rows is refused. The result is final when Next has returned false.
 func (r *Rows) Lacks() juno.Index { return r.notes.Lacks }
 
 // Warnings says why the answer may not mean what it seems to, such as that it ranks amounts of two

@@ -103,7 +103,7 @@ func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	if counted {
 		return c.take(ctx, n)
 	}
-	// Taking no numbers only reads the next unused one.
+	// Taking no numbers returns the next unused one, and leaves it free.
 	next, err := c.take(ctx, 0)
 	if err != nil {
 		return 0, err

@@ -130,7 +130,7 @@ func (c *Client) count(l *link, m *members, s *juno.AnswerSheet, frame []byte) {
 	c.mu.Lock()
 	if c.members != m || c.closed {
 		c.mu.Unlock()
-		return // the epoch has ended meanwhile, and the commands are sent again
+		return // the client is closed, or the epoch has ended and the commands are sent again
 	}
 	l.term = max(l.term, s.Term)
 	voter := m.place(s.Node)
@@ -194,9 +194,9 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	return faults
 }
 
-// onReplay handles a sheet that a node sent because it had executed the commands before. It makes
-// those commands due for sending to all voters: a node answers a repeated command only if it gets
-// the command itself, and one answer is not enough.
+// onReplay handles a sheet that a node sent because it already had the commands when they were
+// requested. It makes those commands due for sending to all voters: a node answers a repeated
+// command only if it gets the command itself, and one answer is not enough.
 func (c *Client) onReplay(s *juno.AnswerSheet) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

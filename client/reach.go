@@ -81,10 +81,11 @@ func (e *ReachError) Unwrap() []error {
 }
 
 // Await waits until a quorum of voters has responded, so that commands can be numbered and query
-// results verified. An earlier response counts, even if the voter has gone down since. The error is
-// a *ReachError if the deadline of ctx passes first, or if so many voters refuse the connection
-// that waiting does not help. If ctx is canceled, the client is closed, or its external signer
-// fails, Await returns that error.
+// results verified. An earlier response counts, even if the voter has gone down since. Await also
+// returns at once if the caller has chosen a request number, as with SubmitAt. The error is a
+// *ReachError if the deadline of ctx passes first, or if so many voters refuse the connection that
+// waiting does not help. If ctx is canceled, the client is closed, or its external signer fails,
+// Await returns that error.
 func (c *Client) Await(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		_, err := c.Next(step)

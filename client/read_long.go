@@ -11,9 +11,10 @@ import (
 )
 
 // A node serves 32 requests of a session at once. A gateway, the server for HTTP and PostgreSQL
-// clients, uses one session for all its callers, each of which has a token. So only some of their
-// reads may run for long. Otherwise no capacity would be left for the lookups that payments need.
-// Short reads are not counted: with distant nodes, hundreds of them are in transit.
+// clients, uses one session for all its callers, each of which has a token unless authentication is
+// off. So only some of their reads may run for long. Otherwise no capacity would be left for the
+// lookups that payments need. Short reads are not counted: with distant nodes, hundreds of them are
+// in transit.
 
 const (
 	// longAfter is the time, beyond the round trip, after which a read counts as long. It is well

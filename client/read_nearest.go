@@ -16,7 +16,8 @@ import (
 // asked.
 func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) *Rows {
 	hint, far := c.reportDistance(ctx)
-	// far is the round trip to a quorum, and is 0 without a hint. Only a trial has a Report.
+	// far is the round trip to a quorum, and is 0 without a hint. Only a trial, or a request for
+	// states, has a Report.
 	if far == 0 || !hint.OneNode || r.Report == nil || !repeatable(r, &q) {
 		return nil
 	}

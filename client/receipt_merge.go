@@ -9,9 +9,10 @@ import (
 	"juno/verify"
 )
 
-// receipts collects the verified receipts that several nodes gave for one entry. Each contains its
-// node's signed answer, and f+1 equal answers prove the result. No receipt is preferred, because
-// the first may state a false result, or lack the newest membership.
+// receipts collects the verified receipts that several nodes gave for one entry. A voter's receipt
+// normally contains its signed answer if the entry has a result, and f+1 equal answers prove the
+// result. No receipt is preferred, because the first may state a false result, or lack the newest
+// membership.
 type receipts struct {
 	ledger   juno.ClusterID
 	received []*juno.Receipt

@@ -11,8 +11,7 @@ import (
 // releaseWithin is how long a node is waited for to name its release.
 const releaseWithin = time.Second
 
-// unknownRelease is the version of a program that was built without one. Two such programs may
-// differ.
+// unknownRelease is a version that identifies no build. Two programs that report it may differ.
 const unknownRelease = "unknown"
 
 // ofSameRelease returns the nodes of p.Disagree that can be blamed for their different result.

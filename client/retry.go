@@ -17,7 +17,8 @@ const (
 	// cluster answers in bursts. A shorter time would not help if the leader has died: its
 	// followers take a second to conclude that.
 	hedgeMin = 400 * time.Millisecond
-	// hedgeMax is the longest such time. A leader that is slower should be deposed.
+	// hedgeMax is the longest such time, unless due postpones the hedge. A leader that is slower
+	// should be deposed.
 	hedgeMax = 2 * time.Second
 	// latencyMax caps a single sample of the latency estimate.
 	latencyMax = 10 * time.Second
@@ -60,7 +61,7 @@ type unit struct {
 	rounds   int            // how often it went to all voters, at least one hedge apart
 	asked    time.Time      // when the last of those rounds began
 	busy     int            // the number of busy verdicts, at most busyShiftMax
-	bytes    int            // the encoded size of item
+	bytes    int            // at least the encoded size of item; 0 for SubmitSigned
 	// inTransit is set while the newest copy is assumed to be still on its way. The timeout then
 	// includes the transfer time; see package transit.
 	inTransit   bool

@@ -161,7 +161,7 @@ func (c *Client) replaceRefused(id juno.KeyID) bool {
 
 // probe makes a separate connection with a key. admitted means that f+1 voters name this client as
 // the key's owner. refused means that a quorum refuses the key; fewer voters may merely not have
-// executed its enrolment yet.
+// its enrolment in their logs yet.
 func (c *Client) probe(k *credential) (admitted, refused bool) {
 	ctx, cancel := context.WithTimeout(c.stop, 2*refusedWithin)
 	defer cancel()

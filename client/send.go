@@ -68,7 +68,8 @@ func (c *Client) launch(ctx context.Context, w *waiting, at int, units []*unit) 
 		at += u.count
 		c.units = append(c.units, u)
 		c.underWay.add(u)
-		// A large unit is not queued. The goroutine retry sends it in parts.
+		// A large unit is not queued. The goroutine retry starts the transfers that send it in
+		// parts.
 		if u.large == nil && unsent == nil {
 			c.queue = append(c.queue, u)
 		}
@@ -151,8 +152,8 @@ func (c *Client) sendQueued() {
 	}
 }
 
-// collect yields the CPU for as long as that makes the queue grow, so that callers that are about
-// to launch a unit can join the next frame.
+// collect yields the CPU for as long as that makes the queue grow, up to submitItemsMax units, so
+// that callers that are about to launch a unit can join the next frame.
 func (c *Client) collect() {
 	for before := -1; ; {
 		c.mu.Lock()

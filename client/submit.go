@@ -396,8 +396,8 @@ func (e *extent) add(u *unit) {
 }
 
 // allows reports whether n commands, numbered from the request number from on, can be under way
-// besides the units. All numbers must fit the window, and the units must not exceed
-// bytesUnderWayMax.
+// besides the units. If there are units, the new numbers must fit the window that begins at the
+// lowest of all numbers, and the units must not exceed bytesUnderWayMax.
 func (e *extent) allows(from juno.RequestID, n int) bool {
 	if e.lowest == 0 {
 		return true // an atomic batch may be longer than the window

@@ -21,7 +21,7 @@
 //     entries.
 //   - The validator decides whether an entry may follow the log. Its window is the range of each
 //     client's newest request numbers, whose log indexes it remembers.
-//   - A tick is 10 ms. All timers of the core and of the loop count ticks.
+//   - A tick is 10 ms. All timers of the core, and most timers of the loop, count ticks.
 //   - A position (juno.Pos) is a log index with the chain hash at that index.
 //   - An epoch is the period during which one membership is in force. After a disaster recovery,
 //     the epochs of the ledger that was recovered are called inherited (D1).

@@ -13,9 +13,10 @@ import (
 // A pending entry is a payment that has reserved money and not moved it yet. It can have a
 // deadline, at which it expires or is captured (paid). No client sends a command for that, so the
 // leader appends noop entries, whose execution handles the deadlines that have passed. Rule N16
-// calls such an entry a step, and the steps that are proposed together a round. A term-start entry
-// counts as a step too. One step handles only a limited number of deadlines, and only execution
-// shows whether more are due. So only one round is in progress at a time.
+// calls such an entry a step, and the steps that are proposed together a round. Under rules version
+// 4 a term-start entry is a step too, and this file always counts it as one. One step handles only
+// a limited number of deadlines, and only execution shows whether more are due. So only one round
+// is in progress at a time.
 
 // deadlines is the node's state for proposing steps, and for noticing that the leader fails to. The
 // loop owns all fields but the atomic ones.
@@ -25,7 +26,7 @@ type deadlines struct {
 	awaited atomic.Bool  // a round is in progress, so the applier must wake the loop
 	took    atomic.Int64 // the execution time of the newest round, in nanoseconds
 
-	step     juno.Index  // the index of the newest step in the log
+	step     juno.Index  // the newest step appended since the start, capped at the tip
 	stepTime juno.Millis // the time of that step
 	round    int         // the number of steps in the newest round; 0 once nothing is due
 

@@ -34,8 +34,8 @@ type fetcher struct {
 
 	attempt
 	// alone says that the whole state must come from a single peer, because a state that several
-	// peers had sent turned out to be wrong. refuted records which peer sent which part of that
-	// state.
+	// peers had sent turned out to be wrong. If that state was complete, refuted records which peer
+	// sent which part of it.
 	alone   bool
 	refuted []contribution
 	failure error // why the last attempt was dropped

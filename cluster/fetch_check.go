@@ -25,8 +25,8 @@ var (
 	errOutOfOrder    = errors.New("its elements are not in order")
 )
 
-// check returns an error for a piece that no correct peer sends: its keys do not ascend, or more
-// than f voters have other elements in its place.
+// check returns an error for a piece that no correct peer sends: its keys do not ascend, or a
+// confirmation is due and more than f voters have other elements in its place.
 func (f *fetcher) check(ctx context.Context, p *piece) error {
 	after := p.after
 	for _, e := range p.elements {

@@ -105,8 +105,8 @@ func (m *mailbox) put(lane Lane, vote bool, frame []byte) bool {
 		return true
 	}
 	full := len(m.entries)+len(m.commands) >= inboxFramesMax
-	// An empty mailbox accepts a frame of any size. Otherwise a frame larger than inboxBytesMax
-	// could never be received.
+	// An empty mailbox accepts a frame of any size. That matters only if FrameBytesMax ever exceeds
+	// inboxBytesMax.
 	if (full || m.bytes+len(frame) > inboxBytesMax) && m.bytes > 0 {
 		return false
 	}

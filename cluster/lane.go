@@ -42,7 +42,7 @@ type lane struct {
 	client   string
 	operator bool
 	held     []spot // the proposals in stageHeld, oldest first
-	cost     int64  // the total cost of the released proposals that are not executed
+	cost     int64  // the total cost of the released proposals that are not refunded yet
 	blocked  bool   // the lane is listed in lanes.blocked
 
 	// quotaPause is the tick before which a client that is over its quota gets no further command

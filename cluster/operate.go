@@ -57,7 +57,7 @@ func (n *Node) Halt(change *juno.ModeChange) error {
 		return fmt.Errorf("halt %d: it is a resume, which goes through the log", change.Nonce)
 	}
 	err := n.stepSigned(&consensus.Halt{Change: change})
-	if errors.Is(err, consensus.ErrObeyed) { // another node has already passed the order on
+	if errors.Is(err, consensus.ErrObeyed) { // the order has reached this node already
 		return nil
 	}
 	return err

@@ -23,7 +23,7 @@ type stage uint8
 
 const (
 	stageNone    stage = iota // not in the pool: new, committed or dropped
-	stageHeld                 // held back until earlier proposals of its client are executed
+	stageHeld                 // held back in the lane of its client; see Node.release
 	stageWaiting              // waiting for a leader to propose it
 	stageTaken                // taken by this node's core, which leads, but not yet appended
 	stagePlaced               // in the log, but not committed
@@ -50,11 +50,11 @@ type pool struct {
 	known    map[requestKey]*Proposal   // all proposals in the pool
 	batches  map[juno.KeyID][]*Proposal // the batches in known, sorted by request number
 	singles  int                        // how many proposals in known are not batches
-	counts   [stagePlaced + 1]int       // the number of proposals in each stage
+	counts   [stagePlaced + 1]int       // the number of proposals in each stage but stageNone
 	entries  int                        // the number of entries of the waiting proposals
 	moves    uint64                     // counts all changes of stage; see spot
 	admitted []age                      // when each proposal began to wait, oldest first
-	// refused ends a proposal that the Validator has refused.
+	// refused ends a proposal that the core has rejected; see Reject.
 	refused func(p *Proposal, reason error)
 	lanes
 
@@ -185,7 +185,7 @@ func samePayload(a, b *juno.Entry) bool {
 }
 
 // Reject implements consensus.Pool. The core calls it with the entries of a proposal that it has
-// taken, and that the Validator has refused.
+// taken, and that it cannot append, as during a halt or when the Validator refuses them.
 func (p *pool) Reject(entries []juno.Entry, reason error) {
 	if len(entries) == 0 {
 		return

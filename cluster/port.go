@@ -26,9 +26,10 @@ type Log interface {
 	Committed(index juno.Index)
 	// Idle is called when nothing was written for a while, at a flush, and before a clean end.
 	Idle() error
-	// Certified tells the log that a quorum has signed the state at index. A node that is further
-	// behind can fetch that state instead of the entries up to index (Y4), so the log may drop
-	// them, or keep them for auditors. Certified is called by the goroutine that calls Write.
+	// Certified tells the log that a quorum has signed the state at index or at a later one. A node
+	// that is further behind can fetch that state instead of the entries up to index (Y4), so the
+	// log may drop them, or keep them for auditors. Certified is called by the goroutine that calls
+	// Write.
 	Certified(index juno.Index) error
 	// Stored returns the contents of the log as of the newest write, for starting a new core.
 	Stored() (*consensus.Stored, error)

@@ -20,7 +20,7 @@ type signatureValidator struct {
 // clientEnvelope returns the statement by which a client signed an entry. It returns false for
 // three kinds of entries:
 //
-//   - types that no client signs, which the Validator checks completely;
+//   - types other than commands and batch heads, which the Validator checks completely;
 //   - the commands of a batch, which the signature of the batch head covers;
 //   - malformed entries, which the Validator refuses.
 func clientEnvelope(e *juno.Entry) (juno.Envelope, bool) {
@@ -59,7 +59,8 @@ func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bo
 	return ok && states.RebuildState(at, own, agreed)
 }
 
-// verifyClient returns an error if the entry has a client's signature and that is wrong.
+// verifyClient returns an error if the entry is a single command or a batch head, and its client's
+// signature is wrong.
 func (j *signatureValidator) verifyClient(e *juno.Entry) error {
 	envelope, signed := clientEnvelope(e)
 	if !signed {

@@ -130,7 +130,7 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 // archive names, if that may hold the ledger's archive. The setting may be a relative path, which
 // would name another folder from the copy's location.
 func (d *Directory) noteArchiveOf(source *Directory) error {
-	// Invalid settings name no archive.
+	// If a setting is invalid, only the ones that were read before the error apply.
 	settings, _ := source.Settings(os.LookupEnv)
 	folder, err := filepath.Abs(settings.Archive)
 	if err != nil || settings.Archive == "" || !lineage.MayHold(d.fsys, folder, d.Genesis) {
@@ -170,10 +170,10 @@ func checkReaches(last juno.Index, known juno.Pos) error {
 		"juno status says how to repair it", wal.ErrDiverged, last, held.Name, known.Index)
 }
 
-// copyChangedKeys copies the keys that have changed while the log was copied, as next keys. The
-// copy then has both the old and the new key, as after a crash in the middle of the change, and
-// opening it finds out which one its log has. Only a client whose key changes twice during one
-// backup may need a new key there.
+// copyChangedKeys copies the keys of clients and of the node that have changed while the log was
+// copied, as next keys. The copy then has both the old and the new key, as after a crash in the
+// middle of the change, and opening it finds out which one its log has. Only a client whose key
+// changes twice during one backup may need a new key there.
 func (d *Directory) copyChangedKeys(source *Directory) error {
 	files, err := source.fsys.List(filepath.Join(source.Path, keysName))
 	if err != nil {

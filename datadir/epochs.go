@@ -81,7 +81,8 @@ func (d *Directory) badEpochs(err error) error {
 		"dropped nothing, delete it and open the ledger", verify.ErrEvidence, d.epochsPath(), err)
 }
 
-// NodeKeys returns the keys that may sign snapshots: the keys of all past and current nodes.
+// NodeKeys returns the keys of all past and current nodes, which may sign snapshots. The keyring
+// also has the administrators' keys.
 func (d *Directory) NodeKeys() (*juno.Keyring, error) {
 	m, err := d.Memberships(juno.ClusterID{})
 	if err != nil {

@@ -55,7 +55,7 @@ func (d *Directory) archiveFolder(value string) string {
 	// Choose the first folder that may hold the archive. If there is none, the archive may just not
 	// be mounted. Then prefer the folder that the directory has used before, known.Archive. The
 	// directory records under that name whether it is fenced, which means that another directory
-	// has replaced it as the writer. Under another name, it would forget that.
+	// has replaced it as the writer. Under another name, it could forget that.
 	//
 	// The error is ignored, because a damaged record is treated alike under any name.
 	known, _ := lineage.ReadKnown(d.fsys, d.Path)

@@ -35,9 +35,9 @@
 // The rows of the files in log/ are the links of the hash chain. [Verify] follows the chain to the
 // entry that the receipt proves, so nobody can have changed a link. Without [Checks.Pinned],
 // however, it accepts the receipt of any ledger. The effects of commands are computed, and are not
-// in the chain. For them the manifest is the claim of its signer, who must be a node or a client in
-// the genesis. [Checks.Against] compares every row with a ledger that the caller has verified; then
-// a complete dataset needs no signature.
+// in the chain. For them the manifest is the claim of its signer, who must be a client in the
+// genesis, or a node or an administrator of a proven membership. [Checks.Against] compares every
+// row with a ledger that the caller has verified; then a complete dataset needs no signature.
 //
 // # Terms in the source
 //

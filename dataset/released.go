@@ -15,10 +15,10 @@ import (
 // files when it is continued, so these queries compute the same rows from the current tables. Their
 // parameters are the entries [From, To) of the file.
 //
-// The files of release 0.2.0 differ from the current ones in three ways. They lack the columns of
-// journal entries. They show a contract's payment as two transfers through the clearing account
-// sys:transit. And they name the key of an account's creator as its owner. The names that begin
-// with "released" refer to that release.
+// The files of release 0.2.0 differ from the current ones mainly in three ways. They lack the
+// columns of journal entries. They show a contract's payment as two transfers through the clearing
+// account sys:transit. And they name the key of an account's creator as its owner. The names that
+// begin with "released" refer to that release.
 
 // transitOperations defines o, the operations of contracts that release 0.2.0 showed as transfers
 // to or from sys:transit. takes is true if the money goes into sys:transit.

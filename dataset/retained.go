@@ -9,8 +9,8 @@ import (
 )
 
 // lacksHistory returns an error if a ledger is known to lack the entry from, because its log begins
-// later. It ignores a failure of its own query, unless ctx has ended: the queries that need the
-// history report such a failure themselves.
+// later. It ignores a failure of its own query, unless the query does not start and ctx has ended:
+// the queries that need the history report such a failure themselves.
 func lacksHistory(ctx context.Context, l Ledger, from juno.Index) error {
 	rows, err := l.Query(ctx, juno.Query{Text: "SELECT log_index FROM log LIMIT 1"})
 	if err != nil {

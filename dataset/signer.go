@@ -57,8 +57,9 @@ func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 }
 
 // adopt checks the existing manifest before this process signs a new one. The new manifest lists
-// the old files too, so its signature would vouch for them. Unless this key or a node has signed
-// the existing manifest, adopt therefore compares every row with the ledger.
+// the old files too, so its signature would vouch for them. Unless this key, a node, or an
+// administrator who is no client in the genesis has signed the existing manifest, adopt therefore
+// compares every row with the ledger.
 func (u *updater) adopt(ctx context.Context) error {
 	m := u.manifest
 	if u.Key == nil || len(m.Files) == 0 {

@@ -34,9 +34,9 @@ var Tables = []string{
 
 const (
 	journalTable = "journal"
-	// journalColumns are the columns of the table journal that a dataset has. They leave out
-	// reversed_by, refunded and the tags that were set later. Later entries change those values,
-	// and a full file is never written again.
+	// journalColumns are the columns of the table journal that a dataset has. Among others, they
+	// leave out reversed_by, refunded and the tags that were set later. Later entries change those
+	// values, and a full file is never written again.
 	journalColumns = "log_index, actor, reference, date, memo, original_tags AS tags, reverses, " +
 		"committed_at, reverses_reference, entry, captures_reference, captures_actor"
 )

@@ -220,7 +220,8 @@ func (v *verifier) check(name string, at juno.Index, items uint64, err error) in
 	return len(v.report.Findings) - 1
 }
 
-// errWrong marks a file that contradicts the manifest, the hash chain or the ledger.
+// errWrong marks a file that is malformed, or that contradicts the manifest, the hash chain or the
+// ledger.
 var errWrong = errors.New("wrong")
 
 func wrongf(format string, args ...any) error {
@@ -266,8 +267,9 @@ func (v *verifier) signature() error {
 	return nil
 }
 
-// owner returns the name of the client or node whose key has signed the manifest, and sets v.byNode
-// for a node. It returns "" if neither the genesis nor a membership in the receipt has the key.
+// owner returns the name of the client, node or administrator whose key has signed the manifest,
+// and sets v.byNode unless that is a client in the genesis. It returns "" if neither the genesis
+// nor a membership in the receipt has the key.
 func (v *verifier) owner() string {
 	m := v.report.Manifest
 	for _, c := range v.proof.Genesis.Clients {

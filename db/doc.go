@@ -90,7 +90,7 @@
 // (reader_state.go). A temporary ledger executes entries for an audit, and answers no queries
 // (temporary.go). A scrub rereads the files of a running ledger to find damage (scrub.go). A log is
 // shortened if it has dropped its oldest entries. Functions whose names begin with Internal are
-// exported only for Juno's own packages: no other module can make their argument inside.Key.
+// exported only for Juno's own packages: no application can make their argument inside.Key.
 //
 // # What a crash leaves
 //
@@ -102,10 +102,10 @@
 // names the version that it wants, and Apply reads at the version of the previous entry.
 //
 // This requires that the store is never ahead of the log, so callers apply only entries that are
-// durable in the log. Before each batch, the projector records the position at which the batch
-// ends. Open compares that position and the sync point with the log. ErrDiverged means that they
-// disagree, for example because the store or the log comes from a backup, or because the log has
-// lost its end.
+// durable in the log. In each write of batches, the projector also records the position at which
+// the last of them ends. Open compares that position and the sync point with the log. ErrDiverged
+// means that they disagree, for example because the store or the log comes from a backup, or
+// because the log has lost its end.
 //
 // # Guarantees
 //
@@ -115,7 +115,8 @@
 // may the extent of the retained history. A failure of the store stops the ledger for good
 // (ErrFailed). So does damage to the store that is found after Open, and the next Open then returns
 // ErrDamaged if the file that marks the failure could be written. A damaged column block is only
-// rebuilt.
+// rebuilt, and a read such as [Ledger.Balance] only returns ErrDamaged for a record that it cannot
+// decode.
 //
 // # What it does not do
 //

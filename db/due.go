@@ -9,9 +9,9 @@ import (
 )
 
 // Due returns a time before which no pending entry reaches its deadline, as of the newest applied
-// entry. It returns false if no pending entry will ever reach one, or if deadlines are held. From
-// the returned time on, a leader appends entries of the type juno.EntryNoop, which end the pending
-// entries that are due, until Due returns a later time. Any goroutine may call it.
+// entry. It returns false if no deadline is left to visit in the queue, or if deadlines are held.
+// From the returned time on, a leader appends entries of the type juno.EntryNoop, which end the
+// pending entries that are due, until Due returns a later time. Any goroutine may call it.
 func (l *Ledger) Due() (juno.Millis, bool) {
 	p, err := state.ParseProgress(l.views.Progress())
 	if err != nil {

@@ -40,6 +40,7 @@ var (
 	// that is not temporary, it is wrapped in ErrFailed.
 	ErrFull = store.ErrFull
 	// ErrRange means that the state at an index does not exist yet, or is no longer retained.
+	// Replay also returns it for an index before the newest applied entry, and Result for the base.
 	ErrRange = store.ErrRange
 	// ErrNoPoint means that Elements was given an index that is not a sync point. Only sync points
 	// have session elements.

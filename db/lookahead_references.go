@@ -73,8 +73,8 @@ func (f *finder) untilUsed(keys [][]byte, excluded []bool) [][]byte {
 	return keys
 }
 
-// name adds the keys that a journal command will look up, in the order in which execution reads
-// them.
+// name adds the keys that a journal command will look up, roughly in the order in which execution
+// reads them.
 func (f *finder) name(c *prepared) {
 	// A wrong client is harmless: execution then asks for other keys than the ones found here.
 	client, _ := f.l.views.Signer(c.Command.Command.Key)

@@ -7,7 +7,8 @@ import (
 )
 
 // Rules returns the rules version after the newest applied entry. It waits until that entry is
-// projected, unless it belongs to a large atomic batch or follows one that is not projected yet.
+// projected, unless it belongs to a large atomic batch or follows one that is not projected yet,
+// and the mode has not changed since.
 func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	at := l.Applied()
 	if b := l.unprojectedBatch(); b != nil {

@@ -22,8 +22,8 @@ const (
 	archiveCacheName = "cache"
 )
 
-// openArchive prepares reading from the archive in the settings, if there is one. It does not
-// contact the archive.
+// openArchive prepares reading from the archive in the settings, if there is one. It reads no file
+// of the archive, although it may start listing them in the background.
 func (l *Ledger) openArchive() {
 	if l.settings.Archive == "" {
 		return

@@ -10,7 +10,8 @@ import (
 
 // currentKey returns the key with which the client signs. If that key is no longer valid, another
 // program may have rotated it, so a valid key of the same client from the directory replaces it. If
-// the key has ended and there is no replacement, currentKey returns it with an error.
+// the key has ended and there is no replacement, currentKey returns it with an error. None of this
+// applies if the application has supplied the key, or if the node runs in another process.
 func (c *Client) currentKey() (juno.PrivateKey, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -29,9 +29,9 @@ type Node interface {
 	Highest(client string) (juno.RequestID, error)
 	// Secret returns the key that the node signs with.
 	Secret() juno.PrivateKey
-	// Stamp returns the index of the newest entry in the log. If the node's role is
+	// Stamp returns the index of the newest entry in the log. While the node's role is
 	// consensus.Leader, every later entry has a time at or after the time of the call, by the
-	// node's own clock.
+	// node's own clock, unless that clock is set back.
 	Stamp() (juno.Index, error)
 	// Flush waits until the certificates of the committed entries are as durable as the entries.
 	Flush(ctx context.Context) error

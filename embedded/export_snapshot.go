@@ -113,7 +113,7 @@ func (l *Ledger) provenSnapshots(dir string) (all []snapshot.Listed, _ error) {
 
 // reportsWithout reports whether today's reports, such as the balance sheet, can be computed
 // without the entries up to last. They cannot if one of those entries was applied before rules
-// version 4, and has an accounting date after today.
+// version 4, and has an accounting date after today. Here today means the day of the head.
 func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, error) {
 	store := l.db()
 	lo, _ := store.Held()

@@ -140,7 +140,8 @@ func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 
 // retired tracks an interim state that has been replaced, and may still have readers.
 type retired struct {
-	// Closing hurry deletes the state without further delay. It is nil if there is no such state.
+	// Closing hurry deletes the state without further delay. It is nil before retire and after
+	// finish.
 	hurry   chan struct{}
 	closing sync.WaitGroup
 }

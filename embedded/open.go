@@ -55,10 +55,10 @@ type Options struct {
 	// goroutine.
 	ClientKeys func(keys []juno.PublicKey)
 
-	// FS is the file system of the log and the state, and Clock returns the time. If they are nil,
-	// the machine's are used. Tests use them to make disks slow and clocks wrong. FS must keep its
-	// files in the real directory, so it cannot be a vfs.Mem. Package scratch has a temporary
-	// ledger for the tests of applications.
+	// FS is the file system of the log, but not of the state, and Clock returns the time. If they
+	// are nil, the machine's are used. Tests use them to make disks slow and clocks wrong. FS must
+	// keep its files in the real directory, so it cannot be a vfs.Mem. Package scratch has a
+	// temporary ledger for the tests of applications.
 	FS    vfs.FS
 	Clock func() juno.Millis
 	// SegmentBytes is the size of one file of the log; 0 means the default of package wal. Tests

@@ -14,7 +14,7 @@ import (
 
 // ErrPromises is returned for one voter among several whose directory is not as the node left it.
 // The node may have forgotten its votes, and could contradict them, so it must never sign with its
-// key again.
+// key again. Reset also returns it for any directory on Juno's own engine.
 var ErrPromises = errors.New("this node votes in a cluster, and may have forgotten what it " +
 	"promised the others")
 

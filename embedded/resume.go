@@ -13,8 +13,9 @@ import (
 )
 
 // InternalOpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
-// copy the writer. intent names the step. With takeover.Prepare the directory is checked and
-// catches up with the archive as at a start, but no node starts.
+// copy the writer. intent names the step, and is takeover.Ordinary for other subcommands. With
+// takeover.Prepare the directory is checked and catches up with the archive as at a start, but no
+// node starts.
 func InternalOpenFor(
 	_ inside.Key, intent takeover.Intent, path string, o Options,
 ) (*Ledger, error) {

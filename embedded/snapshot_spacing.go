@@ -14,8 +14,8 @@ import (
 // node merely writes no snapshot at some of them.
 
 const (
-	// entriesPerElement is the least number of entries between two snapshots, for each element of
-	// the state. Writing an element costs about a tenth as much as executing an entry.
+	// entriesPerElement is the least number of entries in the stride of snapshots, for each element
+	// of the state. Writing an element costs about a tenth as much as executing an entry.
 	entriesPerElement = 3
 	// elementBytes is how many bytes of long values cost as much as an element.
 	elementBytes = 256

@@ -32,12 +32,13 @@ type snapshotter struct {
 	awaitedMax int64
 	// Only the goroutine that runs the jobs uses the following fields; see wanted.
 	pauseUntil time.Time // when the next automatic snapshot may begin
-	// last is the index of the newest automatic snapshot of this process, or 0.
+	// last is the index of the newest snapshot that a job of due has written, or 0.
 	last juno.Index
 }
 
-// snapshotsWaiting is the number of checkpoints that may wait while an earlier snapshot is written.
-// If the disk is slower than that, some checkpoints get no snapshot.
+// snapshotsWaiting is one less than the number of jobs that may wait while an earlier snapshot is
+// written. A checkpoint queues two, for its snapshot and its certificate. If the queue is full,
+// some checkpoints get no snapshot.
 const snapshotsWaiting = 4
 
 // snapshotAwaitedBytesMax is the size of the largest state whose snapshot may delay a stop even

@@ -41,7 +41,8 @@ type stateCheck struct {
 	// checkpoint is a verdict that the engine has reached at a checkpoint, or nil. RebuildState
 	// stores it here, and the next comparison takes it.
 	checkpoint atomic.Pointer[statecheck.Verdict]
-	// executedTime is the time of the newest executed entry. backfill.executing guards it.
+	// executedTime is the time of the newest entry that applySampling has executed with a
+	// transport, or 0. backfill.executing guards it.
 	executedTime juno.Millis
 	// readiness is one of the inputs, like the quarantine, that decide whether the node serves
 	// requests (state_verdict.go).
@@ -55,7 +56,8 @@ type stateCheck struct {
 	// received has the newest frame from each member, not verified yet.
 	received map[juno.NodeID][]byte
 
-	// Only the goroutine of watchStates uses the following fields.
+	// Only the goroutine of watchStates uses the following fields, and Open if the engine fails to
+	// start.
 	//
 	// opened has the last verified frame of each voter. An idle voter repeats its frame, which is
 	// then not verified again.

@@ -81,7 +81,8 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 // rejectState rebuilds the state, and replaces the snapshots that were taken of the wrong one. It
 // returns the new hash after the disputed entry, or zero if the rebuild has not given it.
 func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
-	// The rebuild fills in the right hashes at the disputed entry and at every snapshot.
+	// The rebuild fills in the right hashes at the disputed entry and at every snapshot, as far as
+	// its replay passes them.
 	hashes := map[juno.Index]juno.Hash{disputed: {}}
 	// The lock keeps a repair from beginning before rebuiltHashes is set.
 	l.backfill.control.Lock()

@@ -12,8 +12,8 @@ import (
 )
 
 // A quarantine for a wrong state outlasts the process, because package rejection records it in the
-// directory. A node that starts with that record rebuilds the state, or fails if it runs on another
-// engine. A reader refuses the state.
+// directory. A node that starts with that record rebuilds the state if it has a transport, or fails
+// if it runs on another engine. A reader refuses the state.
 
 // refusal returns the error for every request that needs the state, if the voters have rejected it.
 func (l *Ledger) refusal() error {

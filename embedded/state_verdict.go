@@ -45,7 +45,8 @@ func (i internals) Verdict() health.Verdict {
 }
 
 // ReadinessReport returns the fields of Ledger.Report that health.Ready reads. If the ledger has a
-// node, it does not read the disk or query the state, so it returns while those hang.
+// node, it does not read the disk or query the state, so it returns while those hang. The exception
+// is a log that is behind its archive, whose new entries the guard reads to compare them.
 func (i internals) ReadinessReport() *juno.NodeReport {
 	status, r := i.l.Status(), &juno.NodeReport{}
 	i.l.reportConsensus(r, &status)

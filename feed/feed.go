@@ -80,9 +80,10 @@ type feed struct {
 	fsys   vfs.FS
 	at     *cursor
 	stream *stream    // nil if the next read has to connect first
-	ahead  *entry     // an entry that was read, and did not fit into the previous message
+	ahead  *entry     // an entry that was read, and is in no message yet
 	head   juno.Index // the newest entry when the feed began
-	// headStale is true if the gateway has warned that there may be entries after head.
+	// headStale is true if the gateway has warned that there may be entries after head, while
+	// entries up to head were still to be delivered.
 	headStale bool
 	// others are the gateways to try after Source, in order.
 	others []Source

@@ -17,7 +17,7 @@ import (
 	"juno/internal/text/spreadsheet"
 )
 
-// These are the media types of responses.
+// These are the media types of query results and of the feed.
 const (
 	typeJSON  = "application/json"
 	typeLines = "application/x-ndjson"

@@ -61,8 +61,8 @@ type subject struct {
 	limited bool
 }
 
-// isJournal reports whether the entry is an applied command of the journal language, such as Post,
-// that can move money.
+// isJournal reports whether the entry is an applied command of the journal language, such as Post.
+// Of the later verbs, only the one that can move money counts.
 //
 // Rules version 4 has added verbs such as Capture and Void to that language, of which only Capture
 // moves money. Under earlier rules, a text that begins with one of them was a command of another
@@ -184,8 +184,8 @@ func (j *journalReader) appendJournal(
 	return append(b, after...), errors.Join(j.entries.err(), j.postings.err())
 }
 
-// headerFields names the columns of the journal queries from the fourth one on. Only wholeJournal
-// has the last of them.
+// headerFields names the columns of the journal queries from the fourth one on, except forced. Only
+// wholeJournal has the last of them.
 var headerFields = []string{
 	"date", "reference", "memo", "reverses", "captures", "captures_actor", "reverses_actor",
 }

@@ -48,8 +48,8 @@ type Options struct {
 	// Postgres, if not nil, returns the statistics of the PostgreSQL port for /metrics.
 	Postgres func() juno.PostgresReport
 	// QueriesMax is how many statements of readers run at once; more are refused, unless their
-	// token has less than an equal share of that number. The lookups that writes make have the same
-	// limit, counted separately. Default: 64.
+	// token has less than an equal share of that number. The queries of INSERT … SELECT and the dry
+	// runs for idempotency keys have the same limit, counted separately. Default: 64.
 	QueriesMax int
 	// FollowersMax is how many callers follow the log at once, with the same exception for an equal
 	// share. Default: 256.
@@ -156,7 +156,8 @@ type route struct {
 	serve   func(w http.ResponseWriter, r *http.Request) error
 	// refuse writes an error response. If it is nil, the response is a problem in JSON.
 	refuse func(w http.ResponseWriter, r *http.Request, p *problem)
-	// linked is true if a browser may follow a link from another site to this route.
+	// linked lets a browser follow a link from another site to this route. A route that needs no
+	// token allows that anyway.
 	linked bool
 }
 

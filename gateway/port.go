@@ -32,8 +32,8 @@ type Ledger interface {
 	// NextRequest returns a request number that the key's client has not used yet.
 	NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error)
 
-	// Receipt returns the proof of an entry as one JSON document, or juno.ErrMissing if there is no
-	// such entry.
+	// Receipt returns the proof of an entry as one JSON document, or an error if there is no such
+	// entry.
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 
 	// Epochs returns the changes that have ended the epochs, beginning with the epoch from.

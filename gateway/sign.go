@@ -107,7 +107,7 @@ func submitText(ctx context.Context, signer Signer, number juno.RequestID, text 
 }
 
 // unanswered adds, to the error for an unknown outcome, where to look up the outcome and how to
-// retry safely. It returns other errors unchanged.
+// retry safely. It returns other errors unchanged, and all errors if number is 0.
 func unanswered(err error, client string, number juno.RequestID, again string) error {
 	if !errors.Is(err, juno.ErrUnknown) || number == 0 {
 		return err

@@ -195,8 +195,8 @@ func (w *strictWalk) members(field string, object bool) error {
 }
 
 // readParameters returns the parameters of a typed read, and the value of at. It refuses a
-// parameter that is repeated, empty, or not one of names, at and read. A misspelled or empty filter
-// would otherwise select everything.
+// parameter that is repeated, empty (except after), or not one of names, at and read. A misspelled
+// or empty filter would otherwise select everything.
 func readParameters(r *http.Request, names ...string) (url.Values, juno.Index, error) {
 	names = append(names, "at", "read")
 	given, err := url.ParseQuery(r.URL.RawQuery)

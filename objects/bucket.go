@@ -17,8 +17,8 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// partBytes is how much of a file is sent in one request, and held in memory for it. S3 allows ten
-// thousand parts for a file, so this allows 160 GB.
+// partBytes is how much of a file Create sends in one request, and holds in memory for it. S3
+// allows ten thousand parts for a file, so this allows 160 GB.
 const partBytes = 16 << 20
 
 // bucket is a Store in a bucket of a server that speaks the S3 protocol.
@@ -29,7 +29,8 @@ type bucket struct {
 	pace        *rate.Limiter
 	credentials *awsCredentials
 	stalls      *stallDetector
-	// hasPath is true if the endpoint's URL has a path, which prefixed adds to each request.
+	// hasPath is true if the endpoint's URL has a path other than the bucket's name. The transport
+	// prefixed adds that path to each request.
 	hasPath bool
 	// pause is the first pause between two attempts in retry.
 	pause time.Duration

@@ -57,7 +57,7 @@ func typeNames(oids []uint32) string {
 	return strings.TrimRight(strings.Join(names, ","), ",")
 }
 
-// read decodes an argument. Nil data is NULL. An ambiguous date adds a warning to d.
+// read decodes an argument. Nil data is NULL. An ambiguous date in a write adds a warning to d.
 func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.Value, err error) {
 	t, text := types.Type(p.oid), ""
 	switch {

@@ -42,8 +42,9 @@ func appendBinary(out []byte, c *column, v *juno.Value) ([]byte, error) {
 		t = types.Oid
 	}
 	var value types.Value
-	// A cell that already has the representation of its column's type is converted directly. Any
-	// other cell takes the slow way in the default case: it is formatted as text, and parsed again.
+	// Strings are converted directly. So are integers, floats, decimals, blobs, dates and instants
+	// that already have the representation of their column's type. Any other cell takes the slow
+	// way in the default case: it is formatted as text, and parsed again.
 	switch {
 	case t.Category() == 'S' || t == types.JSON || t == types.Void || c.oid == nodeTreeOID:
 		return appendText(out, c, v)

@@ -65,7 +65,8 @@ var restatedKinds = map[types.Type][]juno.ValueKind{
 	types.Timestamp: {juno.Instant}, types.Timestamptz: {juno.Null},
 }
 
-// sizes has the length in bytes of each fixed-length type.
+// sizes has the length in bytes of the common fixed-length types. Any other type, such as xid, is
+// described to the client as having a variable length.
 var sizes = map[uint32]int16{
 	catalog.Bool: 1, catalog.Char: 1, catalog.Int2: 2, catalog.Int4: 4, catalog.Int8: 8,
 	catalog.Oid: 4, catalog.Float4: 4, catalog.Float8: 8, catalog.Timestamptz: 8,
@@ -91,8 +92,8 @@ func describe(columns []column) *pgproto3.RowDescription {
 	return m
 }
 
-// plain reports whether the text form of the column's type never needs escaping in a tab-separated
-// COPY.
+// plain reports whether the column has one of five common types whose text form never needs
+// escaping in a tab-separated COPY.
 func (c *column) plain() bool {
 	switch c.oid {
 	case catalog.Bool, catalog.Int8, catalog.Numeric, catalog.Float8, catalog.Timestamptz:

@@ -292,7 +292,8 @@ const (
 )
 
 // travel sets juno.as_of, which makes the following statements read at an earlier log entry. The
-// value is an index or a time, and is resolved to an index now. The index 0 means the present.
+// value is an index or a time, and is resolved to an index now. An empty value or "now" means the
+// present.
 func (s *session) travel(to settings, value string) (settings, error) {
 	asOf := typed.AsOf{
 		Query: s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,

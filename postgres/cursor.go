@@ -70,8 +70,8 @@ func (s *session) closeCursor(c *dialect.Statement) error {
 	return err
 }
 
-// fetch is FETCH and MOVE. The rows are sent in the formats that the client has chosen for the
-// FETCH statement, and not for the cursor.
+// fetch is FETCH and MOVE. In the extended protocol, the rows are sent in the formats that the
+// client has chosen for the FETCH statement, and not for the cursor.
 func (s *session) fetch(p *portal) error {
 	c := p.of.statement
 	cursor, err := s.cursor(c.Name)

@@ -70,7 +70,8 @@ func stateOfRefusal(r *budget.Refusal) string {
 	return "53400"
 }
 
-// reserveKept reserves the memory that the session keeps, and n further bytes.
+// reserveKept reserves the memory that the session keeps, and n further bytes. It does nothing if n
+// is 0.
 func (s *session) reserveKept(n int) error {
 	if n == 0 {
 		return nil

@@ -22,8 +22,9 @@ func InternalVerifierBeside(_ inside.Key, other, password string) (string, error
 	return verifierWith(password, c.KeyFactors)
 }
 
-// InternalUsable returns the logins of one user that a single SCRAM exchange can check. It drops
-// those whose salt or iterations differ from the first verifier's. It is for Juno's own programs.
+// InternalUsable returns the logins of one user that a single SCRAM exchange can check, and the
+// ones without a verifier. It drops a login whose salt or iterations differ from the first
+// verifier's. It is for Juno's own programs.
 func InternalUsable(_ inside.Key, logins []Login) (usable []Login, _ error) {
 	var first scram.KeyFactors
 	for _, l := range logins {

@@ -44,7 +44,7 @@ type Signer interface {
 		[]juno.Outcome, error)
 	// SubmitAt is Submit with consecutive request numbers that begin at first. A command that the
 	// log holds under its number is not executed again. If the log holds another command under that
-	// number, the error is juno.ErrReused.
+	// number, the outcome has juno.ErrReused.
 	SubmitAt(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 		progress juno.Progress) ([]juno.Outcome, error)
 	// Reserve takes numbers for SubmitAt that nobody else gets, and returns the first.
@@ -58,10 +58,11 @@ type Reading string
 const (
 	// ReadLocal trusts the result of one node.
 	ReadLocal Reading = "local"
-	// ReadQuorum requires a result that f+1 nodes have signed, where f nodes may be faulty. The
-	// result includes every write that was acknowledged before.
+	// ReadQuorum gives a result that includes every write that was acknowledged before. A Cluster
+	// also requires that f+1 nodes have signed it, where f nodes may be faulty.
 	ReadQuorum Reading = "quorum"
-	// ReadOrdered is ReadQuorum, and also records the query in the log.
+	// ReadOrdered is ReadQuorum, and a Cluster also records the query's hash in the log, unless the
+	// query sets At.
 	ReadOrdered Reading = "ordered"
 )
 

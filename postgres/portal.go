@@ -48,7 +48,8 @@ type portal struct {
 	// writes is how many uncommitted writes the transaction had when the query began. The rows may
 	// show them, so the portal must be closed if one of them is rolled back.
 	writes int
-	// savepoints is how many of the present savepoints are older than the portal.
+	// savepoints is how many of the present savepoints are older than the portal. After savepoints
+	// have ended it may be too high, until forgetEndedSavepoints lowers it.
 	savepoints int
 }
 

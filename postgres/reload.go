@@ -53,8 +53,8 @@ func (s *session) terminate(cause error) {
 	s.in.interrupt()
 }
 
-// stillAdmitted reports whether the user still has a login with the same password, and with at
-// least the rights and the scope that the session was given.
+// stillAdmitted reports whether the server requires no password, or the user still has a login with
+// the same password and with at least the rights and the scope that the session was given.
 func (s *session) stillAdmitted() bool {
 	logins := *s.server.logins.Load()
 	return logins == nil || slices.ContainsFunc(logins[s.parameters["user"]], func(now Login) bool {

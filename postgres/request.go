@@ -52,8 +52,9 @@ func (s *session) endNumber() {
 	n.tried = 0
 }
 
-// checkLost refuses the next write after a numbered write has failed, if that number is already in
-// the log. The next write may be the corrected retry, and would pay again without its number.
+// checkLost refuses the next write after a numbered write has failed without using its number, if
+// that number is already in the log. The next write may be the corrected retry, and would pay again
+// without its number.
 func (s *session) checkLost(ctx context.Context) error {
 	lost := s.numbering.lost
 	if lost == 0 {

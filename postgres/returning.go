@@ -32,7 +32,7 @@ func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
 // transaction commits. Nothing is held in a client's block, or in the mode immediate. Otherwise
 // they are held if the transaction has earlier buffered writes, or if further statements follow. A
 // write that is alone in its transaction commits at once instead. In the mode atomic, so does a
-// write with a request number, whose retry must be the same command.
+// write if it or its transaction has a request number, because the retry must be the same command.
 func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
 	switch {
 	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,

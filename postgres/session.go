@@ -69,7 +69,8 @@ type session struct {
 	hangup   hangupWatch
 	canceled atomic.Bool // by another session, since the statement began
 
-	// reportedUnfit is true while the client takes the server for read-only; see reportSettings.
+	// reportedUnfit is true while the client takes the server for read-only because it was unfit at
+	// the login; see reportSettings.
 	reportedUnfit bool
 
 	busy atomic.Bool // a message has come since the last ReadyForQuery

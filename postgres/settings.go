@@ -166,7 +166,7 @@ func (s settings) isWithinLimit(name string) bool {
 }
 
 // with returns a copy of the settings in which one has a new value, and updates the parsed form of
-// that value. The name must be in lower case, and the value must have been validated.
+// that value, except asOf. The name must be in lower case, and the value must have been validated.
 func (s settings) with(name, value string) settings {
 	changed := maps.Clone(s.changed)
 	if changed == nil {

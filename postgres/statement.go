@@ -131,7 +131,7 @@ const loginSchemaWithin = time.Second
 
 // learnSchemaAtLogin fetches the schema, but waits only briefly, so that operators can connect
 // during an outage. If the time runs out and no schema is known yet, it assumes the built-in
-// tables. A statement that names an unknown table asks again.
+// tables. A statement that names an unknown table of a contract asks again.
 func (s *session) learnSchemaAtLogin() {
 	ctx, cancel := context.WithTimeout(s.context(), loginSchemaWithin)
 	defer cancel()
@@ -180,7 +180,7 @@ func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 }
 
 // declare writes the types of the parameters into the query's prefix, SET STATEMENT … FOR, if it
-// has one.
+// has one and there are at most juno.ArgsMax parameters.
 func (p *prepared) declare(oids []uint32) {
 	with, start, err := query.Cut(p.query)
 	if err == nil && start > 0 && len(oids) > 0 && len(oids) <= juno.ArgsMax {

@@ -40,8 +40,9 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 	return nil
 }
 
-// syntaxError returns the error of a statement that the grammar refuses, and otherwise nil. For
-// PREPARE it checks the statement that is being prepared.
+// syntaxError returns the error of a statement that the grammar refuses, juno.ErrBusy if there is
+// no memory to check it, and otherwise nil. For PREPARE it checks the statement that is being
+// prepared.
 func (s *session) syntaxError(key textKey) error {
 	read, err := s.readText(key)
 	if err != nil || read.statement.Verb != dialect.Prepare {

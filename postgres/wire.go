@@ -31,7 +31,7 @@ type reader struct {
 	body       []byte
 	stuckAfter time.Duration
 	traffic    *Traffic
-	// hurried is true while a read deadline is set.
+	// hurried is true while the method hurry has a read deadline set.
 	hurried bool
 	// strict is true during authentication, which has one overall deadline and only short messages.
 	strict bool
@@ -68,9 +68,9 @@ func (r *reader) follows(kind byte) bool {
 	return b[0] == kind
 }
 
-// onlySyncFollows reports whether only Close and Flush come before the next Sync, as far as the
-// messages have arrived. It waits for the next message to begin. That is safe, because a client
-// expects no response before it has sent Sync or Flush.
+// onlySyncFollows reports whether the next Sync has arrived, and only Close and Flush come before
+// it. It waits for the next message to begin. That is safe, because a client expects no response
+// before it has sent Sync or Flush.
 func (r *reader) onlySyncFollows() (bool, error) {
 	if err := r.await(); err != nil {
 		return false, err

@@ -1,6 +1,6 @@
 // Package remote connects to a cluster from a client's directory, under the import path of release
 // 0.1.0. Open returns the client of package juno/cluster/client, which has that release's methods.
-// docs/UPGRADING.md says what behaves differently.
+// docs/releases/0.2.md says what behaves differently.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

@@ -17,8 +17,9 @@ type links struct {
 
 	mu  sync.Mutex
 	all map[juno.NodeID]*linkState
-	// starting is true during the first startSkew. Members that were started together with this
-	// node may not listen yet, so a failure to reach them is not logged before endStart.
+	// starting is true until startSkew after the ledger has opened. Members that were started
+	// together with this node may not listen yet, so a failure to reach them is not logged before
+	// endStart.
 	starting bool
 }
 
@@ -81,8 +82,8 @@ func runsTwice(id juno.NodeID) string {
 // changed is called with the state of the connections to a member, from any goroutine.
 func (l *links) changed(p wire.PeerStatus) {
 	if errors.Is(p.Problem, wire.ErrClosed) {
-		// This node has closed the connection, because the member was removed, or its address or
-		// key has changed.
+		// This node has closed the connection, because the member was removed, its address or key
+		// has changed, or the endpoint is closing.
 		return
 	}
 	l.mu.Lock()

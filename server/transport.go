@@ -60,7 +60,7 @@ type transport struct {
 	clients []juno.PublicKey
 	// retired holds the keys of former administrators, oldest first, during adminGrace.
 	retired []juno.PublicKey
-	// address is the address that the node last tried to listen on.
+	// address is where the node last listened, or a newer address that moved could not listen on.
 	address string
 	closed  bool
 	// rechecking is true while a call of resolve is scheduled.

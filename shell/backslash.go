@@ -75,7 +75,7 @@ func init() {
 	backslashes = slices.Concat(backslashes, inspections(), contracts(), results(), settings())
 }
 
-// inspections returns the commands that show information about the ledger.
+// inspections returns the commands that inspect the ledger, or take a snapshot of it.
 func inspections() []*backslashCommand {
 	return []*backslashCommand{
 		{
@@ -231,8 +231,8 @@ func findBackslash(name string) *backslashCommand {
 
 // backslash runs a backslash command.
 func (s *session) backslash(ctx context.Context, u unit) error {
-	// The name ends at a blank or a parenthesis, as in \copy(SELECT …). A raw command gets the rest
-	// of the line without any splitting.
+	// The name of a raw command ends at a blank or a parenthesis, as in \copy(SELECT …). It gets
+	// the rest of the line without any splitting.
 	end := strings.IndexAny(u.text+" ", " \t(")
 	if b := findBackslash(strings.TrimSuffix(u.text[:end], ";")); b != nil && b.raw {
 		return b.run(s, ctx, []string{strings.TrimSpace(u.text[end:])})
@@ -270,8 +270,8 @@ func suggestion(name string) string {
 	return "perhaps " + listed(near)
 }
 
-// splitArguments splits a text at blanks, except inside '…' or "…". A semicolon at the end is
-// dropped, since people type it out of habit.
+// splitArguments splits a text at blanks, except inside an argument of the form '…' or "…". A
+// semicolon at the end is dropped, since people type it out of habit.
 func splitArguments(text string) ([]string, error) {
 	text = strings.TrimRight(strings.TrimSuffix(strings.TrimSpace(text), ";"), " ")
 	var args []string

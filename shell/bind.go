@@ -247,7 +247,7 @@ func cutValue(text string) (value, rest string, err error) {
 	return "", "", fmt.Errorf("the quote in %s is not closed", clip(text))
 }
 
-// warnUnused warns of each --arg that no statement has used, since it may be misspelled.
+// warnUnused warns of each named --arg that no statement has used, since it may be misspelled.
 func (s *session) warnUnused() {
 	for _, name := range slices.Sorted(maps.Keys(s.bindings.unused)) {
 		s.note("--arg " + name + ": no statement had a parameter :" + name)

@@ -45,7 +45,7 @@ func cleanBut(s string, lines bool) string {
 	return b.String()
 }
 
-// firstUnsafe returns the offset of the first character that clean would change, or -1.
+// firstUnsafe returns the offset of the first character that cleanBut would change, or -1.
 func firstUnsafe(s string, lines bool) int {
 	for i := 0; i < len(s); {
 		if c := s[i]; c < utf8.RuneSelf {

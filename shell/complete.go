@@ -135,7 +135,8 @@ var prototypeVerbs = []verb{
 	{begins: "many test:", example: "many test:8000 COMMAND"},
 }
 
-// openers are the keywords that begin a SQL statement, and keywords the ones that occur inside it.
+// openers are the keywords that Tab offers at the start of a SQL statement, and keywords the ones
+// that it offers inside one.
 var (
 	openers  = strings.Fields("CALL EXPLAIN INSERT SELECT TABLE VALUES WITH")
 	keywords = strings.Fields(`

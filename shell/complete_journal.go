@@ -54,7 +54,7 @@ var journalValues = map[string][]string{
 // beforeAccount are the tokens that the name of an existing account follows.
 var beforeAccount = []string{"debit", "credit", "SetAccount", "Assert", "expect"}
 
-// beforeDate lists the tokens that a date follows. Unlike an amount, a date is not followed by a
+// beforeDate lists the clauses that take a date. Unlike an amount, such a date is not followed by a
 // currency.
 var beforeDate = []string{"date", "on"}
 

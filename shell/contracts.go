@@ -106,9 +106,9 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	return s.ask(ctx, "EXPLAIN CALL "+s.respelledCommand(args[0])+" AS "+client, s.format)
 }
 
-// reads reports whether a command is a Hopper program that certainly changes nothing. A program
-// that changes something calls a function whose name ends in !, or deploys a module. The test is
-// textual, so a ! in a string also makes it false.
+// reads reports whether a command is a Hopper program whose text shows no sign of a change. A
+// program that changes something calls a function whose name ends in !, or deploys a module. The
+// test is textual, so a ! in a string also makes it false.
 func reads(text string) bool {
 	return strings.HasPrefix(text, "(") && !strings.Contains(text, "!") &&
 		!strings.Contains(text, "(module") && juno.CommandLanguage(text) == juno.LanguageHopper

@@ -17,9 +17,10 @@
 //   - A journal command is an accounting command, such as Post, Open or Group. It has clauses, such
 //     as ref "inv-17", and may take several lines. A group has several statements.
 //   - A one-line command is an administrative command, such as CreateCurrency.
-//   - A program is in parentheses. Its language is Hopper, the language of contracts, or Hoplite,
-//     the language of the 2016 prototype. A free text, the memo, may precede it. "The mark" is
-//     juno.CodeMark, which ends the memo, as in invoice 4711##CODEtransfer(a->b, 1 USD).
+//   - A program is in parentheses, or is a transfer(…). Its language is Hopper, the language of
+//     contracts, or Hoplite, the language of the 2016 prototype. A free text, the memo, may precede
+//     it. "The mark" is juno.CodeMark, which ends the memo, as in invoice 4711##CODEtransfer(a->b,
+//     1 USD).
 //
 // The first word of a command is its verb. A request number identifies a command, which is executed
 // at most once under it; a repeated command is replayed, and gets its first outcome again. A block

@@ -30,7 +30,7 @@ const (
 type unit struct {
 	kind unitKind
 	text string // SQL without its semicolon; a command; a backslash command without its backslash
-	line int    // the line of the input where text begins, from 1
+	line int    // the line of the input where text begins, from 1; 0 at the prompt
 	// bulk is set for `batch test:N` and `many test:N`.
 	bulk bulk
 	// sending is set for SQL that ends with \g or \gx.

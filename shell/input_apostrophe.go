@@ -14,7 +14,7 @@ import (
 // memo.
 
 // openApostrophe returns the offset of such a quote in the current line if the rest of the input
-// does not close it. Otherwise it returns -1.
+// does not close it. Otherwise, and always for a pipe, it returns -1.
 func (s *scriptLines) openApostrophe(line string) int {
 	if !s.source.stored {
 		return -1

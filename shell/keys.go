@@ -39,7 +39,7 @@ const (
 const (
 	// pasteBytesMax bounds a paste; it is the longest statement (statementBytesMax).
 	pasteBytesMax = statementBytesMax
-	// sequenceBytesMax limits an escape sequence. The longest one that is understood has 7 bytes.
+	// sequenceBytesMax limits an escape sequence. The longest one that is understood has 6 bytes.
 	sequenceBytesMax = 32
 	// readBytes is how much is read from the terminal at once.
 	readBytes = 4096

@@ -99,7 +99,7 @@ func (p *places) fill(row []juno.Value, currency int) []juno.Value {
 const placesMax = 8
 
 // withPlaces appends zeros to an amount until it has n decimal places. It leaves a fraction such as
-// 1%3 unchanged.
+// 1%3 unchanged, and also any amount if n exceeds placesMax.
 func withPlaces(amount string, n int) string {
 	if n <= 0 || n > placesMax || fraction.Is(amount) {
 		return amount

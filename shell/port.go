@@ -98,9 +98,10 @@ type Text interface {
 	// begin with a space.
 	Detect(text string) Detection
 
-	// Misread returns the refusal for a command that no ledger could parse, and nil if it finds no
-	// such error. Such a command need not be signed, sent and logged for ever only to be refused.
-	// The syntax of a Hopper program is left for the ledger to check.
+	// Misread returns the refusal for a command that no ledger could parse or that has two
+	// readings, and nil if it finds no such error. Such a command need not be signed, sent and
+	// logged for ever only to be refused. The syntax of a Hopper program is left for the ledger to
+	// check.
 	Misread(text string) *juno.Result
 
 	// Split cuts SQL at its semicolons; strings and comments are respected. Statements that hold

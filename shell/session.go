@@ -206,7 +206,8 @@ func (s *session) do(ctx context.Context, u unit) error {
 	case unitDot:
 		err = s.dot(ctx, u)
 	}
-	// A failed statement aborts an open transaction, but a failed shell command does not.
+	// A failed statement aborts an open transaction, but a failed shell command does not, except
+	// for an error in opening or running the file of \i.
 	if err != nil && u.kind != unitBackslash && u.kind != unitDot {
 		s.txn.Fail()
 	}

@@ -19,7 +19,7 @@ const (
 	sampleTimeMax = 300 * time.Millisecond
 	// sampleBytesMax bounds the memory of a sample of huge values.
 	sampleBytesMax = 8 << 20
-	// columnCutMin is the width below which no text column is truncated.
+	// columnCutMin is the width below which no column is narrowed to fit the screen.
 	columnCutMin = 8
 	// columnReadable is the width that a column of up to columnWhole characters keeps if leaving
 	// out other columns is enough. It shows the day and the hour of a timestamp.
@@ -121,7 +121,7 @@ func (t *tablePrinter) end() error {
 }
 
 // learn notes the kind of a value in column i of the sample. A column counts as numeric only while
-// it has had nothing but numbers and NULLs.
+// it has had nothing but numbers, NULLs and empty texts.
 func (t *tablePrinter) learn(i int, k juno.ValueKind) {
 	switch {
 	case t.flowing, k == juno.Null:

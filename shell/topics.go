@@ -11,8 +11,8 @@ import (
 	"juno"
 )
 
-// topicsText has a section for each statement and command. A section begins with a line "# NAME,
-// NAME", and a test runs its example.
+// topicsText has a section for each SQL statement, and for each command in taughtVerbs except a
+// program. A section begins with a line "# NAME, NAME", and a test runs its example.
 //
 //go:embed topics.txt
 var topicsText string

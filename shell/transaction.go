@@ -253,12 +253,12 @@ func (s *session) begin(c *dialect.Statement) error {
 // block is the part of a transaction block that concerns the shell.
 type block struct {
 	modeBefore transaction.Mode // juno.transactions at BEGIN
-	keepMode   bool             // the block has set the mode without LOCAL
+	keepMode   bool             // the block's last SET of the mode had no LOCAL
 	// saved has the settings at BEGIN, followed by the settings at each savepoint.
 	saved []savedSettings
 }
 
-// savedSettings has the settings that a rollback restores.
+// savedSettings has the settings that both ROLLBACK and ROLLBACK TO restore.
 type savedSettings struct {
 	zone string
 	asOf past

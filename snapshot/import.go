@@ -10,9 +10,9 @@ import (
 	"juno"
 )
 
-// Receiver receives the contents of an export file, in the order of its methods. Import checks only
-// their form. The receiver must check that manifest, elements, chain and certificates belong
-// together. Any error ends the import.
+// Receiver receives the contents of an export file, in the order of its methods, except that calls
+// of Entries and Record can alternate. Import checks only their form. The receiver must check that
+// manifest, elements, chain and certificates belong together. Any error ends the import.
 type Receiver interface {
 	// Genesis comes first.
 	Genesis(g *juno.Genesis) error

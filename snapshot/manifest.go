@@ -8,7 +8,8 @@ import (
 	"juno"
 )
 
-// ErrCorrupt marks a snapshot or an export file whose bytes are not what was written.
+// ErrCorrupt marks a snapshot or an export file that is damaged or invalid, or that has the format
+// of a later release.
 var ErrCorrupt = errors.New("snapshot: corrupt")
 
 const manifestVersion = 1

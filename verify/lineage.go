@@ -189,7 +189,7 @@ type provenEntry struct {
 	// committedIn is the term of the commit certificate, or anyTerm for a query receipt, which has
 	// no certificate.
 	committedIn juno.Term
-	known       juno.Index // the index in chain that the caller knows; 0 if none
+	known       juno.Index // the log index of the position that the caller knows; 0 if none
 }
 
 // anyTerm stands for an unknown term of commitment. It is above every real term, so it proves
@@ -213,7 +213,8 @@ func (p *provenEntry) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memb
 		if r.Predecessor != ledger {
 			continue
 		}
-		// The receipt and the genesis must agree on every end of an epoch that both prove.
+		// The receipt and the genesis must agree on the end of each epoch before r.Epoch, if both
+		// prove it.
 		for epoch := uint32(1); epoch <= r.Epoch && p.members.Of(epoch) != nil; epoch++ {
 			if ours, theirs := p.members.Of(epoch).begin, m.Of(epoch).begin; ours != theirs {
 				return nil, fmt.Errorf("%w: two histories: epoch %d ends at %s in the receipt, "+

@@ -12,7 +12,8 @@ import (
 // genesis, is wrong.
 var ErrEvidence = errors.New("wrong evidence")
 
-// ErrPin means that the evidence belongs to another ledger than the caller pinned.
+// ErrPin means that the evidence belongs to another ledger than the caller pinned or, in
+// InheritedBy, to a ledger that the given genesis does not continue.
 var ErrPin = errors.New("another ledger")
 
 // ProvenMembership is the membership of one epoch, proven from the genesis. It is never changed.

@@ -141,7 +141,7 @@ func (k *NoteKey) Verify(text, signature []byte) bool {
 		juno.VerifySignature(public, text, juno.Signature(signature))
 }
 
-// cosignedAtMax is the last second of the year 9999. A later time cannot be formatted.
+// cosignedAtMax is the last second of the year 9999. A later time cannot be written in RFC 3339.
 const cosignedAtMax = 253402300799
 
 // cosignedAt splits a cosignature into its time, in seconds since 1970, and the signature proper.

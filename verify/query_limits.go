@@ -62,8 +62,9 @@ func sqlWords(sql string) (words []string, unclear bool) {
 }
 
 // outline finds the names in the tokens of a statement. own holds the names that WITH defines. used
-// holds the names that the statement reads, directly or through a WITH query that it reads. The
-// name of a function ends with an opening parenthesis.
+// holds the names that the statement reads, directly or through a WITH query that it reads. It
+// lacks a table that follows a comma in FROM. The name of a function ends with an opening
+// parenthesis.
 //
 // For example, "WITH a AS (SELECT * FROM log), b AS (SELECT * FROM keys) SELECT * FROM a" defines a
 // and b, and uses a and log, but not keys.
@@ -78,8 +79,9 @@ func outline(words []string) (own []string, used map[string]bool) {
 		owner   string // the enclosing WITH query; "" for the main query
 		selects bool   // whether FROM begins a clause here, unlike in extract(year FROM x)
 	}
-	// levels has one element for each open parenthesis. opened is the position in words of the last
-	// ordinary opening parenthesis, and defined is the position of the name before the last AS.
+	// levels has one element for the main query, and one for each open parenthesis. opened is the
+	// position in words of the last ordinary opening parenthesis, and defined is the position of
+	// the name before the last AS.
 	levels, opened, defined := []level{{}}, 0, 0
 	var mentions [][2]string // an owner, and what it reads
 	for i, word := range words {

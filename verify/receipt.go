@@ -32,8 +32,8 @@ type Report struct {
 	Attested  []juno.NodeID
 	// Signer is the key that signed the entry. It is zero for entry types that have no signer.
 	Signer juno.PublicKey
-	// Client is the owner of that key, if the genesis lists the key. Otherwise it is empty, and the
-	// voters attest only that the key was valid at the entry, by having committed it.
+	// Client is the owner of that key, if Genesis.Clients lists the key. Otherwise it is empty, and
+	// the voters attest only that the key was valid at the entry, by having committed it.
 	Client string
 	// Cosigners are the keys that the command names besides its signer's.
 	Cosigners []Cosigner
@@ -269,7 +269,7 @@ func (v *receiptVerifier) signedUnder() juno.ClusterID {
 	return v.receipt.Genesis.IDOf(v.receipt.Entry.Term.Epoch())
 }
 
-// clientOf returns the owner of a key that the genesis lists, and otherwise "".
+// clientOf returns the owner of a key that Genesis.Clients lists, and otherwise "".
 func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 	for _, c := range v.receipt.Genesis.Clients {
 		if c.Public == key {

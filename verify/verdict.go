@@ -37,7 +37,8 @@ type Verdict struct {
 	// Known says that the history goes through an entry that the caller knows.
 	Known bool
 	// Witnessed is the newest entry that enough of the caller's witnesses have seen, and Witnesses
-	// lists them. It is nil if the caller named none, or if a finding says why they are not enough.
+	// lists them. It is nil if the caller named none, or if their check has failed or was not
+	// reached.
 	Witnessed *juno.Pos
 	Witnesses []Seen
 	// Skipped names what was not checked, mostly because the caller did not want it.
@@ -47,8 +48,8 @@ type Verdict struct {
 }
 
 // Head returns the newest position that is proven to be committed, by a certificate or by the base
-// state. The verdict covers the entries up to it. If the caller asked for witnesses, Head is no
-// later than the entry that they have seen.
+// state. The verdict covers the entries up to it. If Witnessed is set, Head is no later than that
+// entry.
 func (v *Verdict) Head() juno.Pos {
 	// With no proof at all, the head is the position before entry 1. After a recovery its hash
 	// differs from the ledger's id, so take it from Start if the files begin there.

@@ -18,8 +18,8 @@ type aioQueue struct {
 	ended *os.File
 	conn  syscall.RawConn
 
-	// The kernel reads and writes the following fields, so they must not be on a goroutine's stack,
-	// which can move.
+	// The kernel reads and writes request, requests and event, so they must not be on a goroutine's
+	// stack, which can move.
 	request  aioRequest
 	requests [1]*aioRequest
 	event    aioEvent

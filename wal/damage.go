@@ -71,9 +71,10 @@ func (l *Log) Damage() []Damage { return l.view.Load().damage() }
 
 // Offer gives a Tolerant log entries and records for its damaged ranges: in any order, in parts of
 // any size, from any number of sources. The log keeps them in a temporary file, or in memory if it
-// is from OpenReadOnly. As soon as some combination of the entries leads to a chain hash that the
-// log knows, they are proven: they can be read, and Damage leaves them out. They are durable only
-// after Repair.
+// is from OpenReadOnly. For each damaged region it keeps the unproven entries of at most eight
+// sources, and forgets the oldest. As soon as some combination of the kept entries leads to a chain
+// hash that the log knows, they are proven: they can be read, and Damage leaves them out. They are
+// durable only after Repair.
 //
 // Offer returns the sources that turned out to have sent wrong entries, in this call or an earlier
 // one. Any goroutine may call it, concurrently with the writer. After an error, part of the patch

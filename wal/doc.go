@@ -56,7 +56,7 @@
 // out what the file holds. A full disk is reported as [vfs.ErrNoSpace], also wrapped in ErrFailed.
 // Failures that put no batch at risk can be exempt, such as those in the temporary files of a
 // repair. A batch that is refused because of a mistake of the caller ([ErrBatch], [ErrFloor])
-// writes nothing and changes nothing.
+// changes no entry or record.
 //
 // # Reading
 //

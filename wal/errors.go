@@ -32,7 +32,8 @@ var (
 	// ErrReadOnly is returned by every writing call on a log that was opened for reading, or that
 	// is still waiting for Mend.
 	ErrReadOnly = errors.New("wal: opened for reading")
-	// ErrBatch means that a batch is invalid, by a mistake of the caller. Nothing was written.
+	// ErrBatch means that a batch is invalid, by a mistake of the caller. Nothing was appended.
+	// Offer returns it if a source has sent more than the damaged segments can have held.
 	ErrBatch = errors.New("wal: batch refused")
 	// ErrFloor means that a batch would truncate committed entries, or that Drop was asked to
 	// remove uncommitted ones. Nothing was written.

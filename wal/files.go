@@ -37,7 +37,7 @@ type handle struct {
 	used   uint64 // clock at the last use
 
 	mu    sync.Mutex    // guards index
-	index *segmentIndex // a sealed segment's index; nil until it is needed
+	index *segmentIndex // a sealed segment's index; nil while it is not in memory
 }
 
 func newFiles(fsys vfs.FS) *files {

@@ -98,8 +98,8 @@ func (l *Log) tolerate(v *view, read func(*view) error) error {
 	return err
 }
 
-// handleDamage isolates damage that a reader met through v, and notifies the Observer. If the
-// segments have changed since v, it does nothing, and the reader tries the newer view.
+// handleDamage isolates damage that a reader met through v, and notifies the Observer. If a segment
+// was isolated or replaced since v, it does nothing, and the reader tries the newer view.
 func (l *Log) handleDamage(v *view, cause Damage) error {
 	l.writing.Lock()
 	var news []Damage

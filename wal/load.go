@@ -14,11 +14,11 @@ import (
 type contents struct {
 	segments  []*segment // all but the last are sealed, and the last too if parser.sealed
 	parser    *parser    // the parser that has read the last segment
-	spans     []span     // the entries that were live when the last segment was begun
+	spans     []span     // the live entries as the last segment began, or ended if damaged
 	temporary []string   // files that a crash left, to be removed
 	dropped   []uint64   // segments that an interrupted Drop has left, to be removed
 	bytes     int64      // the file size of the last segment
-	tornBytes int64      // the length of its torn tail, to be removed
+	tornBytes int64      // the length of its torn tail, to be removed; 0 if it is damaged
 	// marker is the content of the file DURABLE.
 	marker *marker
 	// unsynced is a copy of the last segment's bytes from durableEnd to parser.end, which are not
@@ -183,8 +183,8 @@ func missingSegment(dir string, number uint64) error {
 	return corruptAt(segmentPath(dir, number), 0, errors.New("the file is missing"))
 }
 
-// readLast parses the batches of the last segment. If anything follows the last good batch, it
-// either records that as a torn tail or returns a CorruptError.
+// readLast parses the batches of the last segment. If anything but zeros or an intact footer
+// follows the last good batch, it either records that as a torn tail or returns a CorruptError.
 func (c *contents) readLast() error {
 	p, s := c.parser, c.last()
 	t := tail{b: p.b, seed: p.seed}

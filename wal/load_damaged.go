@@ -57,7 +57,8 @@ func (c *contents) contradicts(t *tipCopy) bool {
 	return t.header != *h || t.summary.indexOffset > c.parser.end
 }
 
-// damagedLoad holds the state of loading a log that the ordinary load has refused.
+// damagedLoad holds the state of loading a log that the ordinary load has refused, or that TIP
+// contradicts.
 type damagedLoad struct {
 	*contents
 	options *Options
@@ -110,7 +111,8 @@ func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 func (s *segment) hasBase() bool { return s.header.base.Hash != noHash }
 
 // readHeaders works out which segments the log has, and lists them in d.segments. A segment whose
-// header is damaged or whose file is missing gets a made-up header, and is marked headerLost.
+// header is damaged or whose file is missing gets a made-up header, and is marked headerLost,
+// unless TIP supplies its header.
 func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	// last becomes the highest segment number that DURABLE, a file name or TIP mentions. newest is
 	// the newest intact header, and headers has all the intact ones.

@@ -164,7 +164,7 @@ func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 		states, copied = d.tip.states, d.tip.summary.indexOffset
 	} else if n >= 0 && d.segments[n].summary != nil {
 		s := d.segments[n]
-		b, _ := readRemains(d.options.FS, s.path) // if this fails, the tail counts as lost anyway
+		b, _ := readRemains(d.options.FS, s.path) // needed only if the tail counts as lost
 		for _, offset := range s.summary.states {
 			if offset > 0 && itemBytes(b, s.seed, offset) > 0 && isStateOrHistory(b[offset]) {
 				kind, body, _, _ := parseRecord(b[offset:], s.seed, offset)

@@ -26,7 +26,7 @@ const (
 // that a batch at the end of the log is not a torn tail.
 type marker struct {
 	file    vfs.File
-	number  uint64                // counts the writes; its parity selects the slot
+	number  uint64                // counts the changes; its parity selects the slot
 	segment uint64                // the segment that the newest slot names
 	offset  int64                 // the offset up to which that segment is durable
 	synced  bool                  // whether the newest slot is synced

@@ -60,8 +60,8 @@ func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 	return true, err
 }
 
-// loadAttemptsMax limits the attempts of retryLoad. An attempt takes a few milliseconds, and a
-// writer rarely begins a segment: by default, after every 32 MiB.
+// loadAttemptsMax limits the attempts of retryLoad. A writer rarely begins a segment: by default,
+// after every 32 MiB.
 const loadAttemptsMax = 10
 
 // retryLoad calls attempt, which loads a log that another process may be writing. The writer may
@@ -130,7 +130,7 @@ func (r *Reader) Chain(lo, hi juno.Index) iter.Seq2[juno.Chained, error] {
 	return r.log.Chain(lo, hi)
 }
 
-// HashAt implements juno.History. It returns false for an entry that cannot be read.
+// HashAt implements juno.History. It returns false if the hash cannot be read.
 func (r *Reader) HashAt(index juno.Index) (juno.Hash, bool) {
 	pos, err := r.log.Pos(index)
 	return pos.Hash, err == nil

@@ -6,10 +6,10 @@ import "juno"
 // about a hundred voters. The limit also bounds what a damaged length can make a reader allocate.
 const RecordBytesMax = 4 << 20
 
-// BatchBytesMax limits the encoded records of a batch. Most batches are near 1 MiB. The largest
-// replace a long uncommitted tail, which must happen atomically. That is up to about 128 MiB of
-// entries, beyond which the consensus core by default accepts no more without a commit, plus their
-// overhead.
+// BatchBytesMax limits the encoded records of a batch. Most batches have at most about 1 MiB. The
+// largest replace a long uncommitted tail, which must happen atomically. That is up to about 128
+// MiB of entries, beyond which the consensus core by default accepts no more without a commit, plus
+// their overhead.
 const BatchBytesMax = 192 << 20
 
 // Batch holds the changes that one step of the consensus core makes durable atomically.

@@ -30,7 +30,7 @@ type region struct {
 	listAt  juno.Index
 	spill   *spill   // the file for offered data; nil until it is needed
 	offers  []*offer // the unproven offers, one for each source, oldest first
-	retired bool     // whether the region has left the current view
+	retired bool     // whether the region has left the current view, or the log is closed
 }
 
 // slotState says how much is known of an entry.
@@ -92,7 +92,8 @@ type knownError struct{ *CorruptError }
 func (e knownError) Unwrap() error { return e.CorruptError }
 
 // errReplaced is the error of a read through an outdated view, whose segment has since been
-// surveyed or rewritten. tolerate then retries with the current view.
+// surveyed or rewritten. tolerate then retries with the current view. A read of a region also gets
+// it after Drop or Close has retired that region.
 var errReplaced = errors.New("wal: the segment was replaced while it was read")
 
 func (r *region) first() uint64 { return r.segments[0].number() }
@@ -281,7 +282,8 @@ func (r *region) damage(live juno.Index) []Damage {
 	return r.listed
 }
 
-// retire marks a region that has left the current view, and removes its spill file.
+// retire marks a region that has left the current view or whose log is being closed, and removes
+// its spill file.
 func (r *region) retire() {
 	r.mu.Lock()
 	defer r.mu.Unlock()

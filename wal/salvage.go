@@ -8,9 +8,9 @@ import (
 )
 
 // Salvage reads a log that is too damaged for Verify to begin. It passes the entries before the
-// first damage to Visit, unless Visit is nil, and returns that damage, or nil if there is none. It
-// uses only the options FS, Dir, Cluster and Visit. Entries that a later segment has truncated are
-// visited too.
+// first damage to Visit, unless Visit is nil, and returns that damage, or nil if it finds none in
+// the segment files that exist. It uses only the options FS, Dir, Cluster and Visit. Entries that a
+// later segment has truncated are visited too.
 func Salvage(o VerifyOptions) error {
 	numbers, _, err := listSegments(o.FS, o.Dir)
 	if err != nil {
@@ -40,7 +40,7 @@ func Salvage(o VerifyOptions) error {
 }
 
 // salvageSegment returns the entries of a segment before its first damage, and that damage. The
-// parser is nil if the segment cannot be read at all.
+// parser is nil if the segment cannot be read at all, or belongs to another cluster.
 func salvageSegment(o VerifyOptions, path string) (*parser, []juno.Chained, error) {
 	f, err := o.FS.Open(path)
 	if err != nil {

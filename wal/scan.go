@@ -101,8 +101,8 @@ func itemBytes(b []byte, s seed, at int64) int64 {
 const resumeRecordBytesMax = 64 << 10
 
 // resumesAt reports whether intact data resumes at an offset, so that a hole ends there. Among
-// millions of attempts one checksum is right by chance, so a record counts only if an intact item
-// follows it.
+// millions of attempts one checksum may be right by chance, so a record counts only if an intact
+// item follows it.
 func resumesAt(b []byte, s seed, at int64) bool {
 	mark := b[at]
 	if !isRecord(mark) {

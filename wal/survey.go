@@ -38,8 +38,8 @@ type survey struct {
 	counted      bool       // whether all holes in those bytes are plain, so entries is exact
 	entries      juno.Index // the entries counted in those bytes
 
-	// certainUpTo is the last entry that no lost truncate can have discarded. If it is below the
-	// region's base, isolate extends the region backward.
+	// certainUpTo is the last entry that no lost truncate can have discarded, but at most the
+	// region's base. If it is below that base, isolate extends the region backward.
 	certainUpTo juno.Index
 	holes       []recordHole // the holes that may hide history records
 	states      []stateAt    // the newest state record of each kind

@@ -150,7 +150,8 @@ type question struct {
 }
 
 // triesMax bounds the requests to one witness. A request is repeated when the witness reports
-// another previous size than the one that the proof began with.
+// another previous size than the one that the proof began with, unless that size is beyond the
+// checkpoint.
 const triesMax = 4
 
 // ask asks one witness, and returns its signature line, or "" if it did not cosign. known is the

@@ -253,7 +253,7 @@ func (w *Witness) headPath(log juno.Hash) string {
 func (w *Witness) Head(origin string) (string, error) { return w.signedHead(originHash(origin)) }
 
 func (w *Witness) signedHead(log juno.Hash) (string, error) {
-	w.mu.Lock() // so that only a durable head is shown
+	w.mu.Lock() // so that no head is shown while it is being stored
 	defer w.mu.Unlock()
 	signed, _, err := w.head(log)
 	return signed, err

@@ -15,14 +15,16 @@ import (
 // Witness.Add refuses a request with one of these errors, or with a ConflictError. Any other error,
 // such as ErrHead, is a failure of the witness.
 var (
-	// ErrRequest means that the request is malformed.
+	// ErrRequest means that the request is malformed, or that its checkpoint would be too long with
+	// the witness's signature.
 	ErrRequest = errors.New("bad request")
 	// ErrLog means that the witness does not know the log.
 	ErrLog = errors.New("unknown log")
 	// ErrSigner means that the checkpoint is not signed by a key that the witness knows for the
-	// log.
+	// log, or has an invalid signature under such a key.
 	ErrSigner = errors.New("not signed with a known key of the log")
-	// ErrProof means that the tree does not continue the one that was cosigned last.
+	// ErrProof means that the request fails to prove that the tree continues the one that was
+	// cosigned last.
 	ErrProof = errors.New("not the history that was cosigned before")
 )
 

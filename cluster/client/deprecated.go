@@ -1,6 +1,6 @@
 // Package client is the network client under the import path that it had in release 0.1.0 (commit
 // 5d3b088). Most names are aliases. Config, Dial, NodeStatus and Client keep their released form,
-// and are converted. docs/UPGRADING.md says what behaves differently.
+// and are converted. docs/releases/0.2.md says what behaves differently.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

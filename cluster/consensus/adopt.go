@@ -135,7 +135,8 @@ func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.adoptProof(proof, f); err != nil || proof.Pos.Index <= c.commit.Index {
 		return err
 	}
-	// The fragment has not reached proof. It can keep only one such certificate.
+	// The fragment has not reached proof, or a damaged tail delays its adoption (X4). The fragment
+	// can keep only one such certificate.
 	kept := f.ahead
 	if kept != nil && kept.Pos.Index > f.last().Index {
 		return nil // keep the earlier certificate, which the fragment has yet to reach
@@ -149,7 +150,8 @@ func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 }
 
 // adoptProof commits the position that a commit certificate proves (Y3), if the log or the fragment
-// f holds it. f may be nil. If the entries are not here yet, it does nothing and returns nil.
+// f holds it. f may be nil. If the entries are not here yet, or if a damaged tail may continue them
+// (X4), it does nothing and returns nil.
 func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.checkCommit(proof); err != nil {
 		return err

@@ -209,10 +209,10 @@ func (c *Core) compareCertified(k *juno.CheckpointCertificate) {
 	}
 }
 
-// compareStates quarantines this node if enough voters have signed one state that differs from this
-// node's (H2). Enough is f+1, but at least two if there are two voters or more. If two states have
-// that many voters each, correct nodes disagree, so execution is not deterministic. No state can
-// then be trusted, and the node halts.
+// compareStates quarantines this node, or has its state rebuilt (H4), if enough voters have signed
+// one state that differs from this node's (H2). Enough is f+1, but at least two if there are two
+// voters or more. If two states have that many voters each, correct nodes disagree, so execution is
+// not deterministic. No state can then be trusted, and the node halts.
 func (c *Core) compareStates() {
 	needed := statecheck.Needed(c.epoch.config)
 	for _, mine := range c.checkpoints.mine {

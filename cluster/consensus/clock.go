@@ -42,7 +42,8 @@ type termClock struct {
 	// shown is the highest index that the leader's appends have named, or 0 before the first
 	// append.
 	shown juno.Index
-	// shownAt is the tick at which the newest append arrived.
+	// shownAt is the tick at which the newest append arrived. Before the first append, it is 0 or
+	// the tick at which leaveFor entered the term.
 	shownAt uint64
 }
 

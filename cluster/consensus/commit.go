@@ -92,8 +92,8 @@ func (c *Core) committedOnLog(r *ring, atLeast juno.Index) (best juno.Index) {
 
 // votedTerms returns the terms that have votes above the commit index, in ascending order.
 func (c *Core) votedTerms() []juno.Term {
-	// This must be a new slice and no shared buffer, because a commit during the caller's loop may
-	// call evaluate again.
+	// This is a new slice, which stays valid if a commit during the caller's loop ends the epoch
+	// and resets c.votes.
 	var terms []juno.Term
 	for i := range c.votes {
 		for j := range c.votes[i].rings {

@@ -16,8 +16,8 @@ type commitDelay struct {
 	failures int    // the number of useless waits in a row, at most delayFailuresMax
 }
 
-// delayFailuresMax limits the commits without a delay between two attempts to 2^6 - 1. Where
-// clients are always late, only one batch in 64 is delayed.
+// delayFailuresMax limits the commits without a delay between two attempts to 2^6. Where clients
+// are always late, only one batch in 65 is delayed.
 const delayFailuresMax = 6
 
 // begin starts the delay after a commit that leaves nothing in flight. known is the number of

@@ -16,7 +16,7 @@ type Config struct {
 	// disk was lost does not know what it has promised: it must run as an observer until a new
 	// membership gives it another key (docs/SPECIFICATION.md §3.4).
 	Observe bool
-	// Recall makes a voter ask its peers what it has signed before it signs anything (H3). A host
+	// Recall makes a voter ask its peers what it has signed before it votes or leads (H3). A host
 	// must set it unless it knows that the log is the newest copy. A newly started process cannot
 	// know that.
 	Recall bool
@@ -53,10 +53,10 @@ type Limits struct {
 	// behind. Older entries are read through Log.
 	CacheEntriesMax int
 
-	HeartbeatTicks uint64 // interval of the leader's empty appends and of repeated votes
+	HeartbeatTicks uint64 // interval of heartbeats, which may send empty appends and votes
 	ElectionTicks  uint64 // Te: timeout of a silent leader, doubled by every failed term
 	BackoffMax     int    // how often Te doubles
-	ForwardTicks   uint64 // age at which a waiting request is forwarded to the leader
+	ForwardTicks   uint64 // age at which a waiting request is forwarded again (P3)
 	ComplainTicks  uint64 // age at which a waiting request causes a term change (P3)
 	SyncTicks      uint64 // F15: minimum time between two sync requests to the same peer
 

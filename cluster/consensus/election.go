@@ -40,7 +40,7 @@ func (r *NewTerm) body() []byte {
 }
 
 // own appends the signed statement of the message itself, without the votes in its certificate. In
-// this file, "own" always means a new-term message without its certificate.
+// the names of this file, "own" always means a new-term message without its certificate.
 func (r *NewTerm) own(all []Statement) []Statement {
 	return append(all, Statement{
 		Epoch: r.Term.Epoch(), Node: r.Node,
@@ -185,8 +185,9 @@ func (c *Core) wantNewTerm() {
 }
 
 // sendNewTerm sends the node's HighQC to the leader of the current term, unless the base of the
-// term is already known or the node may not vote. Like a vote, the message is built only when the
-// host takes a Ready, so that it agrees with the records that are written before it is sent.
+// term is already known, the node has accepted something in the term, or it may not vote or sign.
+// Like a vote, the message is built only when the host takes a Ready, so that it agrees with the
+// records that are written before it is sent.
 func (c *Core) sendNewTerm() {
 	if !c.out.dirtyNewTerm {
 		return

@@ -231,7 +231,7 @@ func (c *Core) refuseConflict(ae *Append) error {
 		e := &Evidence{
 			What: EvidenceTwoChains, Headers: []AppendHeader{c.term.headers[i], ae.AppendHeader},
 		}
-		// The entry headers of a long atomic batch would not fit into a record. For such a batch
+		// The entry headers of a long atomic batch might not fit into a record. For such a batch
 		// the evidence works only if the ends of the appends contradict each other.
 		for j := 0; j < ae.Count && ae.Count <= appendEntriesMax; j++ {
 			e.EntryHeaders = append(e.EntryHeaders, ae.Entries[j].Header())

@@ -31,8 +31,8 @@ func (*Halt) Kind() MessageKind { return KindHalt }
 // Sender implements Message. It does not matter which node relays a halt.
 func (*Halt) Sender() juno.NodeID { return 0 }
 
-// statements accepts the signature of an administrator of any epoch. checkAdmins later counts only
-// the administrators of the current epoch.
+// statements accepts the signature of an administrator of any epoch that is not inherited.
+// checkAdmins later counts only the administrators of the current epoch.
 func (h *Halt) statements(all []Statement) []Statement {
 	for _, e := range h.Change.Envelopes() {
 		all = append(all, Statement{Anywhere: true, Envelope: e})
@@ -101,11 +101,11 @@ func (c *Core) obeyHalt(nonce uint64) {
 	}
 }
 
-// refuseWhileHalted reacts to an append with commands on a halted node. It sends the halt to the
-// leader, which may not have received it, and asks for the next term. Without a new term the halt
-// could never end, because the mode entry that ends it would follow commands that no node accepts.
-// The next term begins at the highest prepared position, and its leader, which is halted too,
-// proposes no commands.
+// refuseWhileHalted reacts to an append with commands on a halted node. If it has the signed halt,
+// it sends that to the leader, which may not have received it. It also asks for the next term.
+// Without a new term the halt could never end, because the mode entry that ends it would follow
+// commands that no node accepts. The next term begins at the highest prepared position, and its
+// leader, which is halted too, proposes no commands.
 func (c *Core) refuseWhileHalted(ae *Append) {
 	if c.lastHalt != nil && ae.Leader != c.id {
 		c.sendAfter([]juno.NodeID{ae.Leader}, c.lastHalt, false)
@@ -285,7 +285,7 @@ func (r LeaveReason) String() string {
 
 // Leave announces that a node stops voting, because its history or state is contradicted (H2), or
 // because it has forgotten what it signed (H3). Mine is the node's own position, and Theirs is the
-// position that conflicts with it.
+// position that conflicts with it. For LeaveState both are the position of the checkpoint.
 //
 // Signed bytes: version (1), node (4), epoch (4), reason (1), own position (40), their position
 // (40). Attached: the votes that contradict it (count, then each), and the certificate that does
@@ -380,7 +380,8 @@ func (c *Core) checkContradiction(v *Vote) {
 }
 
 // leaveContradicted raises an alarm and quarantines this node, because a quorum has another
-// history. theirs is the contradicting position, and votes or proof show it.
+// history. theirs is the contradicting position, and votes or proof show it. Both are nil if a
+// checkpoint certificate shows it.
 func (c *Core) leaveContradicted(
 	theirs juno.Pos, votes []juno.SignedVote, proof *juno.QuorumCertificate,
 ) {

@@ -7,10 +7,11 @@ import (
 	"juno"
 )
 
-// A halt is not an entry of the log, so a node that was offline, restored or newly added must learn
-// of it from its peers (H1). The administrators' signed order is not always enough for that: their
-// keys may have been replaced since, and a replaced key must not halt anything. So halted voters
-// also report the halt under their own keys, and the reports of f+1 voters count like the order.
+// A halt need not be an entry of the log, so a node that was offline, restored or newly added must
+// learn of it from its peers (H1). The administrators' signed order is not always enough for that:
+// their keys may have been replaced since, and a replaced key must not halt anything. So halted
+// voters also report the halt under their own keys, and the reports of f+1 voters count like the
+// order.
 
 // kindHaltReport is unknown to releases before 0.7.0, which drop such a message.
 const kindHaltReport MessageKind = 13

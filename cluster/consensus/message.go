@@ -100,8 +100,8 @@ type Checked struct{ message Message }
 func (c Checked) Message() Message { return c.message }
 
 // Check verifies every signature in a received message, including the signatures in its
-// attachments. It does not use the Core, so it may run on any goroutine and for several messages at
-// a time. Core.Step checks the contents.
+// attachments, but not the ones in the payloads of entries. It does not use the Core, so it may run
+// on any goroutine and for several messages at a time. Core.Step checks the contents.
 func Check(m Message, v Verifier) (Checked, error) {
 	if err := v.Verify(m.statements(nil)); err != nil {
 		return Checked{}, fmt.Errorf("%s of %s: %w", m.Kind(), m.Sender(), err)

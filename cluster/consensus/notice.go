@@ -34,7 +34,7 @@ const graceRefillTicks = 64
 // kindNotice is unknown to releases before 0.3.0, which drop such a message.
 const kindNotice MessageKind = 12
 
-// notice announces that the leader's next append will take long.
+// notice announces that a batch of the leader, the next one or one in flight, will take long.
 //
 // Signed bytes, with their sizes: version (1), term (8), leader (4), index before the batch (8).
 // They are signed as a statement of kind juno.KindAppend, like an AppendHeader. The version tells
@@ -127,8 +127,9 @@ func (c *Core) inGrace() bool {
 	return c.ticks < e.until && c.commit.Index <= e.after && e.spent < c.graceBudget()
 }
 
-// tickGrace runs at every tick. During a grace period it charges the tick to the budget, and keeps
-// it from counting for the timers P1 to P3. Otherwise it slowly refills the budget.
+// tickGrace runs at every tick, unless the node is quarantined, is halted permanently, or only
+// repairs. During a grace period it charges the tick to the budget, and keeps it from counting for
+// the timers P1 to P3. Otherwise it slowly refills the budget.
 func (c *Core) tickGrace() {
 	e, budget := &c.term.grace, c.graceBudget()
 	// waited is subtracted from the age of the oldest request. Once no old request is left, new
@@ -162,7 +163,7 @@ func (c *Core) refillGrace(after, last juno.Index) {
 // slowBatch is the newest batch for which the leader sends notices.
 type slowBatch struct {
 	after juno.Index // the index of the entry before the batch
-	until uint64     // the tick from which the batch's size no longer explains the delay
+	until uint64     // the tick from which no more notices are sent for it
 }
 
 // sendNotices sends a notice to the peers that have not committed the slow batch, for as long as
@@ -170,7 +171,7 @@ type slowBatch struct {
 // commit index stands in for theirs.
 func (c *Core) sendNotices() {
 	b, l := &c.leading.slow, &c.limits
-	// A batch of any size becomes slow when it has been in flight for Te/2.
+	// A batch that has been in flight for Te/2 is slow until its transit time is over.
 	if all := c.leading.batches; len(all) > 0 && c.ticks-all[0].since > l.ElectionTicks/2 {
 		if c.commit.Index > b.after {
 			*b = slowBatch{after: c.commit.Index}

@@ -148,7 +148,7 @@ func (c *Core) noteServed(peer juno.NodeID, r *SyncReply) {
 	c.sync.served[peer] = r.Nonce
 }
 
-// entriesBytes returns the encoded size of entries.
+// entriesBytes returns the encoded size of entries, or up to four bytes more for each of them.
 func entriesBytes(entries []juno.Entry) (size int) {
 	for i := range entries {
 		size += juno.EntryBytes(&entries[i])
@@ -185,8 +185,8 @@ func (p *progress) reached() juno.Index { return max(p.accepted, p.commit) }
 //
 // noteFetched clears the flag once the follower accepts appends, or would fetch the rest within
 // Te/4. Few entries then arrive twice. It sets the flag if the follower lacks many committed
-// entries. That covers a follower which was away so briefly that retransmit has not counted its
-// appends as lost.
+// entries, and some of them have yet to be sent. That covers a follower which was away so briefly
+// that retransmit has not counted its appends as lost.
 func (c *Core) noteFetched(p *progress, v *Vote) {
 	reached, accepts := v.Committed.Index, false
 	if v.Accepted != nil && v.Accepted.Index > reached {

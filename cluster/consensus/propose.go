@@ -30,7 +30,8 @@ func (c *Core) propose() {
 }
 
 // mayPropose reports whether this node leads, has entries to propose, and is within the limits of
-// rule N1.
+// rule N1. It returns false if a config entry ends the epoch, or if a large batch forbids proposing
+// (see holdsBack).
 func (c *Core) mayPropose() bool {
 	if c.role != Leader || c.leading.draining || c.term.endsEpoch || c.holdsBack() {
 		return false
@@ -121,9 +122,10 @@ func (c *Core) proposed(before juno.Pos) {
 	c.broadcast(before)
 }
 
-// lead makes this node the leader of the current term, and proposes the term's first entry. The log
-// must end at the base of the term. No further message is sent until the disk records that the node
-// has led the term, so that it never leads the term again after a restart (F8).
+// lead makes this node the leader of the current term, and proposes the term's first entry, or
+// sends the seal if the base ends the epoch. The log must end at the base of the term. No further
+// message is sent until the disk records that the node has led the term, so that it never leads the
+// term again after a restart (F8).
 func (c *Core) lead() {
 	c.become(Leader)
 	c.hard.Led, c.hard.EverLed = c.hard.Term, true
@@ -176,12 +178,12 @@ type leading struct {
 
 // progress is the leader's view of one peer's log, like Progress in Raft.
 type progress struct {
-	next      juno.Index // the first entry that has not been sent to the peer
+	next      juno.Index // the next entry to send to the peer
 	accepted  juno.Index // the highest index of this log that it accepted in this term, or 0
 	commit    juno.Index // the highest index of this log that it has committed
-	knowsTerm bool       // it has voted in this term, so it needs no election certificate
+	knowsTerm bool       // it has voted in this term, or the term has no election certificate
 	unacked   int        // appends sent since the last vote that advanced accepted
-	sent      uint64     // the tick at which entries were last sent
+	sent      uint64     // the tick at which entries were last sent, or left for the peer to fetch
 	// The next fields decide when entries count as lost. A busy peer answers late, so a missing
 	// answer alone does not show a loss.
 	since   uint64 // the tick since which an answer is due
@@ -330,7 +332,8 @@ func (c *Core) acknowledged(v *Vote) {
 	p.unacked = 0
 	p.answered(c.ticks)
 	p.next = max(p.next, p.accepted+1)
-	// Send the entries that broadcast has left out, for as long as feed makes progress.
+	// Send the entries that broadcast has left out, in at most InFlightMax appends. Stop if feed
+	// makes no progress.
 	for p.unacked < c.limits.InFlightMax && p.next <= c.log.tip().Index {
 		before := p.next
 		if c.feed(i); p.next == before {

@@ -160,8 +160,8 @@ type Status struct {
 	// Repaired says that a core with Config.RepairOnly has recovered some lost data, so that the
 	// start is worth another attempt.
 	Repaired bool
-	// Excused says that the leader is sending a slow batch and is within its grace period, during
-	// which the election timers are paused (N13).
+	// Excused says that the leader is sending a slow batch or another long message, and is within
+	// its grace period, during which the election timers are paused (N13).
 	Excused bool
 }
 

@@ -25,7 +25,7 @@ type recall struct {
 }
 
 // startRecall begins a recall and draws its nonces, if the node votes and has other voters to ask.
-// askRecall sends the requests, at the latest at the next heartbeat.
+// askRecall sends the requests, at the latest at the next heartbeat at which the gate is open.
 func (c *Core) startRecall() {
 	c.recall = recall{later: !c.epoch.votes()}
 	if !c.epoch.votes() || c.epoch.alone() {
@@ -148,7 +148,7 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 	}
 	if m.Nonce == 0 && m.Proof != nil && m.Proof.Head.Type == juno.EntryConfig {
 		// This unrequested reply has the certificate that ended an epoch, as sendEpochEnd sends it.
-		// If that is the current epoch, the node will sign nothing more in it. It may fetch the
+		// If that is the current epoch, the node need not vote in it any more. It may fetch the
 		// rest of the epoch, and asks again in the next one.
 		c.recall.over = c.recall.over || c.checkCommit(m.Proof) == nil
 	}

@@ -14,7 +14,7 @@ type Stored struct {
 	// recoveries.
 	Ledger *juno.Genesis
 	// Start is the position before the first entry of the log, and Last is the position of its last
-	// entry. Both are zero if the log is empty and begins at the ledger's origin.
+	// entry. Both may be zero if the log is empty and begins at the ledger's origin.
 	Start, Last juno.Pos
 	// Records holds the newest record of each of the kinds HardState, Accepted, HighQC, Headers,
 	// Proof and Checkpoint, and all Epoch and Evidence records in the order in which they were
@@ -27,7 +27,7 @@ type Stored struct {
 	TailLost bool
 }
 
-// recordVersion is the format version of the records' bodies.
+// recordVersion is the format version of the HardState, Accepted, HighQC and Headers records.
 const recordVersion = 1
 
 // HardState is the durable state of a node besides its log and its certificates.
@@ -203,9 +203,9 @@ func ParseHighQC(b []byte) (h HighQC, err error) {
 	return h, nil
 }
 
-// promise is one row of the table in docs/SPECIFICATION.md §3.4. It names state that must be on
-// disk before a message of some kind is sent, because a node that lost that state in a crash could
-// contradict the message.
+// promise is one requirement of the table in docs/SPECIFICATION.md §3.4. It names state that must
+// be on disk before a message of some kind is sent, because a node that lost that state in a crash
+// could contradict the message.
 type promise struct {
 	message MessageKind
 	needs   string                           // describes the state, for the error message
@@ -252,7 +252,8 @@ var promises = []promise{
 const anyKind MessageKind = 0
 
 // Durable tracks the state that a node has on disk, and checks that no message is sent before the
-// state that it promises. Package cluster and the simulator check every message with it.
+// state that it promises. Package cluster and the simulator use it to check every message that the
+// core of a correct node sends.
 type Durable struct {
 	id       juno.NodeID
 	hard     HardState
@@ -327,7 +328,8 @@ func (d *Durable) Check(m Message) error {
 	return nil
 }
 
-// messageEpoch returns the epoch that a message belongs to, or 0 if it belongs to none.
+// messageEpoch returns the epoch that a message belongs to, or 0 for a sync reply, evidence, a
+// leave, a halt or a revolution.
 func messageEpoch(m Message) uint32 {
 	switch m := m.(type) {
 	case *Vote:

@@ -56,13 +56,13 @@ const (
 	// repairBackoffMax is how often the pause between two passes doubles, starting from Te. It also
 	// limits repairPass.late.
 	repairBackoffMax = 3
-	// repairCertificatesMax bounds the certificates that are fetched for one gap. Each needs its
+	// repairCertificatesMax bounds the certificates that one pass fetches for a gap. Each needs its
 	// own request, and any later certificate proves the same entries.
 	repairCertificatesMax = 64
 )
 
 // errRepairing refuses everything but sync requests and the replies to repair requests in a core
-// that only repairs.
+// that only repairs. In an inherited epoch it also refuses ordinary sync requests.
 var errRepairing = errors.New("this node waits for the repair of its log")
 
 // stepRepair processes the requests and answers of repairs; done is false for other messages.
@@ -72,8 +72,8 @@ func (c *Core) stepRepair(in Message) (done bool, err error) {
 		if isRepairRequest(m) {
 			return true, c.serveRepair(m)
 		}
-		// A core that only repairs still serves ordinary sync requests, because its peers may be
-		// waiting for a repair too (X3).
+		// Outside an inherited epoch, a core that only repairs still serves ordinary sync requests,
+		// because its peers may be waiting for a repair too (X3).
 		if c.repair.only && c.epoch.end == nil {
 			return true, c.stepSyncRequest(m)
 		}

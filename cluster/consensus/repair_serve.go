@@ -39,9 +39,9 @@ func (c *Core) serveRepair(m *SyncRequest) error {
 }
 
 // intactRun returns the first run of readable entries at or after the index from, up to the
-// position to and at most budget bytes. It returns nil if this log contradicts that position.
-// Uncommitted entries are included, even from a damaged tail, because they may be the only intact
-// copy.
+// position to and at most budget bytes, unless the first entry alone is larger. It returns nil if
+// this log contradicts that position. Uncommitted entries are included, even from a damaged tail,
+// because they may be the only intact copy.
 func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry {
 	// The hash is zero if the requester does not know it yet; see optional.Gap.
 	if to.Hash != (juno.Hash{}) && c.log.differs(to) {

@@ -84,15 +84,16 @@ func (p *progress) answered(now uint64) {
 
 // lost reports whether the peer's unanswered entries should be sent again. The timeout is two
 // heartbeats, or twice the peer's latency if that is longer, but at most Te. It doubles with each
-// retransmission, and the transit time of the oldest unanswered append is added. The caution is
-// needed because in a busy cluster every needless copy slows all peers down.
+// retransmission, up to resentShiftMax times, and the transit time of the oldest unanswered append
+// is added. The caution is needed because in a busy cluster every needless copy slows all peers
+// down.
 func (c *Core) lost(p *progress) bool {
 	l := &c.limits
 	timeout := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
 	due := p.sent + timeout<<min(p.resent, resentShiftMax)
 	if all := p.transit.appends; len(all) > 0 {
 		// The transit time doubles with each retransmission too, and with each recent term that
-		// timed out during a slow batch.
+		// timed out during a slow batch, up to the limit of package transit.
 		takes := transit.Ticks(all[0].bytes, p.resent+c.timers.overruns)
 		if takes > 0 {
 			due = max(due, p.since) + takes

@@ -83,7 +83,7 @@ func (c *Core) sourceSilent() bool {
 	return a.nonce != 0 && c.ticks-max(a.first, a.heard, s.since) >= timeout
 }
 
-// chooseSource makes a peer the source, and directs the node's other requests to it too.
+// chooseSource makes a peer the source, and also the peer in syncing.lagging.
 func (c *Core) chooseSource(peer juno.NodeID) {
 	c.sync.source, c.sync.lagging = source{peer, c.ticks}, peer
 }
@@ -106,7 +106,8 @@ type handover struct {
 // mayCopyFragment reports whether fragments may be copied at present.
 func (c *Core) mayCopyFragment() bool { return c.commit.Index >= c.sync.handover.resumes }
 
-// copyFragment gives a peer a copy of the last source's fragment, if that is longer than its own.
+// copyFragment gives a peer a copy of the last source's fragment, if that reaches further than its
+// own and mayCopyFragment allows it.
 func (c *Core) copyFragment(peer juno.NodeID) {
 	original, own := c.fragmentOf(c.sync.handover.from), c.fragmentOf(peer)
 	if original == nil || !c.mayCopyFragment() {

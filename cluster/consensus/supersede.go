@@ -11,8 +11,8 @@ import (
 // can follow this one. So the node stops voting and committing, and passes the halt on, which keeps
 // the remaining nodes from forming a second history.
 
-// ErrSuperseded refuses the messages, except repair messages, on a node that is halted
-// permanently.
+// ErrSuperseded refuses the messages, except repair messages and copies of the permanent halt, on a
+// node that is halted permanently.
 var ErrSuperseded = fmt.Errorf("%w permanently: another ledger continues it", juno.ErrHalted)
 
 // superseded reports whether the ledger is halted permanently. In an inherited epoch it returns

@@ -14,7 +14,7 @@ type SyncRequest struct {
 	Node   juno.NodeID
 	Nonce  uint64 // the reply repeats it
 	Term   juno.Term
-	Commit juno.Pos   // the requester's committed position; zero in a repair request (X2)
+	Commit juno.Pos   // usually the requester's committed position; zero in a repair request (X2)
 	From   juno.Index // the first entry that is needed
 	// Want, if not nil, asks for the chain that leads to this position, committed or not. In an
 	// inherited epoch it asks for the Links that lead there.
@@ -188,7 +188,7 @@ func decodeSyncReply(d *juno.Decoder) Message {
 
 // stepSyncRequest answers a peer that lacks entries (Y1). It answers at most one request of each
 // peer in a tick, and limits the entries to about Limits.SyncBytesMax, whatever the peer asks for.
-// A single entry or uncommitted append may exceed that limit.
+// A single entry may exceed that limit.
 func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if m.Node == c.id {
 		return fmt.Errorf("sync request of this node itself")
@@ -261,7 +261,7 @@ func (c *Core) recordEnding(epoch uint32) *juno.EpochRecord {
 // provenRun returns committed entries that start at the index from, and a commit certificate at or
 // below end. The entries stop at the last certificate that they reach within budget bytes, so that
 // the requester can commit them all. If not even the entries up to the first certificate fit, it
-// returns as many of those as fit, together with that certificate.
+// returns as many of those as fit, or the first one if none does, together with that certificate.
 func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.QuorumCertificate) {
 	var entries []juno.Entry
 	var proven *juno.QuorumCertificate

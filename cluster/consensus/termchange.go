@@ -196,9 +196,9 @@ func (c *Core) Resign() {
 	}
 }
 
-// leaderResigns reports whether a term change comes from the current leader, and says that it gives
-// up its term. A node joins such a term change without waiting for f+1 of them. That gives the
-// leader no new power, since it could end its term by being silent.
+// leaderResigns reports whether a term change comes from the current leader, and says with CauseEnd
+// that it gives up its term. A node joins such a term change without waiting for f+1 of them. That
+// gives the leader no new power, since it could end its term by being silent.
 func (c *Core) leaderResigns(w *TermChange) bool {
 	return w.Cause == CauseEnd && w.Node == c.epoch.config.Leader(c.hard.Term) &&
 		w.Term == c.hard.Term+1
@@ -321,9 +321,10 @@ func (c *Core) stalled() bool {
 	return c.hasAccepted() && c.accepted.Pos.Index > c.commit.Index
 }
 
-// requestOverdue is the timer P3. It reports whether a request has waited too long for its commit.
-// The age counts from the beginning of the term at the earliest, so every leader gets the full
-// time. Otherwise a request that can never be committed would depose leaders in quick succession.
+// requestOverdue is the timer P3. It reports whether a request has waited too long for its commit,
+// and never fires during a halt. The age counts from the beginning of the term at the earliest, so
+// every leader gets the full time. Otherwise a request that can never be committed would depose
+// leaders in quick succession.
 func (c *Core) requestOverdue(backoff int) bool {
 	age, ok := c.pool.OldestTicks()
 	age = min(age, c.ticks-c.timers.entered)

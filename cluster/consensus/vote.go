@@ -46,8 +46,9 @@ func (c *Core) raise(h HighQC) {
 	}
 }
 
-// vote adds the node's vote to the next Ready, if it has changed or is due to be repeated (N7). The
-// node counts its own vote only when the host passes it to Step, which is after the sync.
+// vote adds the node's vote to the next Ready, if the node may vote and dirtyVote says that the
+// vote has changed or is due to be repeated (N7). The node counts its own vote only when the host
+// passes it to Step, which is after the sync.
 func (c *Core) vote() {
 	if !c.out.dirtyVote {
 		return
@@ -83,7 +84,7 @@ type voteSchedule struct {
 // The interval between the repetitions of a vote doubles until it reaches a limit. These are the
 // limits, in heartbeats.
 const (
-	repeatIdle        = 20 // when everything accepted is committed
+	repeatIdle        = 20 // when something is accepted in the term, and all of it is committed
 	repeatUncommitted = 2  // otherwise; voteSchedule.timeout raises it if commits are slow
 )
 
@@ -205,7 +206,8 @@ func (v *voterVotes) search(t juno.Term) (at int, found bool) {
 	return at, at < len(v.rings) && v.rings[at].term == t
 }
 
-// add stores a vote. Once the ring has votesMax votes, the new one overwrites the oldest.
+// add stores a vote. Once the ring has votesMax votes, the new one overwrites the oldest, unless
+// that subsumes it.
 func (r *ring) add(vote juno.SignedVote, votesMax int) {
 	top := topOf(&vote)
 	r.top = max(r.top, top)

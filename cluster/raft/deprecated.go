@@ -1,6 +1,6 @@
 // Package raft is the name that the consensus core had in release 0.1.0 (commit 5d3b088). It has
 // only aliases and forwarding functions, so values pass freely between it and the current packages.
-// docs/UPGRADING.md lists the struct fields that have other names.
+// docs/releases/0.2.md lists the struct fields that have other names.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

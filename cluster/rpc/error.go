@@ -19,17 +19,17 @@ type Code uint8
 // The codes. The numbers are part of the protocol.
 const (
 	CodeBusy        Code = 1  // too much is waiting; nothing was accepted; retry in a moment
-	CodeNoLeader    Code = 2  // there is no leader at present; nothing was accepted; retry
+	CodeNoLeader    Code = 2  // node stopping, removed or between epochs; nothing accepted; retry
 	CodeUnknown     Code = 3  // the command may or may not be in the log; ask again
-	CodeRefused     Code = 4  // bad signature, key or approval; see also stateReplaced
+	CodeRefused     Code = 4  // such as a bad signature, key or approval; see also stateReplaced
 	CodeReused      Code = 5  // the request id was used for another command
 	CodeTooOld      Code = 6  // the request id has left the client's window
 	CodeMissing     Code = 7  // there is no such request, entry or snapshot
 	CodeDeadline    Code = 8  // the request has timed out
-	CodeCanceled    Code = 9  // the client has cancelled the request
+	CodeCanceled    Code = 9  // the client or the node has cancelled the request
 	CodeMalformed   Code = 10 // the frame is not valid in this protocol
 	CodeUnsupported Code = 11 // this node does not support the request
-	CodeQuery       Code = 12 // the SQL statement is refused; see Offset and Hint
+	CodeQuery       Code = 12 // a SQL statement or another read is refused; see Offset and Hint
 	CodeHalted      Code = 13 // the ledger is halted; it can be read
 	CodeFailed      Code = 14 // the node failed for another reason, which Text gives
 	CodeLocal       Code = 15 // the statement's result differs between nodes; ask one node

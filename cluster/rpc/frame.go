@@ -17,7 +17,7 @@ const (
 	KindHello      RequestKind = 1
 	KindSubmit     RequestKind = 2
 	KindAsk        RequestKind = 3
-	KindPlainQuery RequestKind = 4 // sent by clients that are older than KindQuery
+	KindPlainQuery RequestKind = 4 // used if the client or the node is older than KindQuery
 	KindCredit     RequestKind = 5
 	KindCancel     RequestKind = 6
 	KindPosition   RequestKind = 7

@@ -9,8 +9,8 @@ type Hello struct {
 	// Epochs is the number of epoch changes that the client has proofs of. The client thus knows
 	// the members of the epochs 0 to Epochs.
 	Epochs uint32
-	// Genesis asks for the genesis. It is for a client that knows only the hash of the genesis,
-	// which is the ledger's id.
+	// Genesis asks for the genesis. It is for a client that knows only the ledger's id; see
+	// juno.Genesis.ID.
 	Genesis bool
 }
 

@@ -21,7 +21,7 @@ const (
 // while megabytes of commands are parsed and hashed.
 type intake struct {
 	handle func(*frameIn)
-	turns  chan struct{} // a semaphore that limits how many frames are parsed at a time
+	turns  chan struct{} // a semaphore that limits how many queued frames are parsed at a time
 
 	mu      sync.Mutex
 	waiting map[juno.PublicKey]*frameQueue // only keys that have queued frames

@@ -6,7 +6,7 @@ import "time"
 const Version = 1
 
 // These constants are the limits and times of the protocol. The parsers refuse a frame in which a
-// field exceeds its limit.
+// field exceeds its limit, but do not enforce StreamFrameBytes and epochsBytesMax.
 const (
 	// FrameBytesMax bounds every frame. It is enough for a batch with 1 MiB of commands, for a
 	// genesis with the maximum number of clients, and for the largest epoch change.
@@ -14,8 +14,8 @@ const (
 	// RequestBytesMax bounds a request that is sent in parts. It is enough for the largest atomic
 	// batch, and for a query with the writes of a transaction.
 	RequestBytesMax = 24 << 20
-	// PartBytes is the number of bytes in one Part. A client sends at most PartsAhead unanswered
-	// parts of a request, so that its other requests need not wait behind all of it.
+	// PartBytes is the number of bytes in each Part but the last. A client sends at most PartsAhead
+	// unanswered parts of a request, so that its other requests need not wait behind all of it.
 	PartBytes, PartsAhead = 256 << 10, 4
 	// SubmitItemsMax bounds the submissions in one Submit.
 	SubmitItemsMax = 4096
@@ -60,9 +60,9 @@ const (
 	// sessionRequestsMax bounds the requests of a session that are being answered, including
 	// streams. It is enough for a shell, or for a program with a few threads.
 	sessionRequestsMax = 32
-	// sessionCommandsMax bounds the commands of a session that have no outcome yet. It is enough
-	// for the 4,096 request ids that a client may use at a time, and for a few batches that are
-	// sent again.
+	// sessionCommandsMax bounds the commands of a session that have no outcome yet, apart from one
+	// atomic batch that exceeds the limits by itself (see session.take). It is enough for the 4,096
+	// request ids that a client may use at a time, and for a few batches that are sent again.
 	sessionCommandsMax = 16 << 10
 	// sessionBytesMax bounds the bytes of those commands.
 	sessionBytesMax = 16 << 20

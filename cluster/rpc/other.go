@@ -182,8 +182,8 @@ func decodeAdmin(d *juno.Decoder) *Admin {
 	return a
 }
 
-// Done says that the node has accepted a request. The log shows when it takes effect. Done has no
-// body.
+// Done says that the node has accepted a Part or an Admin request. The order in an Admin request
+// may take effect later. Done has no body.
 type Done struct{}
 
 func (*Done) responseKind() ResponseKind { return KindDone }

@@ -7,7 +7,8 @@ import (
 )
 
 // Ledger is the node as the server sees it. Its methods are called from several goroutines at a
-// time. An error that wraps an *Error keeps its code. ErrorOf assigns the codes of other errors.
+// time. An error that wraps an *Error keeps its code, unless it reports an unknown outcome. ErrorOf
+// assigns the codes of other errors.
 //
 // To serve clients whose reads are limited to a scope, it also needs the method
 // AsReader(context.Context, juno.PublicKey) (context.Context, error); see embedded.Ledger.AsReader.
@@ -17,8 +18,8 @@ type Ledger interface {
 	// Epochs returns the proofs of all epoch changes in order, beginning with the one that ended
 	// the epoch from. The caller must not change them.
 	Epochs(from uint32) ([]juno.EpochChange, error)
-	// State returns the node's current term and newest executed entry. It is called for most
-	// requests, and must be cheap.
+	// State returns the node's current term and newest executed entry. It is called to answer a
+	// Hello, an Ask, a Query or a Position, and must be cheap.
 	State() State
 	// Client returns the name of the client that owns a key at the end of the node's log, or "" if
 	// none does. next is above every request id of that client in the log, committed or not.
@@ -43,8 +44,8 @@ type Ledger interface {
 	Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error)
 	// Proof returns a detached commit certificate at index or later, or nil if the node has none.
 	Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error)
-	// Position returns the newest committed position, and the highest prepare or commit certificate
-	// that the node holds, in detached form. The certificate is nil if it holds none.
+	// Position returns the newest committed position, and the node's highest prepare certificate,
+	// or else a commit certificate, in detached form. The certificate is nil if it holds none.
 	Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error)
 
 	// Accounts returns at most limit names of accounts that begin with prefix, in byte order.

@@ -52,8 +52,8 @@ func (q *Query) appendTo(b []byte) []byte {
 	return reading.AppendArgs(b, q.Args)
 }
 
-// appendQuestion appends the text, the row limit and the index. They begin both the body of a query
-// and the input of a plain query's hash.
+// appendQuestion appends the text, the row limit and the index. They begin the body of a query, and
+// follow the tag in the input of a plain query's hash.
 func (q *Query) appendQuestion(b []byte) []byte {
 	return reading.AppendQuestion(b, q.Text, q.RowsMax, q.At)
 }
@@ -257,7 +257,7 @@ type End struct {
 	Head    juno.Head // the entry at which the statement read
 	Reading juno.Reading
 	// Certificate proves that Head, or a later position, is committed. It is nil if the node has no
-	// such certificate.
+	// such certificate, or Head has no hash.
 	Certificate *juno.QuorumCertificate
 	// Notes is nil if there are none, or the query did not ask for them. Otherwise the frame has
 	// the kind KindNotedEnd, and the notes follow the body.

@@ -22,8 +22,8 @@ const (
 	answerUnitBytes = 128
 )
 
-// resultSender is the goroutine that signs and sends the results of commands. All results that
-// arrive while it signs are sent under one signature in the next round.
+// resultSender is the goroutine that signs and sends the results of commands. The results that are
+// queued while it signs are signed together in the next round.
 type resultSender struct {
 	server *Server
 	wake   chan struct{}
@@ -46,7 +46,7 @@ type step struct {
 // replay is the original result of a request that was already in the log, for one session.
 type replay struct {
 	to     *session
-	key    juno.KeyID // the key that signed it, which need not be the session's key
+	key    juno.KeyID // the submitted command's key, or for an Ask the session's key
 	number uint64     // the number of the Submit or Ask that it answers
 	item   juno.AnswerItem
 }
@@ -170,7 +170,8 @@ func (a *resultSender) sendVerdicts(all []refusal, upto juno.Index) {
 	}
 }
 
-// sheetBatch collects the answer sheets of one round of resultSender, which share one signature.
+// sheetBatch collects the answer sheets of one round of resultSender, which share one signature for
+// each version of a sheet.
 type sheetBatch struct {
 	server *Server
 	term   juno.Term
@@ -215,9 +216,9 @@ func (b *sheetBatch) addStep(s *step) {
 	}
 }
 
-// audienceOf returns which sessions of the signing key are sent the result of an entry. A tagged
-// command names its session. Another session that waits for the same request id and text would
-// otherwise mistake the result for its own (docs/PROTOCOL.md#request-tags).
+// audienceOf returns which sessions of the signing key are sent the result of an entry. A command
+// with a request tag names its session. Another session that waits for the same request id and text
+// would otherwise mistake the result for its own (docs/PROTOCOL.md#request-tags).
 func audienceOf(e *juno.Entry) calltag.Audience {
 	if e.Type != juno.EntryCommand {
 		// The zero audience includes every session.

@@ -33,7 +33,7 @@ func (h *requestHandler) limit(r Request) (err error) {
 	return err
 }
 
-// errScopeChanged wraps juno.ErrBusy, so that the client repeats the request under its new scope.
+// errScopeChanged wraps juno.ErrBusy, so that the client repeats a query under its new scope.
 var errScopeChanged = fmt.Errorf("%w: the scope of the client has changed", juno.ErrBusy)
 
 // send sends a response, unless the scope of the session has changed since the request began. The

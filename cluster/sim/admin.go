@@ -112,7 +112,7 @@ func (w *World) faulty() int {
 }
 
 // drawKeys draws the new node keys for the next epoch, with nil for an unchanged key. A node that
-// has lost its disk always gets one, and one other node may.
+// has lost its disk always gets one if it still has the old key, and one other node may.
 func (w *World) drawKeys(now *juno.EpochConfig) []*secretKey {
 	fresh := make([]*secretKey, len(w.parties))
 	// In two of three draws, lucky is the id of no party.

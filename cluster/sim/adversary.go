@@ -19,7 +19,7 @@ type adversary struct {
 	rng *rand.Rand
 	ids []juno.NodeID // its nodes, sorted
 
-	votes     []juno.SignedVote    // the newest votes of all nodes, at most votesSeen
+	votes     []juno.SignedVote    // the newest votes of correct nodes, at most votesSeen
 	newTerms  []*consensus.NewTerm // the newest new-term messages, at most newTermsSeen
 	certs     []*juno.QuorumCertificate
 	elections []*consensus.ElectionCertificate
@@ -29,7 +29,7 @@ type adversary struct {
 	asks      []*ask
 	client    *secretKey            // the key of the adversary's own client
 	fresh     juno.RequestID        // that client's last request id
-	newest    juno.Term             // the newest term in which any correct node has sent a message
+	newest    juno.Term             // the newest term of a correct node's vote or new-term message
 	styles    map[juno.NodeID]style // the style of each of its nodes
 	contacts  map[*node]uint64      // which parties each of its processes talks to
 }

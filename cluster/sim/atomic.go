@@ -7,8 +7,8 @@ import (
 	"juno/db/state"
 )
 
-// atomicEvery makes one in that many requests of a client an atomic batch, on ledgers that support
-// them. The commands of such a batch must all be applied, or none.
+// atomicEvery makes one in that many requests of a client an atomic batch, in plans with both
+// Contracts and atomic. The commands of such a batch must all be applied, or none.
 const atomicEvery = 6
 
 // atomicBatch returns the commands of an atomic batch, which may exceed the plan's limits for an

@@ -26,7 +26,7 @@ const (
 // bottleneck is the slow link of one party.
 type bottleneck struct {
 	connections map[route]*connection // never iterated
-	busy        []*connection         // those with packets, in the order in which they send
+	busy        []*connection         // those ready to send, in the order of their turns
 	bytes       int                   // the total that has passed
 }
 
@@ -41,7 +41,7 @@ type connection struct {
 	route
 	due     Micros // when the newest packet reaches the queue
 	packets []*packet
-	bytes   int // the size of packets
+	bytes   int // the size of packets, including those on their way to the queue
 	passed  int // how many bytes of the first packet have passed
 }
 

@@ -15,13 +15,13 @@ type Operation struct {
 	Verb    Verb
 	Account int
 	To      int   // the account that receives a transfer or a hold
-	Amount  int64 // the amount of an adjustment, a transfer or a hold
+	Amount  int64 // the amount of an adjustment, a transfer or a hold, or the edition of a Deploy
 	Hold    int   // number in the name of a hold
 	Call    Micros
 	Return  Micros // 0 if the answer had not come when the run ended
 	Code    juno.Code
 	Value   string
-	at      juno.Pos // the position of its entry, once it is answered
+	at      juno.Pos // the position of its entry, once it is answered, unless Plan.Credulous is set
 }
 
 // Verb is what an operation does.
@@ -37,7 +37,7 @@ const (
 	atomic   Verb = "atomic"   // an atomic batch, which is not in the history: see wholeOrNothing
 )
 
-// client sends one command at a time, and accepts a result once enough nodes agree on it.
+// client sends one command or batch at a time, and accepts a result once enough nodes agree on it.
 type client struct {
 	w      *World
 	number int

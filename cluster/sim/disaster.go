@@ -19,7 +19,8 @@ import (
 // Disaster is the loss of a quorum, and what follows it.
 type Disaster struct {
 	At Micros
-	// All says that every disk is lost. Otherwise just enough are lost that the rest is no quorum.
+	// All says that every disk is lost. Otherwise at least so many are lost that the rest is no
+	// quorum.
 	All bool
 	// Halted says that an earlier attempt to recover put a permanent halt into the log.
 	Halted bool
@@ -106,8 +107,8 @@ func (w *World) recover() *World {
 
 // salvage returns the heads of the sources that are left. A source is a disk or a backup, and its
 // head is the highest position that it proves. current is the set of correct nodes whose own,
-// complete disks are among the sources. The adversary's nodes offer old backups, or any certificate
-// that it has.
+// complete disks are among the sources, except any with a lostKey. The adversary's nodes offer old
+// backups, or any certificate that it has.
 func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 	config := w.oracle.configs[len(w.oracle.configs)-1]
 	// left is how many voters keep their disks, which is always less than a quorum. Observers keep
@@ -331,7 +332,8 @@ func (w *World) supersede(halt *juno.ModeChange) {
 }
 
 // sendHalt sends the halt to a node. If the node has not passed it on after half a second, sendHalt
-// tries another one, because a node that is quarantined or in an inherited epoch ignores it.
+// tries again with a random correct node, because a node that is quarantined or in an inherited
+// epoch ignores it.
 func (w *World) sendHalt(n *node, halt *juno.ModeChange) {
 	w.deliver(newPacket(0, &consensus.Halt{Change: halt}), n.id)
 	w.queue.plan(w.now+second/2, func() {

@@ -201,8 +201,8 @@ func (a *adversary) elect(t juno.Term) (*consensus.ElectionCertificate, *block) 
 }
 
 // extend returns entries that continue a fork, and does not change the fork. They begin with the
-// term-start entry if the fork has none yet. n requests follow, each of which is a client's request
-// or a command of the adversary's own client.
+// term-start entry if the fork has none yet. n requests follow, each of which is a request of a
+// client or of the administrators, or a command of the adversary's own client.
 func (a *adversary) extend(f *fork, n int) []juno.Entry {
 	last := f.tip
 	clock := a.w.clock()

@@ -91,7 +91,8 @@ func (n *node) enter(config *juno.EpochConfig) {
 	n.w.oracle.entered(n.id, config, st.Committed)
 }
 
-// handleRest carries out the parts of a Ready that are neither writes, messages nor commits.
+// handleRest carries out the parts of a Ready that are neither writes, new epochs, messages nor
+// commits.
 func (n *node) handleRest(rd *consensus.Ready) {
 	if rd.Forward != 0 {
 		n.forward(rd.Forward)

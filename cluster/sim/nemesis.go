@@ -246,8 +246,8 @@ func (w *World) isolate(id juno.NodeID, friends uint64, during Micros) {
 	}
 }
 
-// deafen blocks all messages to a node, and blocks its own messages except those to the parties in
-// friends.
+// deafen blocks the messages from all parties to a node, and from that node to all parties but the
+// set friends.
 func (w *World) deafen(id juno.NodeID, friends uint64, during Micros) {
 	for _, p := range w.parties {
 		w.links.block(p.id, id, w.now+during)
@@ -324,10 +324,10 @@ func (w *World) toggleHalt() {
 	w.carry(p, juno.NodeID(1+w.rng.IntN(len(w.parties))))
 }
 
-// unprotect sends a mode change that turns client protection off, which the clients need in order
-// to upgrade modules. Such a change has its own sequence of numbers, and neither halts nor resumes.
-// This one's number is above the number of every halt and resume, so a node that mistook it for one
-// of those would obey no later one.
+// unprotect sends a mode change that turns client protection off. It is off already, as the clients
+// need it to be in order to upgrade modules. Such a change has its own sequence of numbers, and
+// neither halts nor resumes. This one's number is above the number of every halt and resume, so a
+// node that mistook it for one of those would obey no later one.
 func (w *World) unprotect() {
 	change := &juno.ModeChange{ProtectClients: new(false), Nonce: 1<<32 + w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)

@@ -59,7 +59,8 @@ type node struct {
 	core *consensus.Core
 	// durable tracks what is on disk, to check that no message is sent too early (I6).
 	durable *consensus.Durable
-	// prefix validates entries against the log before them. It is the core's Validator.
+	// prefix validates entries against the log before them. The node uses it to implement the
+	// core's Validator.
 	prefix     *state.Prefix
 	app        *app
 	pool       *pool
@@ -68,7 +69,7 @@ type node struct {
 	ticks      uint64
 	executed   juno.Index
 	certified  juno.Index
-	wrongAt    juno.Index // the first checkpoint after healing at which its state was wrong
+	wrongAt    juno.Index // its first wrong checkpoint after healing that was not certified yet
 	wrongSince Micros     // when it reached that checkpoint
 	// wanted is the core's request for the state that is being fetched, or nil.
 	wanted    *consensus.SnapshotRequest

@@ -85,7 +85,7 @@ func (o *oracle) fail(rule, format string, args ...any) {
 }
 
 // must returns the block at a position that a correct node names, and fails the run if there is
-// none. what is the verb for the error message, as in "node2 committed 7/3f09".
+// none. what is the verb for the error message, as in "node2 committed 7/3f09c2a1".
 func (o *oracle) must(id juno.NodeID, p juno.Pos, what string) *block {
 	b := o.tree.at(p)
 	if b == nil {

@@ -142,7 +142,7 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 	p.fillNet(rng)
 	p.fillFaults(rng)
 	p.fillAdversary(rng)
-	if rng.IntN(4) == 0 { // drawn last, so that it changes no earlier draw
+	if rng.IntN(4) == 0 { // drawn after the fills above, so that it changes none of their draws
 		p.Faults.FreezeEvery = between(rng, 200*millisecond, 2*second)
 	}
 	if rng.IntN(4) == 0 && p.Byzantine > 0 {

@@ -123,9 +123,9 @@ func (o *oracle) led(id juno.NodeID, ae *consensus.Append) {
 	}
 }
 
-// rooted checks the rest of I3. The entries that a node accepts in a term must be of that term,
-// must begin right above the base, and must not follow the end of the epoch. before is the block
-// that the node had accepted earlier in the term, or nil.
+// rooted checks the rest of I3, and a part of I10. The entries that a node accepts in a term must
+// be of that term, must begin right above the base, and must not follow the end of the epoch.
+// before is the block that the node had accepted earlier in the term, or nil.
 func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 	at := accepted
 	for ; at != before && at.parent != nil && at.entry.Term == t; at = at.parent {

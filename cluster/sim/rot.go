@@ -216,7 +216,7 @@ func (h holder) hasIntact(b *block) bool {
 }
 
 // bearableGaps reports whether other correct nodes have an intact copy of the entries and the epoch
-// records that a node would lose in gaps.
+// records that a node would lose in gaps. Some uncommitted entries need no copy.
 func (w *World) bearableGaps(n *node, gaps []optional.Gap) bool {
 	holders, d := w.holders(n), n.disk.(*walDisk)
 	// Lost epoch records need a holder that has lost none, and has reached the node's epoch.

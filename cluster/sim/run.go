@@ -11,13 +11,14 @@ import (
 type Result struct {
 	Plan      Plan
 	Violation *Violation  // nil if every invariant held and the cluster made progress
-	Digest    uint64      // a hash of all events; equal plans have equal digests
+	Digest    uint64      // a hash of the nodes' messages; equal plans have equal digests
 	History   []Operation // the operations of the clients
 	Trace     []string    // nil unless it was requested
 	Stats     Stats
 }
 
-// Run carries out a plan. If trace is set, the result also describes every event.
+// Run carries out a plan. If trace is set, the result also has a trace, which shows the nodes'
+// messages and the faults.
 func Run(p Plan, trace bool) (r Result) {
 	w := newWorld(p)
 	w.logging = trace
@@ -140,7 +141,8 @@ func (w *World) isWell() bool {
 	return w.whole()
 }
 
-// stragglers describes the nodes and clients that have not made progress, for an error message.
+// stragglers describes all correct nodes, and the clients that have not made progress, for an error
+// message.
 func (w *World) stragglers() string {
 	text := fmt.Sprintf("history to %d, wanted %d;", len(w.oracle.golden)-1, w.target)
 	for _, n := range w.honest {

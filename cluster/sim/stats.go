@@ -15,7 +15,7 @@ const (
 	Events Count = iota
 	Messages
 	Commits        // entries of the committed history
-	Terms          // terms in which a correct node signed a vote or a new-term message
+	Terms          // terms with a correct node's new-term message, or enough votes to prepare
 	Epochs         // epochs after the first
 	MembersChanged // epochs with other voters than the one before
 	KeysChanged    // epochs in which a node has another key than in the one before
@@ -23,7 +23,7 @@ const (
 	PowerFailures  // power failures of a machine
 	WritesLost     // power failures amid a write: what was not synced may be gone
 	DisksLost      // disks that were lost entirely
-	BitsFlipped    // bits flipped in a log, which the next start must detect
+	BitsFlipped    // bits flipped in a log, which a strict open must detect
 	StatesDamaged  // nodes that executed wrongly from some entry on
 	Reborn         // nodes that lost a disk and got another key
 	Quarantines    // nodes that found themselves contradicted
@@ -42,7 +42,7 @@ const (
 	Lies           // messages that one of the adversary's nodes made up
 	Convictions    // pieces of evidence that correct nodes found
 	Answers        // results that a client accepted
-	Batches        // client batches
+	Batches        // client batches that are not atomic
 	KeyOps         // key rotations of clients
 	Observed       // entries that nodes without a vote executed
 	Deployed       // contract modules that were deployed
@@ -68,8 +68,8 @@ const (
 	joiners                        // nodes of a successor that began with an empty log
 	misleads                       // answers of the adversary to nodes in an inherited epoch
 	retries                        // requests that were sent to a ledger and to its successor
-	atomicApplied                  // applied atomic batches, once for each node
-	atomicRefused                  // refused atomic batches, once for each node
+	atomicApplied                  // applied atomic batches, at each execution on a correct node
+	atomicRefused                  // refused atomic batches, at each execution on a correct node
 	rotRuns                        // runs in which logs are damaged
 	rotFlipped                     // flipped bits
 	rotZeroed                      // zeroed runs of sectors

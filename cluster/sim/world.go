@@ -32,7 +32,7 @@ type World struct {
 
 	parties   []*party // indexed by node id - 1
 	nodes     []*node  // all processes, including the adversary's
-	honest    []*node  // the processes of the correct parties, sorted by id
+	honest    []*node  // the first process of each correct party, sorted by id
 	links     links
 	oracle    *oracle
 	adversary *adversary
@@ -47,7 +47,7 @@ type World struct {
 	wellAt    Micros     // since when only repairs are outstanding; 0 before that
 	checkedAt Micros     // time of the last check by isWell
 	target    juno.Index // the index that every correct node must execute after healing
-	// history holds the answered operations of the clients.
+	// history holds the answered operations of the clients, except for atomic batches.
 	history []Operation
 	holds   int        // the number of hold names that were used
 	payees  [Holds]int // the payee account of each hold

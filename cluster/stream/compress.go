@@ -15,8 +15,8 @@ import (
 // If the handshake has negotiated compression, a frame that begins with zstd's magic number is a
 // zstd frame that states its content size. Any other frame is uncompressed.
 
-// compressBytesMin is the minimum length of a frame that is compressed. Shorter frames consist
-// mostly of hashes and signatures, which do not compress.
+// compressBytesMin is the minimum length of a frame that is compressed to save space. Shorter
+// frames consist mostly of hashes and signatures, which do not compress.
 const compressBytesMin = 4 << 10
 
 var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}

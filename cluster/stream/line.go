@@ -35,7 +35,8 @@ func (l *line) Answer(frame []byte) {
 
 var _ optional.LegacyChannel = (*line)(nil)
 
-// Legacy reports whether the client is of release 0.1.0; see wire.Config.ServeLegacy.
+// Legacy reports whether the client connects in the way of release 0.1.0; see
+// wire.Config.ServeLegacy.
 func (l *line) Legacy() bool { return l.legacy }
 
 var _ optional.ProgressLine = (*line)(nil)

@@ -17,7 +17,8 @@ type Protocol struct {
 	Name juno.Transport
 	// Identify maps an ed25519 public key to the key that this protocol's handshake authenticates.
 	Identify wire.Identify
-	// Own returns the Handshaker for a local key, which Identify has already accepted.
+	// Own returns the Handshaker for a local key, which is a guest key or one that Identify has
+	// already accepted.
 	Own func(juno.PrivateKey) (Handshaker, error)
 }
 
@@ -42,7 +43,7 @@ type Handshaker interface {
 	) (Channel, error)
 }
 
-// Channel carries frames over a connection. One goroutine calls Read, and another one calls the
+// Channel carries frames over a connection. One goroutine may call Read while another one calls the
 // other methods. A Channel that is an io.Closer is closed when its connection ends.
 type Channel interface {
 	// Read returns the next frame, or an empty frame for a heartbeat. most limits its size. The
@@ -61,7 +62,8 @@ type Channel interface {
 // ErrRefused means that the remote end does not admit the local key.
 var ErrRefused = errors.New("the remote end refused the key")
 
-// FrameError reports received bytes that are not a valid frame, or a frame that is too long.
+// FrameError reports received bytes that are not a valid frame, a frame that is too long, or too
+// many heartbeats.
 type FrameError struct{ Problem string }
 
 // TooLong returns the error for a frame beyond the limit.
@@ -72,8 +74,8 @@ func TooLong(length uint64, most int) error {
 // Error says what is wrong.
 func (e *FrameError) Error() string { return e.Problem }
 
-// growBytes is how much memory is allocated for a frame before any of it has arrived. The buffer
-// grows as the bytes arrive, so that a false length alone cannot use up memory.
+// growBytes is the most memory that is allocated for a frame before any of it has arrived. The
+// buffer grows as the bytes arrive, so that a false length alone cannot use up memory.
 const growBytes = 256 << 10
 
 // ReadBytes returns the next n bytes.

@@ -37,8 +37,8 @@ const (
 )
 
 // laneBytesDefault holds the default size limit of each lane. A vote has a few hundred bytes, a
-// leader's frame of new entries has a few MiB, and the reply to a node that is catching up has at
-// most 16 MiB of entries.
+// leader's frame of new entries has a few MiB, and the reply to a node that is catching up has up
+// to about 16 MiB of entries.
 var laneBytesDefault = [LaneCount]int{1 << 20, 8 << 20, 64 << 20, 32 << 20}
 
 // Peer is another node of the cluster.

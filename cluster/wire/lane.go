@@ -9,7 +9,7 @@ type Lane uint8
 // each connection empties its lower lane first.
 const (
 	LaneVotes    Lane = iota // short, and soon obsolete, so a full lane drops its oldest frames
-	LaneEvidence             // evidence, and all other short messages
+	LaneEvidence             // evidence, and the short messages that have no other lane
 	LaneEntries              // appends, sync replies and pieces of a state
 	LaneCommands             // commands for the leader
 	LaneCount                // number of lanes

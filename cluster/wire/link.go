@@ -30,7 +30,7 @@ type Link struct {
 	Address string
 	Server  HandshakeKey       // the key that the remote end must prove
 	Hello   Hello              // the first frame of every attempt
-	OnFrame func(frame []byte) // receives the frames; nil on a link to a peer, which sends none
+	OnFrame func(frame []byte) // receives the frames; nil for a peer, which sends only answers
 	Outbox  Outbox             // the frames to send
 	PeerUp  bool               // the peer has connected to this node during the attempt
 	Pause   time.Duration      // the newest pause between two attempts

@@ -91,7 +91,7 @@ func (c *channel) greet(conn net.Conn) (err error) {
 
 var _ optional.LegacyChannel = (*channel)(nil)
 
-// Legacy reports whether the client connected through libzmq. Among Juno's releases, only 0.1.0
+// Legacy reports whether the client has greeted as libzmq does. Among Juno's releases, only 0.1.0
 // greets in that way. Nothing else that its clients send distinguishes them from the clients of
 // release 0.2.0.
 func (c *channel) Legacy() bool { return c.legacy }
@@ -214,7 +214,8 @@ func own(key juno.PrivateKey) (stream.Handshaker, error) {
 	return &handshaker{public, curveSecret(key), [][2]string{compression}}, err
 }
 
-// errBox reports a command that was not encrypted for this end, or not by the key that it names.
+// errBox reports a command that was not encrypted for this end, or not by the key that it names. It
+// also reports a key of small order, a wrong cookie, and another version of CURVE.
 var errBox = errors.New("the encryption does not match the keys")
 
 // Accept implements stream.Handshaker.

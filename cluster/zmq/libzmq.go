@@ -288,7 +288,7 @@ func (r *relay) Flush() error { return nil }
 
 var _ optional.LegacyChannel = (*relay)(nil)
 
-// Legacy reports whether the client connected through libzmq; see channel.Legacy.
+// Legacy reports whether the client has greeted as libzmq does; see channel.Legacy.
 func (r *relay) Legacy() bool { return r.outer.legacy }
 
 // Close releases the socket, and closes the connection.

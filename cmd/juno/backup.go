@@ -100,7 +100,7 @@ func warnOutdated(c cli.Console, path string) {
 	if err != nil {
 		return
 	}
-	// Invalid settings are treated as naming no archive.
+	// If a setting is invalid, only the ones that were read before the error apply.
 	settings, _ := dir.Settings(os.LookupEnv)
 	tracker := coverage.Tracker{
 		FS: vfs.OS{}, Dir: dir, Archive: settings.Archive, LogKept: settings.LogKept,

@@ -54,7 +54,7 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 	return nil
 }
 
-// checkBackupRoot refuses a destination that is no folder, or has the files of another backup.
+// checkBackupRoot refuses a destination that is no folder, or has anything in it but lost+found.
 func checkBackupRoot(to string) error {
 	if archivefile.IsBucket(to) {
 		return errors.New("a backup has private keys, and needs a folder, not a URL; for a " +

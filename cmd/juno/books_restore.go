@@ -232,7 +232,7 @@ func warnOfBooksWithoutBackup(
 	}
 	store, err := objects.Open(address, vfs.OS{})
 	if err != nil {
-		// The restores of the books have already reported this error.
+		// The restore of a book that the root lacked has already reported this error.
 		return
 	}
 	archived, err := archivefile.Ledgers(ctx, store)

@@ -217,7 +217,7 @@ func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
 // resume continues with the command in the file of --with. If the signer is its sender, resume
 // fails while a signature is missing. Otherwise it puts the command into texts for the shell to
 // submit, and done is false. For a cosigner, resume signs the command and writes it back to the
-// file.
+// file, or to the file of --sign-only if that is given.
 func (t *terms) resume(ctx context.Context, c cli.Console, texts *texts) (done bool, err error) {
 	payload, err := readChange(t.with)
 	if err != nil {

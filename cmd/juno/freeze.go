@@ -47,7 +47,7 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			}
 			// juno resume on a single-node ledger that is not running has no node to connect to, so
 			// the directory is resumed in this process. A single-node ledger without administrators
-			// always takes this path.
+			// takes this path even while it is in use. --sign-only never does.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
 				return resumeDirectory(ctx, c, party, s, change)
 			}

@@ -138,8 +138,9 @@ func gatewayToBooks(
 }
 
 // openServed opens a directory for a gateway, and returns a function that closes it. The node of a
-// backup is not started until the first write. A backup is never archived here: with --archive, the
-// caller's archive.Prepare has normally refused it already.
+// backup is not started until the first write, or until another process has made the directory take
+// over. A backup is never archived here: with --archive, the caller's archive.Prepare has normally
+// refused it already.
 func openServed(
 	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {

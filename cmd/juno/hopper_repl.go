@@ -67,7 +67,7 @@ type repl struct {
 	typed []string
 	// tried has the commands that change the state, for :send.
 	tried []*script.Command
-	// refused counts the inputs that have failed, for the exit code.
+	// refused counts the errors in the inputs, for the exit code.
 	refused int
 	// unknown is set once the outcome of a command that was sent is unknown.
 	unknown bool

@@ -50,7 +50,8 @@ refuses. docs/MIGRATION.md explains how to move an application's ledger to Juno.
 	Setup: setupImportFile,
 }
 
-// importOptions lists the name and the help of the flags that can also be set in a rules file.
+// importOptions lists the name and the help of the flags that take a value and can also be set in a
+// rules file.
 var importOptions = [][2]string{
 	{"as", "sign as this `client`"},
 	{"account", "the `account` that a bank statement belongs to"},
@@ -79,7 +80,7 @@ var importOptions = [][2]string{
 }
 
 // importSwitches lists the name and the help of the boolean flags of juno import that are passed to
-// the importer.
+// the importer, except for --negate, which juno reconcile has too.
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},

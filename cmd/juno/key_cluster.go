@@ -12,8 +12,8 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// keyStep, if it is set, is called at each step of a change of keys. Tests use it to simulate a
-// crash.
+// keyStep, if it is set, is called at each step of a change of keys that goes through
+// client.OpenKeys. Tests use it to simulate a crash.
 var keyStep func(context.Context, client.KeyStep)
 
 // changeKeyOfCluster is changeKey for a cluster.

@@ -148,7 +148,8 @@ func prepareResume(
 
 // resumeUnopened handles a directory that cannot be opened for writing, because it is in use or has
 // no node key. obstacle is that error. It is returned if the resume would have to hold or release
-// deadlines, which takes an entry in the log, or to make a copy take over.
+// deadlines, which takes an entry in the log, or if the directory is a backup, a standby, or
+// another copy that is in use.
 //
 // Otherwise, a directory that is in use is taken for a running primary. resumeUnopened then records
 // in its files that an operator has confirmed it as the only writer, which needs no lock. A

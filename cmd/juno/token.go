@@ -141,8 +141,8 @@ func parseExpiry(text string) (string, error) {
 }
 
 // verifier returns the SCRAM verifier with which the PostgreSQL port checks a new token. If the
-// token file already has a token of that name, the verifier reuses its salt, because the port can
-// accept both tokens only if they share the salt.
+// token file already has an unexpired token of that name, the verifier reuses its salt, because the
+// port can accept both tokens only if they share the salt.
 func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error) {
 	others, err := readLogins(cmp.Or(t.file, redirection(out)))
 	// Without --tokens the error is ignored, because standard output can be any file.
@@ -190,7 +190,7 @@ func redirection(out io.Writer) string {
 	return fmt.Sprint("/proc/self/fd/", file.Fd())
 }
 
-// readLogins parses a token file, and returns the logins in it.
+// readLogins parses a token file, and returns the logins in it that have not expired.
 func readLogins(path string) ([]gateway.Login, error) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -163,7 +163,8 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	})
 }
 
-// requirements parses the flags that put conditions on the path, except for --against.
+// requirements parses the flags that put conditions on the path, except for --against and
+// --genesis.
 func (v *verifyCall) requirements() (want requirements, err error) {
 	if want.pinned, err = parsePin(*v.ledger); err != nil {
 		return want, err
@@ -299,7 +300,8 @@ const (
 	kindAudit
 )
 
-// kindOf determines the kind of a path from its contents, and not from its name alone.
+// kindOf determines the kind of a path from its contents, except that a snapshot is recognized by
+// its extension.
 func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) {
 	if strings.Contains(path, "://") {
 		return v.kindOfURL(ctx, path)

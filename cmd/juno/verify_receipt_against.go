@@ -58,7 +58,8 @@ func (o *otherLedger) compareReceipt(
 	case entry.Result != nil && entry.Request != 0:
 		what = "result"
 		same, err = o.sameResult(ctx, r.at.Index, entry.Result)
-	// The receipt has no result to compare. The caller has already compared its position.
+	// The receipt has no proven result, or no client has sent its entry, so no result is compared.
+	// The caller has already compared its position.
 	default:
 		return proven + "\n" + o.describeKnown(), nil
 	}

@@ -32,7 +32,7 @@
 //     thousand, on all cores. A key counts for the entries at which it was valid. The signatures of
 //     cosigners are left to execution, which refuses a command with a wrong one.
 //   - proofs: every commit certificate holds votes of a quorum of its epoch for its position, each
-//     signed by its node. A certificate that is given more than 131,072 entries late is skipped.
+//     signed by its node. A certificate that is given at least 131,072 entries late is skipped.
 //     The certificate of a disaster recovery has no votes, because the genesis proves it.
 //   - state: the entries, executed again, give the state hashes that were recorded.
 //   - balances: the balances are what the postings of all commands add up to, and the balances of

@@ -14,7 +14,7 @@ import (
 const CheckProofs = "proofs"
 
 const (
-	// windowEntries is how far behind the newest entry a certificate may refer to entries. It is
+	// windowEntries is the number of the newest entries that a certificate may refer to. It is
 	// twice the number of uncommitted entries that consensus allows by default. The window
 	// (window.go) takes 88 bytes for each on a 64-bit machine.
 	windowEntries = 128 << 10

@@ -18,8 +18,8 @@ const CheckState = "state"
 const (
 	// chunksAhead bounds the chunks of entries that wait for the replay's goroutine.
 	chunksAhead = 4
-	// runEntries and runBytes bound the entries that the executor gets at a time, unless an atomic
-	// batch is larger.
+	// runEntries and runBytes are the number and the size of the waiting entries at which the
+	// executor gets them. An atomic batch is never split, so it may go beyond them.
 	runEntries, runBytes = 4096, 1 << 20
 )
 

@@ -17,7 +17,7 @@ type validity struct {
 	finding juno.Finding
 	prefix  *state.Prefix
 	pool    *pool
-	broken  bool // an entry was refused, so the later ones cannot be validated
+	broken  bool // an entry was refused or is missing, so the later ones cannot be validated
 	// newer is why the entry at newerAt was refused, if a later release may accept it.
 	newer   error
 	newerAt juno.Index

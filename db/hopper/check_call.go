@@ -54,8 +54,8 @@ func (fn *function) sign(params []param, result *typ) {
 	}
 }
 
-// speaksOfParam reports whether the type depends on a parameter, as (Asset c) does on c. Its index
-// is then a placeholder such as "@0".
+// speaksOfParam reports whether the type depends on a parameter, as (Asset c) does on c. Its index,
+// or an index inside it, is then a placeholder such as "@0".
 func (t *typ) speaksOfParam() bool {
 	return strings.HasPrefix(t.index, "@") || slices.ContainsFunc(t.parts, (*typ).speaksOfParam)
 }

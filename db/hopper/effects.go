@@ -137,7 +137,7 @@ func (d decoder) maybe() Value {
 	return o.Some
 }
 
-// errModule is the error of ParseModule for bytes that AppendModule did not write.
+// errModule is the error of ParseModule for an encoded value that AppendModule did not write.
 var errModule = errors.New("module: bytes that are none")
 
 // AppendModule appends the canonical bytes of a module, a tuple of its fields.

@@ -14,7 +14,7 @@ const (
 	// The reader.
 	CodeSyntax   = juno.CodeSyntax
 	CodeLiteral  = juno.CodeLiteral
-	CodeNest     = juno.Code("E-NEST") // forms nested deeper than nestingMax
+	CodeNest     = juno.Code("E-NEST") // forms or stored values nested too deeply
 	CodeSize     = juno.CodeSize
 	CodeReserved = juno.CodeReserved
 
@@ -31,7 +31,7 @@ const (
 	CodeMatch    = juno.Code("E-MATCH")    // a match with a clause missing, or one too many
 	CodeEffect   = juno.Code("E-EFFECT")   // a function whose name has no ! would write
 	CodeBoundary = juno.Code("E-BOUNDARY") // a public function takes or gives a function
-	CodeStore    = juno.Code("E-STORE")    // a value that cannot be stored in a record or an event
+	CodeStore    = juno.Code("E-STORE")    // a value that cannot be stored, such as a function
 	CodeAmbient  = juno.Code("E-AMBIENT")  // signers inside of a module, a vault outside of one
 
 	// Linear values: each is used exactly once on every path.

@@ -158,7 +158,7 @@ func (m *machine) command(text string) (value Value) {
 			value = Unit{}
 		case "use":
 			// A command needs no (use …) to call a module. The form only checks that the module
-			// exists, and has the given hash if there is one.
+			// exists, and has or blesses the given hash if there is one.
 			m.pinned(f)
 		default:
 			value = m.run(f, nil)

@@ -1,6 +1,6 @@
 package hopper
 
-// Forms describes the special forms of the language for documentation. Unlike functions, they may
+// Forms describes most special forms of the language for documentation. Unlike functions, they may
 // evaluate only some of their arguments, or take names that are not values. In their signatures,
 // words in capitals are placeholders.
 func Forms() []Function {

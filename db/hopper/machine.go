@@ -21,7 +21,7 @@ const (
 // Env holds the inputs of a command other than its text and the state.
 type Env struct {
 	Signers []Signer // verified by the caller; the first one sent the command
-	Time    Time     // the time of the log entry
+	Time    Time     // the time of the log entry, or of a hold of deadlines
 	Index   juno.Index
 	Hash    juno.Hash // the hash of the command
 	Data    string    // the memo: the part of the command before the mark ##CODE
@@ -95,7 +95,7 @@ type machine struct {
 	ops      []Op
 	touched  map[string]bool    // the modules whose code, rows or vaults changed
 	modules  map[string]*module // the modules loaded by this command
-	stack    []Value            // the arguments of the running built-in functions
+	stack    []Value            // the arguments of running natives and closures
 	loader   *loader
 	texts    map[string]string // sources by their names, for errors
 	forms    [16]Form          // storage for the first forms of the command, reused by the next

@@ -158,10 +158,10 @@ func toText(m *machine, pos Pos, _ context, args []Value) Value {
 	return Text(s)
 }
 
-// parseNumber returns the Int or Rat that s spells, or nil. A text that is not a number costs no
-// more than the longest number.
+// parseNumber returns the Int or Rat that s spells, the Bytes for a literal that begins with 0h, or
+// nil. A text that is not a number costs no more than the longest number.
 func (m *machine) parseNumber(pos Pos, s Text) Value {
-	n := min(int64(len(s)), 2*numberBitsMax) // a longer text is refused without being parsed
+	n := min(int64(len(s)), 2*numberBitsMax) // a longer number is refused without being parsed
 	m.charge(pos, n*n/256)
 	if s == "" || s[0] != '+' && s[0] != '-' && (s[0] < '0' || s[0] > '9') {
 		return nil

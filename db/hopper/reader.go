@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// Limits of a source text. Parsing needs at most about fifty times the size of the text in memory.
+// Limits of a source text. A parsed form takes about 120 bytes of memory, besides the value of a
+// literal.
 const (
 	CommandBytesMax = 64 << 10  // the size of a command that deploys no module
 	ModuleBytesMax  = 256 << 10 // the size of a command that deploys a module
@@ -211,7 +212,8 @@ func (r *reader) list(open byte, depth int) (*Form, error) {
 	}
 }
 
-// ratio turns the form (% 1 3) into a Rat literal. It returns any other form unchanged.
+// ratio turns the form (% 1 3) into a Rat literal. It returns a form that does not begin with %
+// unchanged.
 func ratio(f *Form) (*Form, error) {
 	if f.head() != "%" {
 		return f, nil

@@ -11,8 +11,8 @@ import (
 // ItemKind says what kind of state an item is.
 type ItemKind uint8
 
-// The kinds of items. Each comment gives the type of the value and the fields of Item that identify
-// it.
+// The kinds of items. Each comment but the last gives the type of the value and the fields of Item
+// that identify it.
 const (
 	ItemAccount  ItemKind = iota + 1 // *Account: the account Name
 	ItemBalance                      // Rat: the balance of account Name in currency Part
@@ -70,7 +70,7 @@ type Row struct {
 // Account is the definition of an account. Its balances are separate items.
 type Account struct {
 	Guard *Guard // who may debit it
-	Floor bool   // its balances must not fall below zero
+	Floor bool   // its balances must not fall below zero, unless its terms allow it
 	Vault string // the module that owns the account; "" if it is not a vault
 }
 

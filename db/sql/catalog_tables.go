@@ -48,8 +48,9 @@ var relations = sync.OnceValue(func() map[string]*execute.Table {
 	return all
 })
 
-// openRelation opens a relation of the catalog. Of the equalities that have an index, it uses the
-// one that finds the fewest rows. Without any, it reads all rows.
+// openRelation opens a relation of the catalog. Of the equalities that have an index and whose
+// value is not floating point, it uses the one that finds the fewest rows. Without any, it reads
+// all rows.
 func (r *run) openRelation(name string, bounds []execute.Bound) reader {
 	rows := &relationRows{session: r.session, at: -1}
 	if r.session != nil {

@@ -43,8 +43,9 @@ type Options struct {
 	Disk Disk
 	// DiskBytesMax caps the temporary files of all statements together. Default: 16 GiB.
 	DiskBytesMax int64
-	// Now is the clock of now(), unless the caller sends its own time. AS OF TIMESTAMP also uses it
-	// to recognize a time in the future. Default: the machine's clock.
+	// Now is the clock of now(), unless the caller sends its own time or several nodes share the
+	// statement. AS OF TIMESTAMP also uses it to recognize a time in the future. Default: the
+	// machine's clock.
 	Now func() juno.Millis
 	// Settle waits until no further entry with a time at or before t can be committed, and
 	// Source.Head includes all that were. It returns an error if it cannot wait for that. It is
@@ -391,7 +392,8 @@ func (e *Engine) begin(
 	return a, nil
 }
 
-// headOf returns the head of a statement: the entry q.At, or the newest entry if that is 0.
+// headOf returns the head of a statement: the entry q.At, or the newest entry if that is 0. An
+// index inside an atomic batch stands for the batch's end.
 func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	head := e.source.Head()
 	if q.At == 0 || q.At == head.Index {

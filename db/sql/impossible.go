@@ -237,7 +237,8 @@ type currencyList struct {
 }
 
 // unlessCurrency returns a text that lists the ledger's currencies, or "" if wanted accepts one of
-// them. It reads them only if no earlier statement has seen an accepted one.
+// them, if they cannot be read, or if the test is on the table currencies. It does not read them if
+// the engine's shared list has an accepted one and is not newer than the head.
 func (d *domainChecker) unlessCurrency(test *tree.DomainTest, wanted func(string) bool) string {
 	if test.Table == "currencies" { // the query asks whether the currency exists
 		return ""

@@ -6,7 +6,8 @@ import (
 
 // Parameters returns the parameters of a statement: the named ones without their sign, each once,
 // or the number of arguments that positional ones need. It looks only at tokens, and leaves it to
-// Query to report what is wrong with a statement. A malformed parameter gives an error.
+// Query to report what else is wrong with a statement. A malformed token, such as a malformed
+// parameter, gives an error.
 func Parameters(text string) (names []string, positions int, err error) {
 	defer parse.Catch(&err)
 	seen := map[string]bool{}

@@ -68,7 +68,8 @@ func (r *reportSource) PrefersTurnovers(p books.Period) bool {
 	if !ok || r.at < r.run.limits.EntriesMin {
 		return false
 	}
-	// An error is ignored, because reading the balances would meet it again.
+	// An error is ignored, because reading the balances will meet it again if that needs the
+	// blocks.
 	scan, _ := source.Columns(columns.Postings, 1, r.at+1)
 	if scan == nil {
 		return false

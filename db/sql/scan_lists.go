@@ -44,7 +44,7 @@ func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 		}
 	}
 	names := books.Keys{From: s.accounts.nameFrom, To: s.accounts.nameTo}
-	// The transit account, through which several accounts pay several others, has postings but no
+	// The transit account, through which several accounts pay several others, has transfers but no
 	// history of its own. So a range that includes it cannot be turned into a list.
 	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
 		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},

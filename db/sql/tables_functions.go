@@ -223,7 +223,7 @@ func columnsTable() *tableInfo {
 	})
 }
 
-// tables returns all tables, with the tables of contracts last.
+// tables returns all tables that the reader may know of, with the tables of contracts last.
 func (r *run) tables() (*tableRows, error) {
 	contracts, err := r.contracts(r.ctx)
 	if err != nil {

@@ -28,10 +28,10 @@ func (o *result) changeIndex(i juno.Index) {
 }
 
 // updateUnheld reports whether the entry that last changed a balance is unknown. An account that
-// never held money has no such entry.
+// never held money has no such entry. It also reports true for a row that has only pending sums.
 func updateUnheld(r *AccountRow) bool { return r.UpdatedIndex == 0 && r.Currency != "" }
 
-// datedByState lists the settings whose entry is recorded in the state, or that never have one.
+// datedByState lists settings whose entry is recorded in the state, or that never have one.
 var datedByState = []string{
 	"cluster", "created_at", "halted", "open", "protect_clients", "upgrading",
 }

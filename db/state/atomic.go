@@ -40,7 +40,8 @@ type verdict struct {
 	// culprit is the entry whose refusal causes the whole batch to be refused, or 0 if the batch
 	// applies.
 	culprit juno.Index
-	// own is the result of the culprit, and others is the result of every other command.
+	// own is the result of the culprit, and others is the result of the other commands. See abort
+	// for an exception.
 	own, others juno.Result
 	// retry is set for the second attempt at a batch that has turned out to be a retry and restates
 	// accounts (atomic_retry.go). It is the first command that repeats an earlier one.

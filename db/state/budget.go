@@ -129,9 +129,9 @@ func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
 	return out.Value == hopper.Bool(true), nil
 }
 
-// chargeElement charges for an element that a statement reads and writes again, and refuses the
-// command beyond the budget. Otherwise a short group could rewrite a large element thousands of
-// times.
+// chargeElement charges for an element that a statement reads, whether or not it writes it again,
+// and refuses the command beyond the budget. Otherwise a short group could rewrite a large element
+// thousands of times.
 func (r *run) chargeElement(value []byte) error {
 	if r.cost += int64(len(value) / writtenBytesPerUnit); r.cost > cost.Budget {
 		return refuse(hopper.CodeGas, "the earlier entries that the command changes need more "+

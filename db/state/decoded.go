@@ -9,7 +9,7 @@ import (
 
 // A view may offer two shortcuts. It may have decoded the entry's command ahead, which means that
 // it has parsed and hashed it before its execution. And it may cache each balance together with the
-// class of its account. Each function in this file returns the same with and without them.
+// class of its account. A command has the same result and the same writes with and without them.
 type (
 	decodedCommand = decoded.Command[Statement]
 	decodedSource  = decoded.Source[Statement]

@@ -36,7 +36,8 @@ type Effects struct {
 	// pending entries at their deadlines.
 	statements []effects.Applied
 	movements  effects.Movements // memory for computing Ops
-	// arena holds the keys and the new values of Writes.
+	// arena holds the keys and the new values of Writes, except the values that staged.put has
+	// replaced.
 	arena []byte
 }
 

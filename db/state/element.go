@@ -9,7 +9,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Kind is the first byte of an element's key, and determines the type of its value.
+// Kind is the first byte of an element's key, and determines the type of its value, for some kinds
+// together with the rest of the key.
 type Kind byte
 
 // The kinds of elements. The bytes are part of the format.

@@ -23,7 +23,8 @@ type journalRun struct {
 	lead string
 	// group is the digest of the command if that is a group with a reference, and otherwise nil.
 	group *journal.Digest
-	// gas is the limit for all programs of the command together.
+	// gas is the limit for all programs of the command together. It does not stop a Hoplite
+	// program, which has its own limit of steps.
 	gas int64
 	// did collects the gas, operations and changes of its programs and reversals.
 	did hopper.Outcome
@@ -75,8 +76,8 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 // result returns the result of the command, after its statements have ended with err. That is nil,
 // errProgram, a refusal, or a failure of the store.
 func (j *journalRun) result(err error) (result juno.Result, _ error) {
-	// An error belongs to the last statement that began. The refusal of a group names that
-	// statement.
+	// An error belongs to the last statement that began. The refusal of a group with several
+	// statements names that statement.
 	i, located := len(j.fx.statements)-1, err != nil && len(j.parsed.Statements) > 1
 	if err != nil && err != errProgram {
 		// A refusal reports no gas, but the batch has spent it.

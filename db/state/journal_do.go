@@ -9,7 +9,7 @@ import (
 
 // do executes a Do, the i-th statement of a group. A Do wraps the text of a built-in command or a
 // program, so that it can be part of a group. That text is executed like a command of its own, but
-// within the limits of the group, such as its gas.
+// within the limits of the group, such as its gas (see journalRun.gas).
 func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: j.languageOf(st.Text), Text: st.Text}
 	if err := j.checkLanguage(&c); err != nil {

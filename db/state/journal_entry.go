@@ -80,7 +80,8 @@ func (j *journalRun) newReference(i int, st *effects.Applied) journal.Reference 
 func (j *journalRun) runProgram(
 	i int, st *effects.Applied, language juno.Language, text string,
 ) error {
-	// A limit of 0 would mean the default limit. No program is cheap enough for a limit of 1.
+	// A limit of 0 would mean the default limit. No Hopper program is cheap enough for a limit of
+	// 1. A Hoplite program has its own limit of steps.
 	out, err := j.interpret(language, st.Entry.Memo, text, max(j.gas-j.did.Gas, 1))
 	if err != nil {
 		return err

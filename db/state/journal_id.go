@@ -64,7 +64,8 @@ func (j *journalRun) entryWithID(id string) (*storedEntry, error) {
 	if use.Client == "" || err != nil {
 		return nil, err
 	}
-	// A statement without a reference is stored under a name that is made from its id.
+	// A statement that has neither a reference nor a capture name is stored under a name that is
+	// made from its id.
 	use.Reference = cmp.Or(use.Reference, journal.IDMark+id)
 	return j.storedEntry(use.Name)
 }

@@ -5,8 +5,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// referenceBytesMax bounds the value of a reference's element. A program, for example, can make
-// enough postings to reach it.
+// referenceBytesMax bounds the value of a reference's element when the reference is first used. A
+// program, for example, can make enough postings to reach it.
 const referenceBytesMax = 128 << 10
 
 // reference returns the sender's earlier use of a reference, or nil, and the value of its element.

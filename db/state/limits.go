@@ -15,7 +15,7 @@ type balanceChange struct {
 	account, currency string
 	before, after     juno.Amount
 	floor             bool           // Account.Floor
-	pays              bool           // the entry has a debit of it, whatever its net change is
+	pays              bool           // pay or reserve has debited it, whatever the net change is
 	terms             *journal.Terms // may be nil
 	held              *journal.Held  // may be nil
 }

@@ -38,9 +38,10 @@ type Machine struct {
 	// hashed is a buffer for bytes that are about to be hashed.
 	hashed []byte
 
-	// progress, currency and scope cache the last decoded element of their kind.
+	// progress caches the progress that was encoded last. currency and scope cache the last decoded
+	// element of their kind.
 	progress knownProgress
-	// class holds the account that readSlot returned last.
+	// class holds the account that readSlot decoded last.
 	class    Account
 	currency knownCurrency
 	scope    knownScope

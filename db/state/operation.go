@@ -42,8 +42,8 @@ type Op struct {
 	Target   string
 	Currency string
 	Amount   juno.Amount
-	Label    string // the reference, the last argument of #transfer, or the prototype's constant
-	Memo     string // the text before ##CODE
+	Label    string // the reference, or else the last argument of #transfer, if any
+	Memo     string // the memo of the journal entry, or the text before ##CODE
 }
 
 // Operations returns the movements of money that a command made, given its result. A refused

@@ -48,7 +48,7 @@ func (r *run) pay(postings []journal.Posting) error {
 		s := &r.m.slots[i]
 		s.start, s.debited, s.credited = s.balance.Amount, false, false
 	}
-	// circular is true if an account is both debited and credited.
+	// circular is true if a balance is both debited and credited.
 	circular := false
 	for i := range postings {
 		p := &postings[i]

@@ -220,7 +220,8 @@ func (j *journalRun) checkMayVoid(p *pendingEntry) error {
 
 // isSolePayee reports whether the signers own every account that a pending entry credits, and no
 // account that it debits. Here they own an account if they satisfy its DebitGuard. Without the
-// second condition, a payer could take back money that it has pledged between its own accounts.
+// second condition, a payer could take back money that it has pledged between its own accounts. The
+// credited accounts must also be in the sender's scope.
 func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
 	// The postings come from the state, so their guards are charged as for a reversal.
 	j.chargeReversal(p.Postings)
@@ -316,8 +317,8 @@ func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
 	}))
 }
 
-// checkPayersInScope refuses debits outside the sender's scope. The postings come from the state,
-// so the refusal does not name them.
+// checkPayersInScope refuses debits outside the sender's scope, unless cosigners permit them (see
+// scopeAllows). The postings come from the state, so the refusal does not name them.
 func (j *journalRun) checkPayersInScope(p *pendingEntry, postings []journal.Posting) error {
 	for _, l := range postings {
 		if allowed, err := j.scopeAllows(&l); err != nil {

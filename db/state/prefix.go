@@ -20,7 +20,8 @@ var (
 	ErrExpired = errors.New("command expired")
 	// ErrBatch means that an entry does not continue the current client batch correctly.
 	ErrBatch = errors.New("broken client batch")
-	// ErrPayload means that a payload does not fit the type of its entry.
+	// ErrPayload means that a payload does not fit the type of its entry, or that the entry at the
+	// index of a recovery is not valid as that recovery.
 	ErrPayload = errors.New("bad payload")
 )
 
@@ -30,9 +31,9 @@ var (
 // state depends only on the genesis and the log, so all correct nodes give the same verdict on an
 // entry. It can be rolled back to any index that is not committed yet.
 //
-// Append does not check the signatures of clients. Checking them one by one would cost twenty times
-// as much as everything else. The caller must first check them with Verify, which takes many
-// entries in one batch, or in its own workers.
+// Append does not check the signatures of commands and batches. Checking them one by one would cost
+// twenty times as much as everything else. The caller must first check them with Verify, which
+// takes many entries in one batch, or in its own workers.
 //
 // A Prefix is not safe for concurrent use.
 type Prefix struct {

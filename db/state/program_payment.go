@@ -90,7 +90,8 @@ func amountsOf(c *hopper.Change) (before, after juno.Amount, err error) {
 	return before, after, nil
 }
 
-// paymentCodes are the error codes with which a payment can be refused.
+// paymentCodes are the error codes with which a payment can be refused, except for juno.CodeAmount,
+// the code for a negative amount.
 var paymentCodes = []juno.Code{
 	juno.CodeReserved, juno.CodeAuth, juno.CodeCurrency, juno.CodeScale, juno.CodeNumSize,
 	juno.CodeAccount, juno.CodeName, juno.CodeStatus, juno.CodeFunds, juno.CodeCeiling,

@@ -120,8 +120,8 @@ func listedShare(c *hopper.Change) (s unclaimedShare, ok bool) {
 	return s, s.amount.Sign() > 0 && juno.CheckName(s.account) == nil
 }
 
-// shareOfRow reads a record with the fields account, currency and amount. For any other value it
-// returns a share without money.
+// shareOfRow reads a record of three fields, which it takes by position as account, currency and
+// amount. For any other value it returns a share without money.
 func shareOfRow(v hopper.Value) (s unclaimedShare) {
 	row, _ := v.(*hopper.Record)
 	if row == nil || len(row.Fields) != 3 {

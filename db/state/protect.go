@@ -110,7 +110,8 @@ func (r *run) checkUpgrade(module, deployer string, signed bool) error {
 }
 
 // checkGuardedClients refuses, under client protection, to store a guard that names a client who
-// was never enrolled. An operator could enrol any key under that name.
+// was never enrolled, unless that name is claimed (see claimUnenrolledClients). An operator could
+// enrol any key under that name.
 func (r *run) checkGuardedClients(v hopper.Value) error {
 	if on, err := r.protected(); !on {
 		return err

@@ -7,7 +7,8 @@ import (
 	"juno"
 )
 
-// These are the codes of this package's refusals that package juno does not define.
+// These are the codes of refusals that this package defines itself. Others come from the packages
+// juno, journal and hopper.
 const (
 	CodeUsed   juno.Code = "E-USED" // the request id was used before, or has left the window
 	CodeDivide juno.Code = "E-DIV0" // (% n 0) as an argument of #transfer

@@ -102,9 +102,9 @@ func (h *Rehearsal) begin(e *juno.Entry) *run {
 // Execute runs the next command, c, as if it were in entry e. It returns the same errors as Apply.
 //
 // If c is nil and the entry has the type juno.EntryNoop, Execute ends pending entries whose
-// deadline has passed, and returns a refusal if none is due, the ledger is halted, or deadlines are
-// held. A juno.EntryTermStart does the same under the rules before juno.RulesHold. Such entries
-// must precede the commands.
+// deadline has passed, and returns a refusal if it does not move on in the queue of deadlines,
+// because none is due, the ledger is halted, or deadlines are held. A juno.EntryTermStart does the
+// same under the rules before juno.RulesHold. Such entries must precede the commands.
 func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error) {
 	r := h.begin(e)
 	if c == nil && (e.Type == juno.EntryNoop || e.Type == juno.EntryTermStart) {
@@ -140,8 +140,9 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 	return result, nil
 }
 
-// writerOf describes, for a refusal, the entry at index that wrote an element. It gives no index
-// for a write of the rehearsal itself, because that index will belong to another entry.
+// writerOf describes, for a refusal, the entry at index that wrote an element. Since juno.RulesHold
+// it gives no index for a write of the rehearsal itself, because that index will belong to another
+// entry.
 func (r *run) writerOf(key []byte, index juno.Index) string {
 	if h := r.rehearsal; h != nil && r.progress.follows(juno.RulesHold) {
 		// The writes of earlier rehearsals of the transaction are below this one's, if Keep or

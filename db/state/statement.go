@@ -49,7 +49,7 @@ type Statement struct {
 }
 
 // String returns the canonical text of the statement. Parsing that text gives the same statement
-// again.
+// again, unless it has no memo and its label contains ##CODE.
 func (st *Statement) String() string {
 	var b strings.Builder
 	if st.Memo != "" {

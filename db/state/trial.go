@@ -84,8 +84,8 @@ func (m *Machine) Try(
 }
 
 // trial returns a run whose effects are not kept. It works on a view of any past entry, which has
-// no session elements of its own. Only "expect unchanged" reads one of them, the progress, which
-// may then belong to a later entry.
+// no session elements of its own. Only "expect unchanged" and Rehearsal.findDue read one of them,
+// the progress, which may then belong to a later entry.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault, trying: true}
 	if limited, ok := view.(scope.Reader); ok {

@@ -61,8 +61,8 @@ func (r *run) upgrade(version uint8) error {
 	return r.claimUndefinedGuards()
 }
 
-// claimAccounts claims the skeleton of every account's name. If several names have the same
-// skeleton, the first in byte order gets it.
+// claimAccounts claims the skeleton of every account's name that is not reserved. If several names
+// have the same skeleton, the first in byte order gets it.
 func (r *run) claimAccounts() error {
 	claimed := make(map[string]bool)
 	return r.view.Scan([]byte{byte(KindAccount)}, nil, func(key, _ []byte) bool {

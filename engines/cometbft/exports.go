@@ -79,8 +79,8 @@ func (e *exports) ExportAfter(
 	}
 }
 
-// receive handles a frameChunk. It does not block: a chunk of another stream, or one that was not
-// requested yet, is dropped.
+// receive handles a frameChunk. It does not block: a chunk of another stream, or one that arrives
+// while the previous one is still unread, is dropped.
 func (e *exports) receive(d *juno.Decoder) {
 	stream, c := d.U64(), exportChunk{d.U8(), d.Bytes(exportChunkBytes)}
 	e.mu.Lock()

@@ -65,11 +65,12 @@ type heard struct {
 }
 
 const (
-	// heardMax is how many frames may wait. Dropped frames are sent again.
+	// heardMax is how many frames may wait. Dropped frames are sent again, except for the frames of
+	// an export, which then times out.
 	heardMax = 1024
 	// helpEvery is the distance, in entries, between the certificates that a node gets after it was
 	// away. A receipt has the headers between its entry and the next certificate, and at most
-	// 65,536 of them.
+	// 131,072 of them.
 	helpEvery = 8 << 10
 	// votesKept is how many of a member's newest votes are kept: it may be some blocks ahead.
 	votesKept = 16

@@ -130,8 +130,8 @@ func (c *txChecker) begin(height int64, hash []byte, now juno.Millis) ([]juno.En
 	return []juno.Entry{e}, c.prefix.Append(&e)
 }
 
-// termAt returns the term of the entries of a block: the epoch, and the height of the block. It
-// tells a restarted node which blocks its log holds, see beginning.heightOf.
+// termAt returns the term of the entries of a block: the epoch, and the height of the block plus
+// c.rounds. It tells a restarted node which blocks its log holds, see beginning.heightOf.
 func (c *txChecker) termAt(height int64) juno.Term {
 	return juno.TermOf(c.prefix.Config().Epoch, uint32(c.rounds+height))
 }

@@ -35,8 +35,9 @@
 // result to a third party. A statement is refused if it fails with a juno.QueryError.
 //
 // A limited reader has a scope: it sees only some accounts, and the commands of at most one client.
-// Which tables and columns exist depends on the ledger's rules version. A variable named atomic
-// says that the ledger has juno.RulesAtomic, which introduced pending entries.
+// The ledger's rules version says which tables and columns all of its nodes are sure to have. A
+// variable named atomic says that the ledger has juno.RulesAtomic, which introduced pending
+// entries.
 //
 // # Point in time
 //

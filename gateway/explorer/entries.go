@@ -107,7 +107,7 @@ type entryPage struct {
 	AllPostings string   // a link to all of them, if some are not shown
 	Settled     []*settled
 	AllSettled  string // a link to all of them, if some are not shown
-	Tags        Table  // the tags that a Tag command has set
+	Tags        Table  // the tags that a Tag command has set or removed
 	Life        Table  // the history of its payment
 	Transfers   Table
 	Changes     Table
@@ -132,8 +132,8 @@ const (
 		"FROM proofs WHERE covers_from <= ? AND log_index >= ? ORDER BY log_index LIMIT ?"
 )
 
-// partsMax limits the transfers, changes and signatures that are shown for one entry. Other tables
-// that have no next page use it as their limit too.
+// partsMax limits the transfers, changes and signatures that are shown for one entry. Several other
+// tables that have no next page use it as their limit too.
 const partsMax = 200
 
 func buildEntry(v *visit) (any, error) {

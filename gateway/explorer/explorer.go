@@ -34,7 +34,8 @@ type Ledger interface {
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
 	// Epochs returns the membership change that ended each epoch, beginning with the epoch from.
 	Epochs(from uint32) ([]juno.EpochChange, error)
-	// Report returns the node's own status, which no other node confirms.
+	// Report returns the node's own status, which no other node confirms. A gateway to a cluster
+	// returns a summary of what the nodes report.
 	Report(ctx context.Context) (*juno.NodeReport, error)
 }
 
@@ -43,7 +44,7 @@ type Explorer struct {
 	ledger  Ledger
 	id      string // the ledger hash
 	signs   string
-	distant atomic.Bool // the last request had to read from distant nodes
+	distant atomic.Bool // the last request with the default consistency found distant nodes
 }
 
 // New returns the pages of a ledger. signs is the client as which the gateway signs the writes of
@@ -291,7 +292,8 @@ type Problem struct {
 	Status      int
 	Title, Hint string
 	OneNode     string // the address of the same page as one node reports it; may be empty
-	// Bare says that the reader is not admitted, so the page must show nothing of the ledger.
+	// Bare says that the reader is not admitted or that there is no ledger, so the page must show
+	// nothing of a ledger.
 	Bare bool
 }
 

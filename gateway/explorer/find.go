@@ -17,7 +17,8 @@ const (
 	referenceMatchesSQL = "SELECT 'Reference', reference, log_index FROM entry_references " +
 		"WHERE reference = ?1"
 	// limitedMatchesSQL replaces referenceMatchesSQL for a limited reader. In entry_references such
-	// a reader sees only the references of its own client, and nothing if its scope has no client.
+	// a reader sees only the references of its own client and of entries that post to its scope
+	// alone, and is refused if its scope has no client.
 	limitedMatchesSQL = "SELECT 'Reference', reference, log_index FROM journal " +
 		"WHERE reference = ?1 UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
 		"FROM pending_entries WHERE reference = ?1"

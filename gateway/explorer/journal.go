@@ -18,8 +18,8 @@ type journalPage struct {
 }
 
 // journalEntry is one journal entry of the list, formatted for the template. Captures links to the
-// pending entry that it captured. Forced says that it was posted regardless of the floors and the
-// status of its accounts.
+// pending entry that it captured. Forced says that it was posted even if its payers were blocked or
+// fell below their floors.
 type journalEntry struct {
 	Index                        int64
 	Href                         string

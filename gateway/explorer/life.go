@@ -14,7 +14,7 @@ func (e *entryPage) life(v *visit) error {
 	var events []juno.PaymentEvent
 	var err error
 	query := func(_ context.Context, q juno.Query) (juno.Rows, error) { return v.start(q) }
-	// The page is about one payment if it has a single journal entry, or else a single pending
+	// The page is about one payment if it has a single journal entry, or none and a single pending
 	// entry.
 	switch {
 	case len(e.Posted) == 1:

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// tables is a page that consists of several tables.
+// tables is a page that consists of one or more tables.
 type tables struct {
 	Intro   string
 	Tables  []Table

@@ -27,7 +27,8 @@ const (
 	// kindsSQL counts the balances up to a limit, and those among them that have a kind.
 	kindsSQL = "SELECT count(*), count(kind) FROM " +
 		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
-	// cashSQL adds up the assets whose names hledger recognizes as cash.
+	// cashSQL adds up the assets in whose names a segment begins with a word such as cash or bank.
+	// hledger recognizes cash by a similar rule.
 	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
 		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
 		"GROUP BY currency"
@@ -41,8 +42,9 @@ const (
 	mainCurrencySQL = "SELECT currency FROM accounts WHERE kind IS NOT NULL AND currency IS NOT " +
 		"NULL GROUP BY currency ORDER BY count(*) DESC, currency LIMIT 1"
 	// reconciledSQL returns the newest assertion of each balance, and whether it or an earlier one
-	// no longer holds. An assertion records the balance of an account on a day, usually from a bank
-	// statement. A backdated entry can make it false.
+	// no longer holds. It reads only the assertions from a given day on. An assertion records the
+	// balance of an account on a day, usually from a bank statement. A backdated entry can make it
+	// false.
 	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
 		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
 		"ELSE 'holds' END AS assertion FROM (SELECT account, date, asserted, currency, holds, " +

@@ -136,9 +136,9 @@ func buildPending(v *visit) (any, error) {
 }
 
 // read reads one page of the pending entries that c selects. They are listed by reference and log
-// index, but are stored by reference only, which several clients may share. To avoid sorting all of
-// them, read first finds the references that the page can have, in table under the conditions
-// search.
+// index, but are stored by reference and client, and several clients may use the same reference. To
+// avoid sorting all of them, read first finds the references that the page can have, in table under
+// the conditions search.
 func (p *pendingPage) read(v *visit, table string, search, c conditions) (err error) {
 	after, in := v.values.Get(paramAfter), juno.Index(0)
 	if after != "" {

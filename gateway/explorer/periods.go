@@ -21,8 +21,8 @@ var monthsOf = map[string]int{"month": 1, "quarter": 3, "year": 12}
 // layout describes the columns of a report's amounts.
 type layout struct {
 	headings []string
-	// periods are the values of the SQL column period, one for each column. It is nil unless the
-	// report is by period.
+	// periods are the values of the SQL column period, one for each column except a total. It is
+	// nil unless the report is by period.
 	periods []string
 	// spans are the first and the last day of each column, if each is a period.
 	spans []span

@@ -42,7 +42,7 @@ const (
 		"FROM postings x WHERE x.log_index = j.log_index AND x.entry = j.entry " +
 		"AND x.currency = o.currency), 0)) END"
 	// refundedSoFar is the amount that partial reversals have taken back from the journal entry j.
-	// It is NULL if there are none, or if j is reversed completely.
+	// It is NULL if there are none, if j is reversed completely, or if j has several currencies.
 	refundedSoFar = "CASE WHEN j.reversed_by IS NULL AND j.refunded > 0 THEN fixed(j.refunded, " +
 		"(SELECT min(x.currency) FROM postings x " +
 		"WHERE x.log_index = j.log_index AND x.entry = j.entry)) END"

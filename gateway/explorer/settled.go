@@ -121,9 +121,9 @@ func (e *entryPage) noteStatements(v *visit, command string) error {
 		st, name := &c.Statements[i], journal.Name{Client: sender[0].Text}
 		switch {
 		// Find the pending entry or journal entry that the statement is about. A Post with a hold
-		// places a pending entry under its own reference. Other statements name a target: by its
-		// reference and log index, or by its reference and its client, which defaults to the
-		// sender.
+		// places a pending entry under its own reference. Capture, Adjust, Void and Tag name a
+		// target: by its reference and log index, or by its reference and its client, which
+		// defaults to the sender.
 		case st.Entry.Hold != nil:
 			name.Reference = st.Entry.Reference
 		case st.Target != nil && st.Entry.OfIndex != 0:

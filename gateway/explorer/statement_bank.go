@@ -30,7 +30,7 @@ const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM 
 // bankView says how a statement shows an account whose bank statements are imported. A line is
 // cleared if an imported bank statement has shown it, and open otherwise.
 type bankView struct {
-	imported bool // the account has an import, so each line is marked open or cleared
+	imported bool // an import is in effect, so each line is marked open or cleared
 	hides    bool // reversed entries and their reversals are hidden
 }
 

@@ -19,8 +19,8 @@ type Table struct {
 	Rows    [][]Cell
 	Empty   string // the text that is shown if there are no rows
 	Stack   bool   // on a narrow screen, the cells of a row are below each other
-	// Newer and Older link to the previous and the next page of the list. They are empty at its
-	// ends.
+	// Newer links to the previous page of the list, or in some lists to the first. Older links to
+	// the next page. They are empty at its ends.
 	Newer, Older string
 	// Lacks is the last entry whose rows are missing because the node has not retained it; 0 if
 	// none is. It is also 0 if the result has more rows than are shown.

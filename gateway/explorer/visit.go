@@ -43,7 +43,7 @@ type visit struct {
 	At     juno.Index
 	Time   juno.Millis // the commit time of At
 	Past   bool        // the address names At
-	Bare   bool        // the reader is not admitted, so the page shows nothing of the ledger
+	Bare   bool        // the page shows nothing of the ledger; see Problem.Bare
 
 	// Vouchers says which nodes of a cluster have confirmed a result of the page. Each confirmed
 	// result overwrites it. It is empty if the gateway reads its own node.

@@ -22,7 +22,7 @@ type plan struct {
 	length     time.Duration // the duration of a run
 	entries    int           // the entries of the large ledger
 	accounts   int           // the accounts of the ledger whose memory is measured
-	references int           // the references in the second ledger of "journal"
+	references int           // the references in the ledger before "journal" measures again
 	nodes      string        // the sizes of the clusters
 	over       string        // transports that each size is measured with; empty: the default
 	// inFlight lists the clients of the only closed loops that clusters run. If it is empty, all
@@ -31,7 +31,7 @@ type plan struct {
 	kills    int           // how many leaders are killed
 	soak     time.Duration // how long a cluster is kept under load for its memory; 0: not at all
 	profiles string        // directory for CPU profiles of nodes; empty: none
-	within   time.Duration // the time limit for all clusters together
+	within   time.Duration // the time limit for all parts of "cluster" except the soak
 }
 
 // bench is one run of juno bench.
@@ -65,8 +65,8 @@ var parts = []part{
 	{"crypto", (*bench).crypto},
 }
 
-// others lists the parts that "all" leaves out: programs and journal have their own pages of
-// results, and the rest start processes.
+// others lists the parts that "all" leaves out: programs and journal compare kinds of commands, and
+// the rest start processes.
 var others = []part{
 	{"programs", (*bench).programs},
 	{"journal", (*bench).journal},

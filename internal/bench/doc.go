@@ -6,10 +6,11 @@
 // alternate. In a closed loop, each client begins its next operation when its previous one is
 // acknowledged.
 //
-// The workload is exactly the one of the benchmark module (bench/measure), with the same random
-// draws, so that the results can be compared with other systems, the peers. Single-node ledgers run
-// in this process. Clusters are processes of juno server, started from the same program, and get
-// their load from this process over the network.
+// The workload of random transfers is exactly the one of the benchmark module (bench/measure), with
+// the same random draws, so that the results can be compared with other systems, the peers.
+// Embedded ledgers run in this process, except the one that juno gateway serves. Clusters are
+// processes of juno server, started from the same program, and get their load from this process
+// over the network.
 //
 // The benchmark is not a test: its results depend on the machine, and nothing here passes or fails
 // because of them.

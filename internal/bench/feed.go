@@ -21,8 +21,8 @@ import (
 // feedFollowers is how many callers follow the log at once.
 const feedFollowers = 10
 
-// followers measures batches on one node, with and without many callers that follow its log. A
-// batch is complete only when all followers have received it.
+// followers measures batches on one node, with and without many callers that follow its log. A run
+// is complete only when all followers have received its last batch.
 func (b *bench) followers() error {
 	address, err := ports.Free(1)
 	if err != nil {

@@ -104,8 +104,8 @@ func (d *gatewayProcess) get(path, accept string) (lines int, err error) {
 
 func (d *gatewayProcess) close() error { return d.process.Stop() }
 
-// explored lists the pages that a reader visits most. The account and the entry in them exist in
-// every ledger that this program creates.
+// explored lists the pages that a reader visits most. The account in them exists in every large
+// ledger, and the entry does if --entries is at least 3000.
 var explored = []string{
 	"/", "/entries", "/entries/3000", "/transfers", "/accounts", "/account?name=a1&currency=XXX",
 	"/currencies", "/keys", "/nodes", "/evidence", "/contracts",

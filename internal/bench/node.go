@@ -136,7 +136,7 @@ func (c *processes) fund(ctx context.Context) error {
 	return nil
 }
 
-// executed returns an error for the first command that was not executed, or nil.
+// executed returns an error for the first command that failed or was refused, or nil.
 func executed(outcomes []juno.Outcome) error {
 	for i, o := range outcomes {
 		if o.Err == nil && o.Result.Status != juno.StatusOK {

@@ -51,8 +51,8 @@ func StartProfile(file string) (stop func() error, err error) {
 	}, nil
 }
 
-// RestartProfile discards what the running profile has recorded so far. A server calls it once it
-// is ready, so that the profile shows its load and not its start.
+// RestartProfile discards what the running profile has recorded so far. A node calls it once it is
+// ready, so that the profile shows its load and not its start.
 func RestartProfile() error {
 	if profiling == nil {
 		return nil

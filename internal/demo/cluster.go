@@ -75,8 +75,8 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 	return d.reopen(ctx)
 }
 
-// dead returns an error that names the nodes that ended unexpectedly, which explains most other
-// errors.
+// dead returns an error that names the nodes that ended unexpectedly with a failure, which explains
+// most other errors.
 func (d *clusterRun) dead() error {
 	var all []error
 	for _, n := range d.nodes {

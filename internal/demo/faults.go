@@ -15,7 +15,7 @@ import (
 const (
 	// loadFor is how long the demo watches the load to measure its rate.
 	loadFor = time.Second
-	// cutFor is how long a node is cut off. It is long enough for several elections.
+	// cutFor is how long a node is cut off. It is longer than the first election timeout.
 	cutFor = 2 * time.Second
 )
 

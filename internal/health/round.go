@@ -30,8 +30,9 @@ const (
 
 // Round is the record of a job: its last success, and any problem of its newest round.
 type Round struct {
-	// Time is when the job last succeeded, and Index is the newest entry that it covered then.
-	// Time is zero if the job has never succeeded.
+	// Time is when the job last succeeded, and Index is the newest entry that it covered then. Time
+	// is zero if the job has never succeeded, unless archiver.InheritRound has set it in a
+	// recovered ledger.
 	Time  juno.Millis `json:"time_ms"`
 	Index juno.Index  `json:"index"`
 	// Problem is what failed in the newest round.

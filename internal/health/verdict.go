@@ -106,8 +106,9 @@ func OfGateway(outage time.Duration) Verdict {
 	return Verdict{}
 }
 
-// Votes reports whether a node that the membership lists as a voter signs votes. A node whose state
-// is wrong or damaged goes on voting, because votes need only the log (docs/SPECIFICATION.md, H4).
+// Votes reports whether a node that the membership lists as a voter signs votes. On Juno's own
+// engine, a node whose state is wrong or damaged normally goes on voting, because votes need only
+// the log (docs/SPECIFICATION.md, H4).
 func Votes(r *juno.NodeReport) bool {
 	// Nodes of the first release report that they do not vote only in their role.
 	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")

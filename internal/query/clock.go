@@ -95,8 +95,8 @@ var (
 )
 
 // MayReadClock reports whether the text of a query or of an argument names the current time, or
-// converts to a time. Other queries need no clock, and can be sent in the form that nodes of
-// every release accept.
+// converts to a time. Unless they read uncommitted writes, other queries need no clock, and can be
+// sent in the form that nodes of every release accept.
 func MayReadClock(q juno.Query) bool {
 	return namesClock(q.Text) || slices.ContainsFunc(q.Args, func(a juno.Arg) bool {
 		return a.Value.Kind == juno.Text && namesClock(a.Value.Text)

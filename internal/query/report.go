@@ -69,8 +69,8 @@ func (r *Report) Columns() []juno.Column {
 // and reports on the steps from index from on. ReadTried reads its rows.
 //
 // Steps run like the commands of an atomic batch. Step i runs as the entry i+1 places after the
-// head of the result. A refused step changes nothing. The trial goes on after it if Continues says
-// so and the step is not before from; otherwise that refusal is the last row.
+// head of the result. A refused command changes nothing. The trial goes on after a refusal if
+// Continues says so and the step is not before from; otherwise that refusal is the last row.
 func (w Writes) Try(from int, at juno.Index) juno.Query {
 	return w.Ask(&Report{From: from}, at)
 }
@@ -82,8 +82,8 @@ func Continues(code juno.Code) bool {
 }
 
 // Tried is the report on a step that was refused, was a replay (a repetition of an applied
-// command), has a value, or ran a program or a reversal. Other steps have one only with
-// Report.Keys.
+// command), has a value or a message, or has recorded operations, as a program or a reversal does.
+// Other steps have one only with Report.Keys.
 type Tried struct {
 	Step   int         // the index of the step, from 0
 	Result juno.Result // with Status, Code, Message, Value and Gas
@@ -160,8 +160,9 @@ func (t *Tried) read(row []juno.Value) (err error) {
 }
 
 // States returns the query for the states of at most AccountsMax accounts after an entry (0: the
-// newest). ReadStates reads its rows. They leave out the accounts that the client or the reader may
-// not see, and the account sys:transit, because no precondition can name those.
+// newest). ReadStates reads its rows. They leave out the accounts that the reader may not see. They
+// also leave out sys:transit and the accounts that the client may not see, because its
+// preconditions cannot name those.
 func States(client string, accounts []string, at juno.Index) juno.Query {
 	return Writes{Client: client}.Ask(&Report{States: true, Accounts: accounts}, at)
 }

@@ -21,7 +21,7 @@ type Warned interface {
 // Vouched is a query result that names the nodes that vouch for it.
 type Vouched interface {
 	juno.Rows
-	// Vouchers returns a text such as "node1, node2 agree". It is empty while rows are still
+	// Vouchers returns a text such as "node1, node2 agree". It names no node while rows are still
 	// arriving.
 	Vouchers() string
 }

@@ -61,12 +61,12 @@ func stepsBytes(steps []Step) (n int) {
 	return n
 }
 
-// decoder decodes the value of WritesArg. The texts that it returns are substrings of copied, a
+// decoder decodes the value of WritesArg. Its methods text and name return substrings of copied, a
 // single copy of its input.
 type decoder struct {
 	juno.Decoder
 	copied string
-	// excess is the error for the first limit that was exceeded, or nil.
+	// excess is the error for the first limit that the method within has found exceeded, or nil.
 	excess error
 }
 
@@ -83,8 +83,8 @@ func (d *decoder) name() string {
 	return name
 }
 
-// within reports whether n is at most the limit most, and otherwise fails the decoding. things
-// names the items for the error.
+// within fails the decoding if n exceeds the limit most, and reports whether the decoding is still
+// without an error. things names the items for the error.
 func (d *decoder) within(n uint64, most int, things string) bool {
 	if n > uint64(most) && d.Err() == nil {
 		d.excess = excessiveWrites(n, most, things)

@@ -8,8 +8,8 @@ import (
 )
 
 // WritesArg is the name of the argument that carries Writes and a Report. Its value is a blob. For
-// a single command, the blob has the time (8), the client (text), and the bytes of the command.
-// Otherwise it has:
+// Writes.Command without a Report, the blob has the time (8), the client (text), and the bytes of
+// the command. Otherwise it has:
 //
 //	size    field
 //	8       time

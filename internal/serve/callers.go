@@ -110,9 +110,9 @@ func (l *Callers) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// admit adds a connection. On a full port it first closes the oldest unclaimed connection that is
-// idle or has had loginWithin since it arrived. If there is none, it adds nothing and reports
-// false.
+// admit adds a connection. On a full port it first closes the oldest unclaimed connection that has
+// had loginWithin since it arrived, or is idle and not evicted. If there is none, it adds nothing
+// and reports false.
 func (l *Callers) admit(c *connection, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -18,7 +18,7 @@ type Flags struct {
 	// Cert and Key are the paths of the TLS certificate and its key. Both are empty without TLS.
 	Cert, Key string
 	// Hosts lists the host names that the HTTP port accepts besides IP addresses and localhost,
-	// separated by commas.
+	// separated by commas. With tokens, the port accepts every host name.
 	Hosts string
 	// SignAs is the client whose key signs the unsigned commands of callers. It may be empty.
 	SignAs string

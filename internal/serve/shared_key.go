@@ -48,7 +48,7 @@ type sharedKey struct {
 
 	mu sync.Mutex
 	// relayed is the highest number that a library of that client has chosen automatically and used
-	// through this book.
+	// for a single command through this book.
 	relayed juno.RequestID
 	// conflicts counts, by a command's signature, how often it has found its number taken.
 	conflicts map[juno.Signature]int

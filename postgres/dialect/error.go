@@ -7,7 +7,7 @@ import (
 	"juno"
 )
 
-// These are the SQLSTATEs of this package's errors.
+// These are some of the SQLSTATEs of this package's errors. The parser and the resolver add others.
 const (
 	StateSyntax      = "42601" // syntax_error
 	StateUnsupported = "0A000" // feature_not_supported

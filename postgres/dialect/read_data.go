@@ -82,7 +82,7 @@ func (s *Statement) noteCast(n int, t *parse.TypeName) {
 
 // call reads CALL module.function!(…), which calls a contract, or a journal command with values of
 // SQL, such as CALL Post ref $1 …. A journal command is a command of the ledger's bookkeeping
-// language. The lexer begins it with a parse.TokenPiece, which is a run of its text between values.
+// language. The lexer returns its verb as a parse.TokenPiece.
 func (p *parser) call(s *Statement) {
 	s.Verb = Call
 	start := p.Take().Start

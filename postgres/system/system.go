@@ -1,6 +1,6 @@
-// Package system lists the built-in objects of PostgreSQL 15: its types, and the relations of
-// pg_catalog and information_schema with their columns. Package juno/postgres/dialect needs them to
-// classify a query, and package juno/postgres/catalog to answer it.
+// Package system lists the built-in objects of PostgreSQL 15: its common types, and the relations
+// of pg_catalog and information_schema with their columns. Package juno/postgres/dialect needs them
+// to classify a query, and package juno/postgres/catalog to answer it.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.

@@ -203,7 +203,7 @@ func (d *directory) close() error {
 }
 
 // newest proves the head of the log by its newest valid certificate. It looks only at the last
-// unprovenMax entries.
+// entry and the unprovenMax entries before it.
 func (d *directory) newest(r *wal.Reader) error {
 	tip, from := r.Tip().Index, r.Start().Index+1
 	if tip > from+unprovenMax {

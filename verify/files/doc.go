@@ -21,11 +21,11 @@
 // entries, a log stores records: commit certificates (proof records), checkpoint certificates, and
 // the proofs that end an epoch, which is a period with one membership.
 //
-// The head of a verdict is the newest entry that is proven to be committed. If the caller requires
-// witnesses, it is no later than the entry that they have seen. Verdict.Held is the last entry in
-// the files, proven or not. A known position is one that the caller trusts, and the history must
-// pass through it. A witness is a third party that cosigns the Merkle root of the log, if it
-// extends the log that the witness saw before.
+// The head of a verdict is the newest entry that is proven to be committed. If the caller's
+// witnesses confirm the history, it is no later than the entry that they have seen. Verdict.Held is
+// the last entry in the files, proven or not. A known position is one that the caller trusts, and
+// the history must pass through it. A witness is a third party that cosigns the Merkle root of the
+// log, if it extends the log that the witness saw before.
 //
 // Package verify defines what is proven and what is only claimed. It also explains the comments
 // that begin with "rule:", which name checks for mutation tests.

@@ -88,8 +88,8 @@ func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
 	x.directory.checkpoints.Reached(pos, state)
 }
 
-// confirmed reports whether the replay has reproduced every recorded state hash, and has ended at
-// the last entry. The finding that it returns is valid only in that case.
+// confirmed reports whether the replay has reproduced every recorded state hash that it covers, and
+// has ended at the last entry. The finding that it returns is valid only in that case.
 func (x *execution) confirmed() (juno.Finding, bool) {
 	base, held := x.options.StateAt.Index, x.directory.verdict.Held
 	differs := func(r audit.RecordedState) bool {

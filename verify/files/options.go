@@ -21,9 +21,9 @@ type Options struct {
 	Known juno.Pos
 	// AlsoKnown are further positions that the history has to go through.
 	AlsoKnown []juno.Pos
-	// Witnesses, unless nil, names the witnesses whose cosignatures the caller requires. The
-	// verdict then ends no later than the newest entry that they have seen, and does not depend on
-	// the keys of the ledger's nodes.
+	// Witnesses, unless nil, names the witnesses whose cosignatures the caller requires. A
+	// successful verdict then ends no later than the newest entry that they have seen, and does not
+	// depend on the keys of the ledger's nodes.
 	Witnesses *verify.Witnesses
 	// Checkpoints are signed statements of the log's size and Merkle root (see verify.Checkpoint),
 	// which may carry the cosignatures of those witnesses. They can come from the ledger
@@ -80,7 +80,7 @@ func (o *Options) memoryLeft(beside *audit.Memory) int64 {
 var ErrRange = errors.New("no such entries")
 
 // checkRange returns ErrRange unless the entries (start, held] include some of [From, To), and
-// reach To.
+// reach To. It returns nil if neither From nor To is set.
 func (o *Options) checkRange(start, held juno.Index) error {
 	from, to := max(o.From, start+1), o.To
 	if to == 0 {

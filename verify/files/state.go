@@ -151,7 +151,7 @@ func (s *States) checkSigner(of *snapshot.Manifest) error {
 	err = of.Check(ring)
 	if errors.Is(err, juno.ErrUnknownKey) {
 		if _, proof := s.Prove(of); proof != nil {
-			return nil // the finding will say that nothing proves the state
+			return nil // the verdict will say that nothing proves the state
 		}
 	}
 	return err

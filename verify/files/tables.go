@@ -21,7 +21,8 @@ import (
 // replay.
 const skippedTables = "state/, the tables computed from the log"
 
-// ErrNotCompared is wrapped by Verdict.Missing if Options.CompareState could not be carried out.
+// ErrNotCompared is wrapped by Verdict.Missing if the comparison that Options.CompareState asks for
+// ends with an error other than db.ErrBehind.
 var ErrNotCompared = errors.New("state/ could not be compared with the replay")
 
 // hasTables reports whether there is a state/ that is not known to be empty. verifyOnce has put
@@ -83,7 +84,7 @@ func (d *directory) onAnotherEngine() bool {
 }
 
 // compare replays the log in a temporary directory, and compares the result with state/. The replay
-// runs to the proven head, or to the last entry in state/ if that is later.
+// runs at least to the proven head, or to the last entry in state/ if that is later.
 func (d *directory) compare() (_ juno.Finding, err error) {
 	scratch, err := tempdir.New()
 	if err != nil {

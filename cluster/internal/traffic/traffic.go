@@ -11,8 +11,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// EntryBytes returns the encoded size of the entries in an append or a sync reply. It returns 0 for
-// other messages.
+// EntryBytes returns the encoded size of the entries in an append or a sync reply, or up to four
+// bytes more for each entry. It returns 0 for other messages.
 func EntryBytes(m consensus.Message) (size int) {
 	var entries []juno.Entry
 	switch m := m.(type) {

@@ -95,7 +95,8 @@ func testProblemsAreDistinct(t *testing.T, tr Transport) {
 	} {
 		peers := append(w.peers[:2:2], test.peer)
 		err := w.nodes[1].SetPeers(peers)
-		// SetPeers itself refuses this list, because two peers would have the same key.
+		// SetPeers itself returns an error for this list, because two peers would have the same
+		// key.
 		if test.name == "other node with its key" {
 			if err == nil {
 				t.Errorf("set peers: %s: got no error", test.name)

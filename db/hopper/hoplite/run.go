@@ -16,7 +16,7 @@
 //   - Blanks may precede the form, and only blanks may follow it; the prototype ignored whatever
 //     followed.
 //   - The primitives #* and #/ can be called.
-//   - A numerator or denominator has at most 4,096 bits.
+//   - A computed numerator or denominator has at most 4,096 bits.
 //
 // [Run] parses the program (read.go), compiles it to terms (compile.go) and evaluates them.
 package hoplite

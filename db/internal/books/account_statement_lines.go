@@ -202,8 +202,8 @@ func addPosting(sum *juno.Amount, p *Posting) (err error) {
 	return err
 }
 
-// planParts groups consecutive places into parts. The first part is smaller than the others, since
-// many readers want only the first lines.
+// planParts groups consecutive places into parts. The first part has a lower size limit than the
+// others, since many readers want only the first lines.
 func (l *statementLines) planParts() {
 	const firstShare = 16
 	sizes, bytesMax := l.sizes, l.partBytesMax()/firstShare

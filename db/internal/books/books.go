@@ -77,7 +77,7 @@ type Entry struct {
 	CommittedAt       juno.Millis
 
 	Original []journal.Tag // the tags that it was posted with
-	Taggings []Tagging     // one for each key that the verb Tag has set
+	Taggings []Tagging     // one for each key that the verb Tag has set or removed
 	Captures journal.Name  // the pending entry that it settles
 	Refunded *juno.Amount  // what reversals have taken back; nil: unknown
 	// RefundedCurrency is the currency of Refunded.

@@ -31,7 +31,8 @@ type ConversionRow struct {
 	HasGain  bool // whether Row.Gain is set
 }
 
-// conversionRows collects rows. It keeps the first error, which means that a value is too large.
+// conversionRows collects rows. It keeps the first error. An error in add means that a value is too
+// large.
 type conversionRows struct {
 	rates *Rates
 	all   []ConversionRow

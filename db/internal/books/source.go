@@ -37,9 +37,9 @@ type Source interface {
 	Closes() (Closes, error)
 	// Restatements returns at least the restatements of some inputs in a range, ascending.
 	Restatements(r Range, in Inputs) (Cursor[Restatement], error)
-	// CountedClosing reports, for each entry whose tag "closing" was set or removed after it was
-	// posted, whether it counts as a closing entry. The current tag does not decide that, because a
-	// change counts only if its author had the authority for it.
+	// CountedClosing reports, for each held entry whose tag "closing" was set or removed after it
+	// was posted, whether it counts as a closing entry. The current tag does not decide that,
+	// because a change counts only if its author had the authority for it.
 	CountedClosing() (map[Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at Position) (bool, error)
@@ -133,7 +133,7 @@ type PostingScan struct {
 type Posting struct {
 	LogIndex juno.Index
 	// Op is the position of the posting in its command, and Entry the position of its journal
-	// entry. Both count from 0.
+	// entry. Both count from 0. The debit and the credit of a transfer can share one Op.
 	Op, Entry         uint32
 	Account, Currency string
 	Side              byte // 'D' or 'C'

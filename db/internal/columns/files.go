@@ -155,7 +155,7 @@ func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error 
 	defer f.Close()
 	header := make([]byte, headerBytesMax)
 	for offset := int64(0); offset < size; {
-		n, _ := f.ReadAt(header, offset) // a short read makes parseHeader fail
+		n, _ := f.ReadAt(header, offset) // a header that is cut short makes parseHeader fail
 		if strings.HasPrefix(string(header[:min(n, directoryAt)]), staleMagic) {
 			break // an old format is not damage; the block is rebuilt like a missing one
 		}

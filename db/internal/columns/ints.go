@@ -25,7 +25,8 @@ const (
 	widthMax = 56
 )
 
-// errMalformed means that some bytes are not a valid block, or not the block that was expected.
+// errMalformed means that some bytes are not a valid block or dictionary record, or not the block
+// that was expected.
 var errMalformed = errors.New("columns: damaged block")
 
 var little = binary.LittleEndian

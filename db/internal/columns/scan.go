@@ -84,8 +84,8 @@ const (
 type Set uint64
 
 const (
-	// Links are the columns that are not stored in blocks: a Source looks them up in the ledger's
-	// state. A table shows their 0 as NULL.
+	// Links are the columns of Journal that are not stored in blocks: a Source looks them up in the
+	// ledger's state. A table shows their 0 as NULL.
 	Links Set = 1<<ReversesIndex | 1<<ReversedBy
 	// All is the set of all other columns.
 	All Set = (1<<Count - 1) &^ Links
@@ -156,7 +156,7 @@ type Summary struct {
 	Min, Max [Count]int64
 	// AmountMin and AmountMax bound the amounts likewise.
 	AmountMin, AmountMax juno.Amount
-	// OneCurrency is set if all rows have the same currency. Currency is then its code.
+	// OneCurrency is set only if all rows have the same currency. Currency is then its code.
 	OneCurrency bool
 	Currency    uint32
 }

@@ -55,7 +55,7 @@ func (s *Store) Scrub(
 		return 0, err
 	}
 	cause := s.verifyStored(b)
-	// A shortage of memory or file descriptors says nothing about the block.
+	// A shortage of file descriptors says nothing about the block.
 	if vfs.IsShortage(cause) {
 		return 0, cause
 	}

@@ -31,8 +31,8 @@ func AppendPlainPayment(b []byte, statements []journal.Statement) ([]byte, bool)
 	return append(b, 0, 0, 1), true
 }
 
-// isPlainPayment reports whether a statement is a Post of one debit and one equal credit between
-// ordinary accounts, which is not pending, not forced, and has no id.
+// isPlainPayment reports whether a statement is a Post of one debit and then one equal credit
+// between ordinary accounts, which is not pending, not forced, and has no id.
 func isPlainPayment(st *journal.Statement) bool {
 	e := &st.Entry
 	if st.Verb != journal.Post || e.Hold != nil || e.Force || e.ID != "" || len(e.Postings) != 2 {

@@ -65,7 +65,8 @@ func without(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
 // isSplit reports whether the first side of a FROM would be read in parts.
 func (c *compiler) isSplit(t *side) bool { return c.isSplitBy(t, t.on, c.repeated) }
 
-// isSplitBy reports whether the conditions would make access read a side in parts.
+// isSplitBy reports whether the conditions would make access read a side in parts, provided that
+// the side is neither ordered nor computed anew (see isComputedAnew).
 func (c *compiler) isSplitBy(t *side, conditions []*tree.Expr, repeated bool) bool {
 	or, _, _ := c.alternativesOf(t, conditions, repeated)
 	return or != nil || c.listOf(t, conditions, repeated) != nil

@@ -83,7 +83,8 @@ func nameOf(s *tree.Source) string {
 	return "subquery"
 }
 
-// operatorNames has the spelling of the operators of bounds that are not shown as their byte.
+// operatorNames has the spelling of the operators of bounds that are not shown as their byte,
+// except EitherEquals.
 var operatorNames = map[byte]string{
 	AtMost: "<=", AtLeast: ">=", HasPrefix: "^@", NotNull: " IS NOT NULL", HasTag: "=",
 }

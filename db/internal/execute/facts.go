@@ -20,7 +20,8 @@ type facts struct {
 	setDepth int
 }
 
-// traits is a set of properties. A node inherits them from its parts.
+// traits is a set of properties. A node inherits them from its parts, but a query keeps only some
+// (see queryFacts).
 type traits uint8
 
 const (
@@ -35,8 +36,8 @@ const (
 	// also set for an uncorrelated subquery with such a call, which has only one value.
 	hasEffects
 
-	// changesUnseen are the traits of a node whose value can change while its columns stay the
-	// same.
+	// changesUnseen are the traits, other than isVolatile, of a node whose value can change while
+	// its columns stay the same.
 	changesUnseen = readsGroup | readsWindow | readsWorkingRow
 )
 

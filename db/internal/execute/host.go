@@ -50,9 +50,10 @@
 // if it knows that, because a sum of several currencies is an error. It also wraps some expressions
 // in a watch, a call that returns its argument and may give a warning, for example if amounts in
 // different currencies are compared. A native function is one that has its meaning from SQLite and
-// not from PostgreSQL (native.go). A statement is written in a dialect, either PostgreSQL's or the
-// dialect juno, which is closer to SQLite's. Env.Profile lists the differences. A dynamically typed
-// expression (types.Dynamic) may give a number for one row and a text for the next, as in SQLite.
+// not from PostgreSQL (native.go), or one of Juno's own, such as balance. A statement is written in
+// a dialect, either PostgreSQL's or the dialect juno, which is closer to SQLite's. Env.Profile
+// lists the differences. A dynamically typed expression (types.Dynamic) may give a number for one
+// row and a text for the next, as in SQLite.
 //
 // # Planning
 //
@@ -139,7 +140,8 @@ type Database interface {
 	// Native returns a native scalar function. Texts that are JSON have types.JSONText.
 	Native(name string) types.Scalar
 	// Returned is called after each call of a function, with the function's error or nil. It
-	// returns the error to show to the user. Calls that the executor computes itself bypass it.
+	// returns the error to show to the user. Calls that the executor computes itself bypass it, and
+	// so do calls from package vector.
 	Returned(function string, err error) error
 	// Vector returns the environment for package vector, which may use at most the given number of
 	// workers until release is called.

@@ -14,8 +14,9 @@ type merge struct {
 	rows   *cursor
 	active bool // whether the scan has been started
 	// last is the log index of the latest outer row. ascents counts the consecutive outer rows
-	// whose log indexes have not decreased. streak counts the latest of them that lie close
-	// together, and start is the log index of the first of those.
+	// whose log indexes have neither decreased nor, without column blocks, jumped over a wide gap.
+	// streak counts the latest of them that lie close together, and start is the log index of the
+	// first of those.
 	start, last     int64
 	ascents, streak int
 	// loaded is the log index whose rows are in entry, one after another. ahead is the row that the

@@ -9,7 +9,8 @@ import (
 // materialized holds rows that are computed once and read several times.
 type materialized struct {
 	rows *spool
-	// slots has a slot for each column that some reader needs, and nil for the others.
+	// slots has a slot for each column that some reader needs. For a WITH query it has nil for the
+	// others. For a side it leaves them out, and ends with side.number.
 	slots []*value
 	// refresh computes the rows, unless they are stored and cannot have changed.
 	refresh func()

@@ -9,8 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Native functions have their meaning from SQLite. This file implements some that depend on more
-// than the values of their arguments: on a collation, or on other rows.
+// Native functions have their meaning from SQLite, apart from Juno's own, such as balance. This
+// file implements some that depend on more than the values of their arguments: on a collation, or
+// on other rows.
 
 // extremeArgument compiles the scalar min or max of several arguments, which is NULL if any
 // argument is. Of equal arguments, min returns the last and max the first.

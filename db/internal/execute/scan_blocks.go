@@ -158,8 +158,8 @@ func textOrNull(s string) value {
 	return text(s)
 }
 
-// amountAt returns the amount in a row of a batch. A short number is taken from its units, and any
-// other from its text.
+// amountAt returns the amount in a row of a batch. It is taken from its units if those are short
+// and not 0, and otherwise from its text.
 func amountAt(amounts *columns.Amounts, row uint32) value {
 	if units := amounts.Units[row]; units != 0 && isShort(units) {
 		return trimmed(units, uintptr(amounts.Scale))

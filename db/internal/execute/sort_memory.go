@@ -47,7 +47,8 @@ func (m *machine) sorted(rows *matrix[value], keys []sortKey, order []int32) []i
 const nullWord = math.MinInt64
 
 // units sets the word of each row to its value, at a common scale. It returns false unless the
-// values are all short decimals, all short integers, or all dates.
+// values other than NULL are all decimals that are short at that scale, all short integers, or all
+// dates.
 func (k *sortKey) units(rows *matrix[value], words []int64) (ok bool) {
 	least, most := uintptr(tagText), uintptr(0)
 	for i := 0; i < len(words) && most < tagFloat; i++ {

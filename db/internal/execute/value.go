@@ -14,8 +14,8 @@ import (
 
 // value is a SQL value in two words. It is NULL if p is nil. If p points into the array tags, its
 // offset there is the value's tag, which says whether n is a decimal, an integer, a date or a
-// float. Otherwise p is the beginning of an immutable text, and n its length and flags. A boolean
-// is the integer 0 or 1.
+// float, or else that the value is the empty text. Otherwise p is the beginning of an immutable
+// text, and n its length and flags. A boolean is the integer 0 or 1.
 type value struct {
 	p *byte
 	n int64

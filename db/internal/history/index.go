@@ -80,7 +80,7 @@ func (x *index) find(key []byte, at juno.Index) int {
 }
 
 // accountsPerWord is the number of accounts for each 64-bit word of a Bloom filter. It gives about
-// 1.5 % of false positives.
+// 1 % of false positives.
 const accountsPerWord = 5
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)

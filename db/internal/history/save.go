@@ -112,7 +112,7 @@ func (h *History) addImage(w *writer) {
 	h.change(func(l *layers) {
 		l.images = append(slices.Clip(l.images), &table{span: w.span, h: h, count: w.count})
 	})
-	h.indexes.clear() // reads of the present state need none of the cached indexes any more
+	h.indexes.clear() // reads of the present state need few of the cached indexes, if any
 }
 
 // asDamage turns a writer's errOrder into the store's error for damage, and returns other errors

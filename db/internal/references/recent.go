@@ -21,7 +21,8 @@ func NewRecent() *Recent {
 	return &Recent{older: newBuffer(&contents{}), newer: newBuffer(&contents{})}
 }
 
-// Put adds a copy of a change. index must not be lower than in the previous call.
+// Put adds a copy of a change. index must not be lower than in the previous call, unless Truncate
+// has dropped that change.
 func (r *Recent) Put(key, value []byte, index juno.Index) {
 	r.newer.add(&Record{key, value, index})
 	r.newerEnd = index

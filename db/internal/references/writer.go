@@ -35,7 +35,8 @@ type Writer struct {
 }
 
 // NewWriter returns a writer for the first run of a set, which ends at the log position last. No
-// Set may be open in the directory. If any record is added, last is the mark to pass to Open.
+// Set with the same suffix may be open in the directory. If any record is added, last is the mark
+// to pass to Open.
 func NewWriter(o *Options, last juno.Pos) *Writer {
 	return &Writer{o: o, span: span{base: o.Base, last: last}}
 }

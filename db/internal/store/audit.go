@@ -142,7 +142,8 @@ func (s *Store) beforeCommit() {
 	a.committing.Store(true)
 }
 
-// builtNothing reports whether a compaction has read its inputs without announcing a table.
+// builtNothing reports whether a compaction has read its inputs without announcing a table. It
+// always reports false while badger opens, closes or drops a prefix.
 func (a *compactionAudit) builtNothing() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

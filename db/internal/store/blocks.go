@@ -107,7 +107,8 @@ func (c *blockCursor) advanceInTable(upto place, b []byte) (next []byte, err err
 	return b, nil
 }
 
-// keyBytesInline is the longest key, with its version, for which verifying allocates no memory.
+// keyBytesInline is the size of the buffers in which verifying keeps keys with their versions, so
+// that short keys need no allocation.
 const keyBytesInline = 128
 
 // verifyKey verifies the Bloom filters, index entries and blocks that decide the result of a lookup

@@ -33,7 +33,8 @@ const (
 	chunkedMeta, chunkedLastMeta = 1, 2
 	// wholeBytesMax is the longest value that a store with large memtables does not cut.
 	wholeBytesMax = 16 << 10
-	// innerChunksBytesMax is the number of bytes that one process may write as chunks under V.
+	// innerChunksBytesMax is the number of bytes that one process may write as chunks under V, not
+	// counting those that it writes while it creates the store or migrates it to IdentityVersion.
 	innerChunksBytesMax = 8 << 20
 )
 

@@ -40,12 +40,14 @@ const (
 // store is opened.
 const verifiedAtOnce = 2
 
-// storeFileName matches the names that the store and badger use, such as MANIFEST and 000012.sst.
+// storeFileName matches the names that the store and badger use, such as MANIFEST and 000012.sst,
+// except for the names of the sorted files.
 var storeFileName = regexp.MustCompile(`^[A-Z][A-Z-]+(\.\w+)?$|\.(sst|vlog|mem)$`)
 
-// checkFiles returns an error if a store's directory has a pipe or a link, or a folder in the place
-// of a file. Badger would wait for a pipe, and write through a link to wherever it leads, and the
-// directory may have come from a third party. It also refuses a store that has failed.
+// checkFiles returns an error if a store's directory has a pipe or a link, or a folder whose name
+// matches storeFileName. Badger would wait for a pipe, and write through a link to wherever it
+// leads, and the directory may have come from a third party. It also refuses a store that has
+// failed.
 func checkFiles(dir string) error {
 	names, err := os.ReadDir(dir)
 	if err != nil {

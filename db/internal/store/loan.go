@@ -229,6 +229,7 @@ func (l *Loan) checkSuccessor(set *borrowedSet) error {
 }
 
 // get returns the newest record of a key that is above neither version nor the sync point, or nil.
+// Only the record of KeyReach may be above the sync point.
 func (l *Loan) get(key []byte, version uint64) (found *borrowedItem, err error) {
 	// This is the only record that is shown from above the sync point. Open needs it to detect a
 	// log that has lost entries.

@@ -42,8 +42,8 @@ const (
 	spillCounters = 1 << 20
 )
 
-// spillable reports whether a key belongs to an element that commands can overwrite any number of
-// times.
+// spillable reports whether the changes of the element with a key may be spilled. Commands can
+// overwrite such an element any number of times.
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
 	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow,

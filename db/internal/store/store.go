@@ -40,7 +40,7 @@ const (
 )
 
 // This fails to compile if a result could exceed valueBytesMax. A result consists of the effects of
-// a program and three texts.
+// a program, three texts and a few short fields.
 const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMax - 1024)
 
 // Store wraps badger with the few operations that a ledger needs. It is safe for concurrent use,

@@ -181,8 +181,8 @@ func (s *Store) noticeTables() error {
 	return s.followTables()
 }
 
-// flushesEnded reports whether no full memtable waits to be flushed. To stay cheap, it may report
-// false without checking.
+// flushesEnded reports whether no full memtable waits to be flushed and no compaction is
+// committing. To stay cheap, it may report false without checking.
 func (s *Store) flushesEnded() bool {
 	tried := s.tables.tried.Load()
 	// During a write, a full memtable may have no successor yet, and would look like the only one.

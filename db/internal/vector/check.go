@@ -195,7 +195,8 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 	return false
 }
 
-// isFixed reports whether an expression is nil, or has one value throughout an execution.
+// isFixed reports whether an expression is nil, or is supported and has one value throughout an
+// execution.
 func (f *Fragment) isFixed(e *tree.Expr) bool { return f.supports(e) && uses(e) == 0 }
 
 // supportsAggregate reports whether newState knows the call of an aggregate.
@@ -231,8 +232,8 @@ func direction(e *tree.Expr) int {
 	return 0
 }
 
-// cannotFail reports whether an expression cannot fail for only some rows: it fails for all or for
-// none. Rows can then be skipped without hiding an error.
+// cannotFail reports whether an expression is known to fail either for all rows or for none. Rows
+// can then be skipped without hiding an error.
 func cannotFail(e *tree.Expr) bool {
 	switch {
 	// Nothing is known about subqueries, aggregates and window functions.
@@ -266,7 +267,8 @@ func isFixedMatch(e *tree.Expr) bool {
 }
 
 // isTotalCall reports whether a call is one of totalFunctions, and only one argument depends on the
-// row. That argument must be a date or a time, or else be the first one and need no parsing.
+// row. That argument must be a date or a time, or else be the first one and be a numeric or a
+// string that needs no parsing.
 func isTotalCall(e *tree.Expr) bool {
 	at := slices.IndexFunc(e.Args, readsRow)
 	if !totalFunctions[e.Func.Name] || slices.ContainsFunc(e.Args[at+1:], readsRow) {
@@ -289,5 +291,6 @@ func readsRow(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn || e.Op == tree.OpOutput || slices.ContainsFunc(e.Args, readsRow)
 }
 
-// CannotFail reports whether each of some expressions fails either for all rows or for none.
+// CannotFail reports whether each of some expressions is known to fail either for all rows or for
+// none.
 func CannotFail(list ...*tree.Expr) bool { return all(list, cannotFail) }

@@ -57,8 +57,8 @@ func isCommitTime(e *tree.Expr) bool {
 	return is(e, columns.CommittedAt)
 }
 
-// grainOfCall returns the grain of a call that looks only at the day or the hour of the commit
-// time, and 1 for any other call.
+// grainOfCall returns the grain of a call that is known to look only at the day or the hour of the
+// commit time, and 1 for any other call.
 func (w *worker) grainOfCall(e *tree.Expr) int64 {
 	// takes reports whether the call has n arguments, with the commit time at position at and fixed
 	// values elsewhere.

@@ -72,8 +72,8 @@ func (g *groups) skipping() (*extremeGroups, readOrder) {
 	return s, inward
 }
 
-// groupsMax returns how many groups the conditions allow, or math.MaxInt if they set no bound. For
-// example, GROUP BY account has at most two groups WHERE account IN ('a', 'b').
+// groupsMax returns how many groups the conditions allow, or math.MaxInt if they set no bound of at
+// most boundMax. For example, GROUP BY account has at most two groups WHERE account IN ('a', 'b').
 func (f *Fragment) groupsMax() int {
 	const boundMax = 1024 // with more groups, comparing each with a summary does not pay
 	count := 1

@@ -177,7 +177,7 @@ func (v *View) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index
 	}
 	row.Balance, row.Version = b.Amount, b.Changes
 	if changed <= v.l.base {
-		return nil // the change is older than the stored history, so its index is unknown
+		return nil // the change is older than the stored history, or the row need not show it
 	}
 	row.UpdatedIndex = changed
 	row.UpdatedAt, err = v.l.times.At(changed)

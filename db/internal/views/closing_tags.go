@@ -21,7 +21,8 @@ import (
 
 // closingTags is the result of that replay.
 type closingTags struct {
-	// counted says for each entry that such a Tag names whether it counts as a closing entry.
+	// counted says for each retained, posted entry that such a Tag names whether it counts as a
+	// closing entry.
 	counted   map[books.Position]bool
 	restating []tagRestatement // the changes that affect closed days
 	held      budget.Buffer

@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Blocks have the tags that an entry was posted with. A scan adds the tags that the verb Tag has
-// set up to its view, and for the table journal_tags makes a row of each tag.
+// Blocks have the tags that an entry was posted with. A scan applies the changes that the verb Tag
+// has made up to its view, and for the table journal_tags makes a row of each tag.
 
 // tagScan is a scan of Journal or Tags. It wraps a scan of the stored Journal.
 type tagScan struct {

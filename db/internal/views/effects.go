@@ -11,8 +11,8 @@ import (
 )
 
 // Operations returns the rows of the table operations, one for each action of an applied command,
-// such as a transfer or the creation of an account. If kind is not empty, it returns only the
-// operations of that kind.
+// such as a transfer or the creation of an account, and for each action of the ledger at a
+// deadline. If kind is not empty, it returns only the operations of that kind.
 func (v *View) Operations(scan sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	return v.operations(scan, kind, nil), nil
 }

@@ -135,8 +135,8 @@ func (c *fieldChanges) ofEntry(
 	return rows, nil
 }
 
-// steps returns the steps of an entry in order, followed by a step for each account that the entry
-// created implicitly, by naming it.
+// steps returns the steps of an entry in order, followed by a step for each further account that
+// the entry created, by naming it or with the verb CreateAccount.
 func (c *fieldChanges) steps(e *decoded) (steps []accountStep, _ error) {
 	named := map[string]bool{}
 	add := func(s accountStep) {

@@ -68,7 +68,7 @@ type laterTags struct {
 	// filter is a Bloom filter of the references in byEntry, with one bit for each.
 	filter  []uint64
 	keys    map[string]bool // the keys of all later tags
-	atLeast juno.Index      // a known lower bound for the number of entries with later tags
+	atLeast juno.Index      // at least so many entries have later tags, or memory was scarce
 	held    budget.Buffer
 }
 

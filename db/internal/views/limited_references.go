@@ -10,7 +10,7 @@ import (
 )
 
 // reversedReference returns the reference that an entry reverses, or "" if the reader may not learn
-// it. A single reversed entry has the same accounts as its reversal, so the reader sees it too. A
+// it. A single reversed entry has all the accounts of its reversal, so the reader sees it too. A
 // whole group (ReversesEntry is 0) may have entries outside the scope. Its reference is shown only
 // if the reader's client sent the reversal or the group.
 func (l *limitedView) reversedReference(r *books.Entry) string {

@@ -7,9 +7,10 @@ import (
 )
 
 // WithDeadlines implements query.View. It returns the ledger as it would be once the deadlines up
-// to the time t are processed, or nil if none is due. The ledger processes deadlines in log entries
-// without a command, so WithDeadlines executes such entries until one finds nothing to do. all is
-// false if it stopped earlier, because their writes had reached bytesMax bytes.
+// to the time t are processed, or nil if none is due, the ledger is halted, or its deadlines are
+// held. The ledger processes deadlines in log entries without a command, so WithDeadlines executes
+// such entries until one finds nothing to do. all is false if it stopped earlier, because their
+// writes had reached bytesMax bytes.
 func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all bool, _ error) {
 	last, err := v.l.times.At(v.at)
 	if err != nil {

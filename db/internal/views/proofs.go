@@ -11,8 +11,8 @@ import (
 
 // Proofs returns the rows of the table proofs: one row per vote of a commit certificate. A
 // certificate has the signed votes by which a quorum of nodes has committed an entry, and the row's
-// log index is that entry. The signed hash belongs to the entry that the node had prepared, or
-// accepted, when it voted, which is the same entry or a later one.
+// log index is that entry. The signed hash belongs to the entry that the node had prepared when it
+// voted, which is the same entry or a later one.
 //
 // Not every entry has a certificate. One covers the entries after the previous certificate, up to
 // its own. With certificates at 10 and 25, the second covers 11 to 25. So the scan must first find

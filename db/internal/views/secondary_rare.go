@@ -22,7 +22,7 @@ import (
 
 var setAccountWord = []byte(journal.SetAccount.String())
 
-// present is the value of an index record, whose key has all the information.
+// present is the value of an index record whose key has all the information.
 var present = []byte{1}
 
 // AppendRare appends the index records of an entry that is cosigned or may have changed an existing

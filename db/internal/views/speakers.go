@@ -70,7 +70,7 @@ func (v *View) storedAccount(name string) (state.Account, bool, error) {
 // author's entry, as by the batch of an import, is checked as it was when it was opened.
 func (v *View) speaksFor(by author, name string) (bool, error) {
 	if ok, err := v.hasOperator(by.keys); ok || err != nil {
-		return ok, err // a shortcut: the check below would accept an operator too
+		return ok, err // the check below accepts an operator too, within the sender's scope
 	}
 	a, _, err := v.storedAccount(name)
 	if err != nil {

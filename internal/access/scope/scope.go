@@ -21,7 +21,7 @@ import (
 )
 
 // PrefixesMax limits the prefixes of a scope. Each has at most [juno.NameBytesMax] bytes. The
-// intersection of two scopes can have twice as many prefixes.
+// intersection of two scopes can have almost twice as many prefixes.
 const PrefixesMax = 32
 
 const (

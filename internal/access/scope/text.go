@@ -46,7 +46,7 @@ func Decode(text string) (s Scope, err error) {
 	var prefixes []string
 	rest, nothing := strings.CutPrefix(text, wordNothing)
 	// Without the word nothing, the text must have at least one prefix. An intersection of two
-	// scopes can have twice PrefixesMax.
+	// scopes can have almost twice PrefixesMax.
 	for !nothing && (prefixes == nil || strings.HasPrefix(rest, ` "`)) {
 		var p string
 		if p, rest, err = cutQuoted(strings.TrimPrefix(rest, " ")); err != nil {

@@ -44,8 +44,9 @@ func Spread(samples []float64) float64 {
 	return (slices.Max(samples) - slices.Min(samples)) / median
 }
 
-// Percentile returns the smallest latency, in µs, that at least the given share of the latencies
-// does not exceed. It returns 0 if there are none, and sorts its argument.
+// Percentile returns the smallest latency, in µs, that more than the given share of the latencies
+// does not exceed, or the greatest if the share is 1. It returns 0 if there are none, and sorts its
+// argument.
 func Percentile(latencies []time.Duration, share float64) float64 {
 	if len(latencies) == 0 {
 		return 0

@@ -99,10 +99,11 @@ func (f *File) columnNamed(name string) int {
 	return slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
 }
 
-// isOtherHeader reports whether r is the header of a section. Such a header has no digit. It shares
-// at least three names with the table's header, one of them a money column's. Within the table, it
-// is also enough that it names a date and an amount. Above the table, one of the shared names must
-// be a text column's, which tells it from the heading of a summary of debits and credits.
+// isOtherHeader reports whether r is the header of a section. Such a header has at least three
+// cells, and no digit. It shares at least three names with the table's header, one of them a money
+// column's. Within the table, it is also enough that it names a date and an amount. Above the
+// table, one of the shared names must be a text column's, which tells it from the heading of a
+// summary of debits and credits.
 func (f *File) isOtherHeader(r *row) bool {
 	const namesMin = 3
 	if len(r.cells) < namesMin || !isUnitsRow(r) || f.options.positional() {
@@ -123,8 +124,8 @@ func (f *File) isOtherHeader(r *row) bool {
 
 // sectionOf maps the columns of a section's header to the table's columns, by name, by role, or
 // else by position if the two headers are equally wide. A column that matches none is added to the
-// table as an ignored column. The result is nil if every column keeps its place, or if the table
-// would exceed columnsMax.
+// table as an ignored column. The result is nil if the section is within the table and every column
+// keeps its place, or if the table would exceed columnsMax.
 func (f *File) sectionOf(header *row) *section {
 	// A section above the table's header is always rewritten, so that its rows become data.
 	s, moved := new(section), header.index < f.first

@@ -107,7 +107,7 @@ type File struct {
 	camelCase     bool // the header names the date or the amount only in camel case
 	columns       []column
 	at            [roles]int // the column of each role, or noColumn
-	money, texts  []int      // the columns with a money role, and with a text role
+	money, texts  []int      // the columns with a money role, and the columns in wording.texts
 	key           int        // the column that groups a journal's rows into entries
 	titleCurrency string     // the currency that a row above the table names
 	entryCurrency string     // the currency of the first row of a journal's current entry

@@ -6,7 +6,7 @@ package bookfile
 // choose a role, a direction or a row of totals, as in readQualifiers and adoptDirection. A new
 // word there can change the entries of a file.
 
-// These stems classify the names of ignored columns.
+// Most of these stems classify the names of ignored columns.
 var (
 	identifierStems = stems(keywords(`id, no, nr, number, nummer, numéro, code, ref, reference,
 		count, date, datum, fecha, time, zeit, uhrzeit, rate, kurs, wechselkurs, umrechnungskurs,

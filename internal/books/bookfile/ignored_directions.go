@@ -42,7 +42,8 @@ func (f *File) direction(cell string) side {
 }
 
 // isUnsigned reports whether the file is a statement in which no used column says which way the
-// money goes: there is no direction, debit or credit column, and no amount has a sign.
+// money goes: there is no direction, debit or credit column, and no amount is negative or has a
+// suffix such as CR.
 func (f *File) isUnsigned() bool {
 	if f.Shape != Statement || f.hasSideColumn() {
 		return false

@@ -56,7 +56,8 @@ var commentTag = regexp.MustCompile(`([^\s,:]+):[ \t]*([^,\n]*)`)
 // commentTagsMax leaves some of an entry's 32 tags for its other texts.
 const commentTagsMax = 20
 
-// ownTags are the names of the tags that the import sets itself.
+// ownTags are the names of the tags that the import sets itself, except the further tags of a
+// bank's own format, such as "split".
 var ownTags = []string{IDTag, RowTag, ReferenceTag, "type", "code", "entry", "comment"}
 
 // tagComments gives an entry of hledger the tags that its comments have.

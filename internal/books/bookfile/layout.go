@@ -59,8 +59,8 @@ func (f *File) findLayout() error {
 	return f.assignRoles(header)
 }
 
-// findHeader returns the row with the most known column names before the first row of data, or nil.
-// A row of data is recognized by a date and at least three cells.
+// findHeader returns the row with the most known column names, or nil. Once it has a candidate, it
+// stops at the first row of data, which is recognized by a date and at least three cells.
 func (f *File) findHeader(head []row) (header *row) {
 	best := 0
 	for i := range head[:min(len(head), headRowsMax)] {

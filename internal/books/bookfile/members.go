@@ -18,7 +18,7 @@ import (
 	"juno/internal/books/bookfile/bankfile"
 )
 
-// These limit the files of one import, including the files in zip archives, because all are held in
+// These limit an import of several files or of a zip archive, because all its files are held in
 // memory.
 const (
 	membersMax      = 2000 // five years of daily statements

@@ -24,7 +24,8 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 }
 
 // Exchanged returns the derived reference that a statement's entry would have if the day and the
-// month of its date were swapped, or "" if the date has no such reading.
+// month of its date were swapped, or "" if the date has no such reading. The occurrence number is
+// always 1.
 func (f *File) Exchanged(e *Entry) (string, error) {
 	f, e = f.local(e)
 	// A day above 12 cannot be a month.

@@ -37,7 +37,7 @@ func (b *builder) repeatedPayment(earlier uint32) error {
 }
 
 // repeatsPostings reports whether postings consist of two or more copies of a shorter list, in any
-// order.
+// order. It is false for fewer than JoinedPostingsMin postings.
 func repeatsPostings(postings []Posting) bool {
 	if len(postings) < JoinedPostingsMin {
 		return false

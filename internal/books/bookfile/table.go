@@ -107,7 +107,8 @@ func mostCommon(numbers []int) (number, times int) {
 	return number, times
 }
 
-// load reads into t.data all rows except the ones that the options skip and omit leave out.
+// load reads into t.data all rows except a first line such as "sep=;" and the rows that the options
+// skip and omit leave out.
 func (t *tableReader) load() error {
 	for i := range t.rows.count() {
 		var r row
@@ -134,8 +135,9 @@ func (t *tableReader) cutTitle() error {
 	for _, r := range t.data[:min(len(t.data), headRowsMax)] {
 		widths = append(widths, len(r.cells))
 	}
-	// The header is the first row that is as wide as most rows are. That width must occur more than
-	// once, unless the row is the last one and has the known names of a header.
+	// The header is the first row that reaches the most common width among the rows with several
+	// cells. That width must occur more than once, unless the row is the last one and has the known
+	// names of a header.
 	wide := slices.DeleteFunc(slices.Clone(widths), func(n int) bool { return n == 1 })
 	usual, times := mostCommon(wide)
 	n := slices.IndexFunc(widths, func(width int) bool { return width >= usual })

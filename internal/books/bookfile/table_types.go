@@ -88,8 +88,8 @@ func (t *tableReader) chooseType(i int) error {
 			return t.convertDates(i)
 		}
 		c.Type = t.surveyNumbers(i)
-		// The column is named like a date. It gets this note unless the surveys have explained its
-		// type.
+		// A column that is named like a date but stays text gets this note, unless the surveys have
+		// explained its type.
 		if t.columns[i].role == roleDate && c.Type == typeText && len(t.Notes) == notes {
 			t.note("column %s has no dates in a known form, and compares as text", t.columnName(i))
 		}
@@ -243,7 +243,8 @@ func lexQuantity(cell string) (numberText, bool) {
 }
 
 // surveyNumbers returns the type of a column that holds no dates: an integer type, a numeric type,
-// or text. It warns where numbers lose their currency, and in some cases where they stay text.
+// or text. It warns where numbers lose their currency, unless the option numeric names the column,
+// and in some cases where they stay text.
 func (t *tableReader) surveyNumbers(i int) string {
 	var units []string
 	// forced says that the option numeric names the column. integers says that every cell is a

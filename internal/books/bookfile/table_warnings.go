@@ -56,7 +56,7 @@ func (t *tableReader) noteGuessedEncoding() error {
 }
 
 // noteBrokenRows warns of a row whose cells may have shifted, and of rows that a quotation mark has
-// joined. The last row is left to cutFooter.
+// joined. A last row that lacks cells is left to cutFooter.
 func (t *tableReader) noteBrokenRows() {
 	short := slices.IndexFunc(t.data[:max(len(t.data)-1, 0)], func(r row) bool {
 		return int(t.widths[r.index]) < len(t.columns)

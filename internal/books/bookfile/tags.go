@@ -24,8 +24,9 @@ const (
 // taggingNames spells the taggings for --columns.
 var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 
-// foreignPrefix is put before a key from the file that is one of ownTags, the keys that the import
-// sets itself and by which it recognizes rows. For example, "type" becomes "source.type".
+// foreignPrefix is put before a key from a tag column that is one of ownTags, the keys that the
+// import sets itself. It recognizes rows by some of them. For example, "type" becomes
+// "source.type".
 const foreignPrefix = "source."
 
 // ClosingTag is a key that has a meaning in reports: the income statement leaves out an entry with

@@ -4,9 +4,9 @@ package bookfile
 // was sent, and the target amount, which arrived. For example, a row sends 100 USD, and 90 EUR
 // arrive. Which of them is the account's depends on the row's direction.
 
-// hasTargets reports whether a statement has a column of the amounts that arrived. Unless --columns
-// names that column, the file must have the typical layout of such a history: a target currency, a
-// direction and an id, but no running balance.
+// hasTargets reports whether a statement that is read with --account has a column of the amounts
+// that arrived. Unless --columns names that column, the file must have the typical layout of such a
+// history: a target currency, a direction and an id, but no running balance.
 func (f *File) hasTargets() bool {
 	return f.options.account != "" && f.has(roleTargetAmount) &&
 		(f.columns[f.at[roleTargetAmount]].given ||

@@ -109,9 +109,9 @@ func (f *File) checkTotal(r *row, of tallies) error {
 	return f.compareTotal(r, of, oneSide)
 }
 
-// compareTotal returns an error unless each amount in r is the sum of its column in of, with or
-// without the skipped rows. With oneSide, the sum of only the incoming or only the outgoing amounts
-// fits too.
+// compareTotal returns an error unless each amount in r, apart from its balance, is the sum of its
+// column in of, with or without the skipped rows. With oneSide, the sum of only the incoming or
+// only the outgoing amounts fits too.
 func (f *File) compareTotal(r *row, of tallies, oneSide bool) error {
 	currency := r.text(f.at[roleCurrency])
 	if !isUnit(currency) {

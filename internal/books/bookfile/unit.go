@@ -57,8 +57,9 @@ func (f *File) HeaderDigest() string {
 
 func (f *File) isScaled() bool { return f.options.unit != "" && f.options.unit != WholeUnit }
 
-// checkTableOptions refuses the options that apply only to tables if the file is a source, such as
-// OFX. For MinorUnit it loads the decimal places of the ledger's currencies into f.scales.
+// checkTableOptions refuses a unit other than 1 and the roles tag and tags, which apply only to
+// tables, if the file is a source, such as OFX. For MinorUnit it loads the decimal places of the
+// ledger's currencies into f.scales.
 func (f *File) checkTableOptions() (err error) {
 	switch o := &f.options; {
 	case f.source != nil && f.isScaled():

@@ -8,8 +8,8 @@ import (
 
 // The description of an entry is the text from which, among other things, its reference is derived.
 // If it changed, a second import would post the entry again. So only columns with a role give the
-// description. Any other text that is found follows the description in the memo, as the notes do,
-// and does not affect the reference.
+// description. Any other text that is found does not affect the reference. Like the notes, it
+// follows the description in the memo, or in a journal goes into the entry's comments.
 
 // wording says which columns give the description and the notes of an entry.
 type wording struct {

@@ -15,7 +15,8 @@ import (
 )
 
 // readWorkbook fills the spool from one sheet of an xlsx workbook. The library excelize reads the
-// cells, from a temporary copy that has only the parts with cells (copyCellParts).
+// cells, from a temporary copy that has only the parts that are needed to read them
+// (copyCellParts).
 func (f *File) readWorkbook(data *io.SectionReader) (err error) {
 	dir, err := os.MkdirTemp("", "juno-import-")
 	if err != nil {
@@ -126,8 +127,9 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 }
 
 // each calls visit with the rows of a sheet until visit returns false. Cells that are numbers get
-// the prefix typedMark, and formulas without a stored result are empty. It returns what the scan of
-// the sheet has found, such as the types of the cells.
+// the prefix typedMark, except where tableCell removes it for SQL, and formulas without a stored
+// result are empty. It returns what the scan of the sheet has found, such as the types of the
+// cells.
 func (w workbook) each(
 	sheet string, visit func(line int, cells []string) (bool, error),
 ) (*sheetCells, error) {

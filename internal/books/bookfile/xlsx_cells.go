@@ -17,8 +17,8 @@ type sheetCells struct {
 	merges                   []merge
 }
 
-// cellSet is a set of cells. It has the columns of each line, from line 1 up to the last line with
-// a member.
+// cellSet is a set of cells. It has the columns of each line, from line 1 up to the last line to
+// which a member was added.
 type cellSet []columnSet
 
 func (s cellSet) has(line, column int) bool {
@@ -86,7 +86,7 @@ func (f *File) checkCells() error {
 	return c.checkBlank(line+1, len(f.cells.uncomputed)+1, f.rows.count())
 }
 
-// mayBeDirection reports whether findDirection would choose column i if it had a value in every
+// mayBeDirection reports whether findDirection might choose column i if it had a value in every
 // row.
 func (f *File) mayBeDirection(i int) bool {
 	c, main := &f.columns[i], f.at[f.mainAmount()]
@@ -206,7 +206,8 @@ func (f *File) mayLackDigits(r *row, column int) bool {
 	return true // ids often differ only in their last digits, after many zeros
 }
 
-// describes reports whether column i is of a kind that gives the memo or the tags of an entry.
+// describes reports whether column i has a role that describes an entry: a text, a type, a code, or
+// a reference that does not serve as the id.
 func (f *File) describes(i int) bool {
 	of := f.columns[i].role
 	return of >= rolePayee || of == roleType || of == roleCode ||

@@ -89,7 +89,7 @@ func (p *cellParts) find() error {
 			Target string `xml:"Target,attr"`
 		} `xml:"Relationship"`
 	}
-	// Of these parts, only the shared strings, the table of all texts in cells, are streamed.
+	// Of these parts, only the shared strings, the workbook's table of texts, are streamed.
 	err := errors.Join(p.need("[content_types].xml", false), p.need("_rels/.rels", false),
 		p.need(shared, true), p.parse("xl/workbook.xml", &book),
 		p.parse("xl/_rels/workbook.xml.rels", &links))
@@ -151,7 +151,7 @@ func (p *cellParts) need(name string, streamed bool) error {
 	return nil
 }
 
-// parse decodes the XML of a part that must exist, and adds the part to the copy.
+// parse decodes the XML of a part that must exist, and adds the part to p.needed.
 func (p *cellParts) parse(name string, into any) error {
 	if p.all[name] == nil {
 		return damaged(fmt.Errorf("part %q is missing", name))

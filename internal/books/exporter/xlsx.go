@@ -39,8 +39,9 @@ type workbook struct {
 	sheets, line int
 }
 
-// WriteXLSX writes rows as a workbook. Numbers, dates and times are typed cells. Text is never a
-// formula or a number, and an integer or an exact amount that a spreadsheet would round is text.
+// WriteXLSX writes rows as a workbook. Numbers, times and the dates in a column named "date" are
+// typed cells. Text is never a formula or a number, and an integer or an exact amount that a
+// spreadsheet would round is text.
 func WriteXLSX(w io.Writer, name string, rows juno.Rows) error {
 	return writeXLSX(w, name, rows, excelize.TotalRows)
 }

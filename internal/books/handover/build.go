@@ -104,7 +104,7 @@ func (b *builder) build() (*Report, error) {
 		func() error { return b.copyRows(&changesFile, changesStatement) },
 	)
 	// The other steps of version 2 write the financial statements and the details (details.go).
-	// locate finds the ranges of the log that the steps after it read.
+	// locate finds the ranges of the log that most of the steps after it read.
 	if b.report.Version > 1 {
 		parts = append(parts, b.statements, b.locate, b.backdatedEntries, b.laterReversals, b.tags,
 			b.links, b.cosigners, b.pending, b.prices)

@@ -98,9 +98,9 @@ func (v *review) fromLedger(p reported, currency string) ([]ChangedResult, error
 }
 
 // laterEntries warns of entries that were recorded after the position of the last package, and that
-// the packages would list if they were written today: entries dated up to the end of its period,
-// and later reversals. from is the first day that the packages cover. Such entries need not change
-// the packages' results.
+// the packages would list or sum if they were written today: entries dated up to the end of its
+// period, and later reversals. from is the first day that the packages cover. Such entries need not
+// change the packages' results.
 func (v *review) laterEntries(last *Report, from string) {
 	at, to := last.Proof.Head.Index, last.To.String()
 	n, err := v.ledger.numbers(juno.Query{Text: laterText, Args: []juno.Arg{

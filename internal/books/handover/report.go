@@ -26,11 +26,13 @@ type Report struct {
 	Version  int      // of the package's format
 	After    juno.Pos // the position of the package that this one continues; zero for none
 	Currency string   // the reporting currency, or ""
-	// Restatements counts the changes that were made to this package's figures after their days
-	// were closed, or to the figures of the earlier packages of its chain after they were written.
+	// Restatements counts the restatements that were made to this package's figures after their
+	// days were closed, or to the figures of the earlier packages of its chain after they were
+	// written.
 	Restatements int
 	Warnings     []string // the warnings in README.txt
-	// Changed lists the results of earlier periods that differ from what their packages reported.
+	// Changed lists the results, of the package's own period or of earlier days, that have changed
+	// since they were reported.
 	Changed []ChangedResult
 	// Reduced is the reason why Write fell back to version 1 of the format, or empty.
 	Reduced string
@@ -134,7 +136,8 @@ const neverCovered = "refused commands, balance assertions, imports and the data
 // one for each file.
 const ignoredNamed = 5
 
-// details describes the contents that a package of version 1 lacks.
+// details describes the contents that a package of version 1 lacks, apart from the later reversals
+// and the backdated entries.
 const details = "financial statements, tags, links of reversals and captures, cosigners, " +
 	"pending entries, prices, restatements"
 

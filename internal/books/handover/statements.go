@@ -142,7 +142,7 @@ type statementLine struct {
 // financialStatement holds the amounts of an income statement or a balance sheet.
 type financialStatement struct {
 	lines map[statementLine]juno.Amount
-	err   error // the first error, which is a sum that is too large
+	err   error // the first error, such as a sum that is too large
 }
 
 func newFinancialStatement() *financialStatement {

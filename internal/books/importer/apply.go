@@ -54,7 +54,7 @@ func (c *chunk) join(next *chunk) {
 
 // These values of chunk.entries mark commands that post no entry of the file.
 const (
-	creation   = -1 - iota // creates a currency or an account
+	creation   = -1 - iota // creates a currency or an account, or is part of an undo
 	move                   // moves a known row to other accounts
 	annotation             // stores links, a tag or a price
 	record                 // heads an atomic batch, or is a step of the lease

@@ -355,8 +355,8 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 				"may be booked twice"
 		}
 	}
-	// The remaining causes are about the opening balance. books is the opening balance that the
-	// books imply.
+	// The remaining causes depend on whether the books explain the opening balance. books is the
+	// opening balance that the books imply.
 	books := plus(g.balance.Amount, g.excess)
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
 		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))

@@ -26,10 +26,10 @@ type candidate struct {
 	use
 	reference string
 
-	// The following fields are empty for an entry before the ledger's snapshot. held is the entry
-	// as the log has it. tags are its tags with an id, a row number or a reference column
-	// (isIdentifying). key and id are the key and the value of the tag that has its id or row
-	// number.
+	// The following fields have only empty values for an entry before the ledger's snapshot. held
+	// is the entry as the log has it. tags are its tags with an id, a row number or a reference
+	// column (isIdentifying). key and id are the key and the value of the tag that has its id or
+	// row number.
 	held    entry
 	tags    []journal.Tag
 	key, id string

@@ -13,8 +13,8 @@ type Category struct {
 	Rows int
 }
 
-// categories counts the missing rows of a statement by the rule that chose their other side. The
-// keys are values of bookfile.Entry.Category, which numbers the rules from 1.
+// categories counts the missing and the moved rows of a statement by the rule that chose their
+// other side. The keys are values of bookfile.Entry.Category, which numbers the rules from 1.
 type categories struct {
 	rows   map[int]int
 	inside map[int]string // a note for each rule that matched inside a word
@@ -31,8 +31,8 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 	}
 }
 
-// idleRulesMax is the largest number of rules for which the report also lists the rules that
-// matched no row.
+// idleRulesMax is the largest number of rules, counting the default account as one, for which the
+// report also lists the rules that matched no row.
 const idleRulesMax = 20
 
 // reportCategories fills Plan.Categories, and adds the notes about moves and rules.

@@ -205,7 +205,7 @@ func (c *checker) checkBankAccount() error {
 // sameBankAccount compares two spellings, such as an IBAN and BANK/NUMBER, or a card's number and
 // its last digits. Some countries' IBANs have two check digits after the number.
 func sameBankAccount(a, b string) bool {
-	// number returns the last run of digits, without leading zeros.
+	// number returns the last run of digits, without leading zeros. It ignores hyphens and dots.
 	number := func(text string) string {
 		text = strings.ReplaceAll(strings.ReplaceAll(text, "-", ""), ".", "")
 		runs := strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })

@@ -24,7 +24,8 @@ const chunkEntries = 8192
 // chunkBytes bounds a chunk of large entries.
 const chunkBytes = 4 << 20
 
-// checker is the state of one call of Check.
+// checker is the state of one check of a file. decideVerdicts makes a new one whenever it starts
+// over.
 type checker struct {
 	*Plan
 	books *books

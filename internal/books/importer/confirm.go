@@ -230,7 +230,8 @@ func (l *line) fitsAccounts(it *item) bool {
 }
 
 // mayClearLate reports whether a row can be an entry that is dated up to namedDaysMax days before
-// it. If the entry is a cheque, the row must be one too, because banks mark cheques as such.
+// it. If the entry is a cheque by its memo, the row must be one too, because banks mark cheques as
+// such.
 func mayClearLate(l *line, it *item) bool {
 	return it.Day < l.date && distance(l, it) <= namedDaysMax &&
 		(!it.wording().isCheque() || l.wording().isCheque() || l.check != "")

@@ -100,9 +100,9 @@ func (c *checker) checkDecision(row *decision, n int) error {
 }
 
 // withoutUnedited drops the decisions that merely repeat the table's verdict, if that verdict comes
-// with a note. The plan was written with these verdicts, so they do not show that the user has
-// looked at their rows, and the note must stay. Evidence about several rows keeps its note only if
-// none of them was edited.
+// with a note and its certainty is inferred or distinct. The plan was written with these verdicts,
+// so they do not show that the user has looked at their rows, and the note must stay. Evidence
+// about several rows keeps its note only if none of them was edited.
 func (c *checker) withoutUnedited(rows []decided) []decided {
 	unedited := map[*evidence]int{}
 	for _, r := range rows {

@@ -37,7 +37,8 @@ type entry struct {
 	memo      string
 	postings  []journal.Posting
 	// leads says that postings[0] is the first posting of the whole entry. That need not be so if
-	// the postings were narrowed to one account.
+	// the postings were narrowed to one account. For an entry of the log, leads is set only if that
+	// posting is also the first of its command.
 	leads bool
 	// undated says that it is a reversal whose date is lost, and that has the date of its original
 	// instead.

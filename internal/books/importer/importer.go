@@ -140,7 +140,8 @@ type Plan struct {
 	Skipped int
 	// Moved counts the known rows that get other accounts.
 	Moved int
-	// Balances are the comparisons of a statement's balances with the books.
+	// Balances are the comparisons of a statement's balances with the books. They also report a
+	// journal's balance assertions that fail, and a statement of another bank account.
 	Balances []Comparison
 	// Changed counts the known entries whose memo, tags or other account differ in the ledger.
 	Changed int

@@ -25,8 +25,9 @@ import (
 // matching is the state of the search for known rows.
 type matching struct {
 	seed maphash.Seed
-	// claimed has the hashes of the entries that account for a row. The value is true if the entry
-	// has several payments and the row is just one of them, so that other rows can claim the rest.
+	// claimed has the hashes of the entries that account for a row, of the void entries
+	// (reversals.void), and of the claimed payment ids. The value is true if the entry has several
+	// payments and the row is just one of them, so that other rows can claim the rest.
 	claimed map[uint64]bool
 	reversals
 	filter referenceFilter
@@ -100,7 +101,7 @@ func newMatching() matching {
 }
 
 // isClaimed reports whether an entry accounts for a row of the file, or for a row of a statement in
-// the file's chain.
+// the file's chain. A void entry counts as claimed too (addReversed).
 func (c *checker) isClaimed(at usedAt) bool {
 	if len(c.chained) > 0 && c.chained[c.books.runAround(at.index).origin().Index] != 0 &&
 		// An opening entry is exempt, because an account has only one for all its statements.

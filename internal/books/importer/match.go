@@ -170,8 +170,8 @@ func (c *checker) readLines() (map[*register][]*line, error) {
 		case c.known[n] || e.IsOpening() || amount.Sign() == 0:
 			return nil
 		// A row is always kept if an item or a link has its amount, or if it is part of a batch.
-		// Any other row can only match as part of a sum or by a typing error, and counts against
-		// the limit.
+		// Any other row can match only through a sum or a resemblance, such as a typing error, and
+		// counts against the limit.
 		case amounts[keyOf(amount)] || e.Batch.Size > 1:
 		case odd == oddLinesMax:
 			c.unsearched = true

@@ -86,7 +86,8 @@ func areClose(l *line, it *item) bool {
 }
 
 // isClose reports whether an item that was booked by hand is near a row and has a close amount, and
-// no cheque speaks against the pair.
+// no cheque speaks against the pair. The item must not be presumed, or dated after the file's last
+// day.
 func (s *search) isClose(l *line, it *item) bool {
 	return s.isNear(l, it) && !it.presumed && it.Day <= s.last && areClose(l, it) &&
 		!l.lacksCheque(it) && !contradicts(l, it)

@@ -130,9 +130,9 @@ func (c *checker) missingPrices() ([]bookfile.Price, storedPrices, error) {
 
 // obstacleToPrices says why the import sets no price at all, or returns "".
 func (c *checker) obstacleToPrices() (string, error) {
-	// Earlier releases left prices out, and repeating their import must change no report. So a file
-	// whose entries are all known sets none if it was imported before, or if no record of a
-	// journal's import shows where the entries came from.
+	// Earlier releases left prices out, and repeating their import must change no report. So
+	// without --prices all, a file whose entries are all known sets none if it was imported before,
+	// or if no record of a journal's import shows where the entries came from.
 	isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
 	ofJournal := func(r *run) bool { return r.account == "" }
 	if c.options.Prices != pricesAll && c.Entries > 0 && c.Known == c.Entries &&

@@ -45,8 +45,8 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
-	// Warning, unless it is empty, names the entry or the row that the item may repeat, or says
-	// that the item is still open and that a posted row may include it.
+	// Warning, unless it is empty, says what the item may repeat or was taken for, or that the item
+	// is still open and that a posted row may include it.
 	Warning string
 }
 

@@ -23,7 +23,8 @@ const (
 	headBytesMax = 8<<10 + statementsBytesMax
 	// statementsBytesMax bounds the statements in that record. Further ones are left out.
 	statementsBytesMax = 24 << 10
-	// monthEndsMax is the most month ends for which a statement records the cleared balance.
+	// monthEndsMax is the most month ends for which a statement records the cleared balance, not
+	// counting its last day.
 	monthEndsMax = 12
 	// guardsMax is the most balances that an import requires to be unchanged since it read them.
 	guardsMax = 8
@@ -141,7 +142,7 @@ func (c *checker) planStatements() error {
 }
 
 // clearedBalances returns the cleared balances on the statement's last day, at the ends of its last
-// monthEndsMax months, and on the day of its balance.
+// monthEndsMax months, and on the day of its balance if that is before the last day.
 func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	var days []journal.Date
 	// Subtracting the day of the month gives the end of the previous month.

@@ -25,7 +25,7 @@ type refunded struct {
 	// paid has the payment's amounts, with debits and credits exchanged as in a refund. It is nil
 	// unless an earlier row of the file posts the payment.
 	paid map[journal.Side]juno.Amount
-	// taken has the sum of the file's refunds so far, less the refunds that came back. It is
+	// taken has the sum of the file's refunds so far, less the refunds that came back. It can be
 	// negative if the file returns a refund that the ledger has.
 	taken []journal.Posting
 	// reverses is the id of the payment that this payment has refunded, if it is itself a refund.

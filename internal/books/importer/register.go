@@ -16,8 +16,8 @@ import (
 // positive if they come in.
 type register struct {
 	flowKey
-	// first and last are the range of dates of the file's rows and balances.
-	first, last journal.Date // the range of dates of the file's rows and balances
+	// first and last are the range of dates of the file's rows and balances, except a late balance.
+	first, last journal.Date
 	// from and through are the first and last day that the statement covers. The dates of its rows
 	// can lie outside of them, for example if they are value dates.
 	from, through journal.Date
@@ -41,7 +41,7 @@ type register struct {
 	items []*item // the entries that are not cleared, and the cleared ones near the file, by day
 	// early is the sum of the known rows whose entries count as cleared only after the statement.
 	early juno.Amount
-	// matches is the evidence whose rows are assumed to be linked rather than posted.
+	// matches is the evidence whose rows are assumed to be linked or skipped rather than posted.
 	matches []*evidence
 	excess  juno.Amount // the cleared balance less the bank's, given these matches
 	// opened says that the books explain the opening balance. repeats says that the opening balance
@@ -119,7 +119,8 @@ func daysBetween(from, to journal.Date) int { return ordinalOf(to) - ordinalOf(f
 
 func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
 
-// spans reports whether a day is within the dates of the file's rows and balances.
+// spans reports whether a day is within the dates of the file's rows and balances, except a late
+// balance.
 func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
 
 // eachRow calls visit with every entry of a statement, its register and its number.
@@ -380,7 +381,7 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	// An entry whose row is posted again counts like an entry of an undone import.
 	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
 	origin.ThirdParty = c.isThirdParty(g, it, origin)
-	// Rows of the chain's other statements count as claimed only in the search for known rows.
+	// Rows of the chain's other statements count as claimed for isClaimed, but not here.
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)

@@ -248,7 +248,8 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 	return counts
 }
 
-// isUncorrected reports whether an item is a reversed entry or a reversal, and has no correction.
+// isUncorrected reports whether an item is a reversed entry or a reversal with the status Void, and
+// has no correction.
 func (it *item) isUncorrected() bool { return it.isVoid() && it.correction == nil }
 
 // isCancelled reports whether all entries of the evidence are reversed and not corrected, so that

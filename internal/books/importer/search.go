@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	// namedDaysMax, about two months, is how far the searches reach if more than the amount speaks
-	// for a pair, such as a reference or a text. For example, it bounds how long after a row an
-	// entry that the row names can be dated, and how long before the first statement a presumed
-	// item can be dated.
+	// namedDaysMax, about two months, is how far several searches reach if more than the amount
+	// speaks for a pair, such as a reference or a text. For example, it bounds how long after a row
+	// an entry that the row names can be dated, and how long before the file a presumed item can be
+	// dated.
 	namedDaysMax = 62
 	// staleDays is the age from which an open item may well have a mistyped year.
 	staleDays = 183
@@ -173,8 +173,8 @@ func (s *search) pairEqual(lines []*line) error {
 	if err := s.c.loadAccounts(contested); err != nil {
 		return err
 	}
-	// No balance can confirm an entry that is dated after the file, so such an entry is not due,
-	// and is paired last.
+	// No balance can confirm an entry that is dated after the file, so without --match all such an
+	// entry is not due, and is paired last.
 	due := func(it *item) bool { return it.Day <= s.last || s.c.options.Match == matchAll }
 	for _, b := range buckets {
 		b.pairByRules(s.days, due)

@@ -16,8 +16,8 @@ const namedRowsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
 
-// claim returns the text that follows "line 7 may be" in a message, such as "entry 12 (inv-3): 40
-// EUR on 2026-03-14".
+// claim returns the text that follows "line 7 may be" in a message, such as "entry 12 (inv-3):
+// 40.00 EUR on 2026-03-14".
 func (e *evidence) claim() string {
 	var names []string
 	for _, it := range e.entries[:min(len(e.entries), namedEntriesMax)] {

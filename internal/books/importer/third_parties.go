@@ -8,9 +8,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A third party is a client that may not debit an account. Anybody can credit an account, and so
-// could post something that looks like a row of its statement. The ledger's tables of open items
-// therefore ignore the statements and links that a third party has recorded for that account.
+// A third party is a client that is no operator and may not debit an account. Anybody can credit an
+// account, and so could post something that looks like a row of its statement. The ledger's tables
+// of open items therefore ignore the statements and links that a third party has recorded for that
+// account.
 
 // checkThirdParty adds a note if the client is a third party to the statement's account, so that
 // the ledger will ignore the statement and the links of this import. It refuses an import that has
@@ -63,8 +64,8 @@ func assertProbe(account string) string {
 }
 
 // isThirdParty reports whether an entry that looks like a row of the account's statement was posted
-// by a third party. The client's scope can hide the entry's signer, so the ledger decides: its
-// table function open_items lists such an entry as still open.
+// by a third party other than the client. The client's scope can hide the entry's signer, so the
+// ledger decides: its table function open_items lists such an entry as still open.
 func (c *checker) isThirdParty(g *register, it *item, o imports.Origin) bool {
 	if it.actor == c.client || !g.book.ClaimsRow(&it.Item, o) {
 		return false

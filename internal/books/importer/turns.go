@@ -13,9 +13,10 @@ import (
 // A plan is valid only until another import posts or links the same rows. References cannot enforce
 // that, because they belong to one client and depend on the columns of a file. So imports are
 // serialized by turns. A turn is a number in a sequence, and has a payment id, which the ledger
-// accepts only once. The record of each batch has the id of the turn that was next at the check, so
-// the batch is refused if another import has written since. The statements of each account have
-// their own sequence, and all other files share one.
+// accepts only once. The record of the first batch has the id of the turn that was next at the
+// check, and later batches have the following ones, so a batch is refused if another import has
+// written since. The statements of each account have their own sequence, and all other files share
+// one.
 
 // turnID returns the payment id of a turn.
 func (p *Plan) turnID(turn int) string {

@@ -58,7 +58,7 @@ type Book struct {
 	start   juno.Amount                  // the book balance before From
 	booked  map[journal.Date]juno.Amount // the sum of the items of each date
 	cleared map[clearing]juno.Amount     // the sum that was cleared on each day, by each import
-	pending []*Item                      // the items that no row accounts for
+	pending []*Item                      // the items that are not void and have no row
 	void    []*Item                      // the reversed entries and their reversals
 	revoked map[datedAmount][]*Item      // the posted rows whose entries were reversed by hand
 	// lastImport shows whether the row of a link to a reversed entry was imported again. Its keys

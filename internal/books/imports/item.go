@@ -37,7 +37,8 @@ const (
 	Replaces        // it corrects a row's entry that was reversed by hand
 )
 
-// Origin is the import that posted an entry. It is zero for an entry that no import posted.
+// Origin is the import that posted an entry. Index is zero for an entry that no recorded import
+// posted.
 type Origin struct {
 	Index   int64  // the log index of its first record
 	Account string // the account of its statement
@@ -68,7 +69,8 @@ type Item struct {
 	Source string       // the other account whose statement posted it
 	Links  []Link
 	parts  []part // if the bank has it as several rows
-	// Reversal is set for a Void entry that never had a row, and for its reversals. It points to
+	// Reversal is set for a Void entry that never had a row, and for its reversals, unless the
+	// entry is a reversed correction, or comes from a statement or an undone import. It points to
 	// the last of those reversals.
 	Reversal *Item
 	// Corrects is the reversed entry that this item Replaces. The links move from that entry to

@@ -35,9 +35,9 @@ func (w Words) SharedNames(other Words) (names []string) {
 	return names
 }
 
-// Differ reports whether each text has a word that the other lacks. With inCodes it considers only
-// codes, which are short or contain a digit, such as "q4". Otherwise it considers only the other
-// words.
+// Differ reports whether each text has a word that the other lacks, not counting fillers. With
+// inCodes it considers only codes, which are short or contain a digit, such as "q4". Otherwise it
+// considers only the other words.
 func (w Words) Differ(other Words, inCodes bool) bool {
 	hasOwn := func(a, b Words) bool {
 		return slices.ContainsFunc(a, func(word string) bool {

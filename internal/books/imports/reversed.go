@@ -19,7 +19,7 @@ import (
 
 const (
 	// These constants bound how many days before and after a reversed row its correction can be
-	// dated.
+	// dated, unless it fits the date of the reversal instead (correctionOf).
 	correctionDaysBefore, correctionDaysAfter = 62, 5
 	// rebookingDays is how many days from a reversal a correction with the same memo, or the row of
 	// a return, can be dated.
@@ -289,7 +289,7 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 }
 
 // withAmountOf returns the possible corrections with the amount of a row's entry: open items, and
-// reversed entries that never had a row.
+// reversed entries without a link or a row of a recorded, standing import.
 func (c *correcting) withAmountOf(row *Item) []*Item {
 	if c.byAmount == nil {
 		c.byAmount = map[string][]*Item{}

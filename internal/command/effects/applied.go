@@ -56,7 +56,7 @@ type Applied struct {
 // juno.RulesParties. For example, Void "order-1" index 128 does not say whose entry it voids, and
 // Found is then that client.
 type Resolved struct {
-	Found   string // Reverse, Void: the client of the reference, unless the text names it
+	Found   string // Reverse, Void: the client of the reference, if the ledger searched for it
 	Stored  string // Capture without a reference: its journal.CaptureName
 	Existed bool   // Open: it has changed nothing
 }

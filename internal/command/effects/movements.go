@@ -71,7 +71,7 @@ func (m *Movements) OfCommand(c *juno.Command, r *juno.Result, read VerbReader) 
 // call.
 func (m *Movements) Of(statements []Applied) []Entry {
 	m.entries, m.lines, m.payments, m.made = m.entries[:0], m.lines[:0], m.payments[:0], m.made[:0]
-	// op is the number of the next operation. A statement that moves no money has one operation.
+	// op is the number of the next operation. A statement that cannot move money has one operation.
 	op := 0
 	for i := range statements {
 		a, lines, payments := &statements[i], len(m.lines), len(m.payments)

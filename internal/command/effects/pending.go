@@ -8,7 +8,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// These operations in the effects of a result record facts that are in no command's text.
+// These operations in the effects of a result record facts that a reader cannot always take from
+// the text of the result's command.
 const (
 	// opMemo and opTag record the memo and each tag of a Capture, which may come from its pending
 	// entry. Name is the memo or the tag's key, and Value is the tag's value.

@@ -142,8 +142,8 @@ func (s scanner) atCurrency() bool {
 	return juno.ValidCurrency(word) && (!s.relaxed() || !isKeyword(word))
 }
 
-// omits skips the next clause if it has one optional value and that value is null. It reports
-// whether it did.
+// omits skips the next clause if it is one of the optional clauses listed below and its value is
+// null. It reports whether it did.
 func (s *scanner) omits() bool {
 	if s.binding == nil || s.binding.values == nil {
 		return false

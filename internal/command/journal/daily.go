@@ -135,7 +135,7 @@ type Raised struct {
 	Latest Date
 }
 
-// HidesDates reports whether the entries up to the log index at may have dates that the state
+// HidesDates reports whether the entries at or after the log index at may have dates that the state
 // lacks. That is so if the index is not after the upgrade, and some entry had named a date by then.
 func (r *Raised) HidesDates(at juno.Index) bool { return r.Latest != 0 && at <= r.Index }
 

@@ -14,7 +14,8 @@ type Hold struct {
 }
 
 // Target is the earlier entry that a statement refers to, with the statement's clauses about it
-// other than an amount. For Annotate, the tag to set is the only tag of the statement's Entry.
+// other than an amount, postings or an index. For Annotate, the tag to set is the only tag of the
+// statement's Entry.
 type Target struct {
 	Reference string
 	Client    string   // whose reference it is; empty for the sender

@@ -42,7 +42,8 @@ func (s *scanner) reversed(e *Entry) {
 }
 
 // IDMark begins the stored name of an entry that has an id but no reference. Since juno.RulesHold
-// the state keeps such an entry as a Reference under IDMark and the id. No name contains this byte.
+// the state keeps such an entry as a Reference under IDMark and the id, except that since
+// juno.RulesParties it keeps a capture under its CaptureName. No name contains this byte.
 const IDMark = "\x02"
 
 // StoredName returns the name of the entry's Reference: its reference, or else IDMark and its id.

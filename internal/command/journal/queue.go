@@ -50,7 +50,8 @@ func ParseQueueKey(key []byte) (Place, error) {
 // Name identifies an entry by its reference and its client.
 //
 // It is also the value of an element in the queue of deadlines. That element is not removed when
-// its entry ends early or gets another deadline. It is skipped when its time comes.
+// its entry ends early or gets another deadline. It is skipped when the ledger reaches it in the
+// queue.
 type Name struct{ Reference, Client string }
 
 // AppendName appends the canonical bytes of q: version (1), reference and client (texts).

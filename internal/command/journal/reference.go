@@ -33,7 +33,7 @@ type Reference struct {
 	// belongs to the group itself, which has no postings. It is nil in the record of an idempotency
 	// key, or of an entry without a reference.
 	Group    *Digest
-	Value    string    // the value of the command's result
+	Value    string    // the command's value, or the statement's if this is a later reference
 	Postings []Posting // kept for a later Reverse
 	Code     juno.Code // the code of a refusal, which only an idempotency key records
 
@@ -55,8 +55,8 @@ type Reference struct {
 	// Contracted says that the payment was made through a contract that counts its refunds. Reverse
 	// refuses such an entry, because that count would miss the reversal.
 	Contracted bool
-	// Date is the accounting date, if that is not the day of Time. For a group it is the latest
-	// date.
+	// Date is the accounting date, if that is not the commit day of the postings (see Entry). It is
+	// set since juno.RulesAtomic. For a group it is the latest date.
 	Date Date
 
 	// Refunds name the earlier entries from which this entry's postings took money back, since

@@ -91,7 +91,8 @@ func (c Client) readState(ctx context.Context, d *api.Deal) (err error) {
 		return nil
 	}
 	d.State = state
-	// The deal has ended without paying, which says nothing about other proposals with its id.
+	// The deal has ended without paying, or its state is unknown. That says nothing about other
+	// proposals with its id.
 	if state != "open" && state != "executed" && state != "paid" {
 		d.Warnings = append(d.Warnings, idWarning(d, idState)...)
 	}

@@ -4,8 +4,8 @@
 //
 // Every command has a request number, under which the ledger executes at most one command of its
 // sender. A cosigner is a signer other than the sender. A trial executes a command on the newest
-// state without logging it; it is a query of the table function trial. A limited client is one
-// whose scope hides some accounts and the keys of other clients.
+// state without logging it; it is a query of the table trial. A limited client is one whose scope
+// hides some accounts and the keys of other clients.
 //
 // A deal is a command that its sender proposes in a file, that other parties cosign, and that the
 // sender submits before a deadline. It is executed at most once, because it uses up a reference of

@@ -47,10 +47,10 @@ const (
 )
 
 const (
-	// Labels changes with every payment that has a label, which the command transfer(…) can give.
-	// That holds since juno.RulesHold. Tables show the label as the payment's reference, although
-	// the state has nothing under that reference. A query by reference therefore depends on this
-	// key too.
+	// Labels changes with every payment that has a label, which Hoplite's primitive #transfer can
+	// give. That holds since juno.RulesHold. Tables show the label as the payment's reference,
+	// although the state has nothing under that reference. A query by reference therefore depends
+	// on this key too.
 	Labels = Key(Element + "\t" + `"sl"`)
 	// Everything is the key of a read that no other keys cover. No precondition can name it.
 	Everything Key = "\t"
@@ -133,8 +133,9 @@ func (k Key) Overwritten() bool { return k.Kind() == Settings || k.Kind() == Pen
 const OtherScope = "~"
 
 // Expect returns the operands of the precondition `expect NAME state STATE` that requires the key
-// to have a digest. Except for an account, STATE is the kind, a colon and the digest. ok is false
-// if the name or the digest cannot be used in a precondition.
+// to have a digest. Except for an account, STATE is the kind (for a balance, with a slash and the
+// currency), a colon and the digest. ok is false if the name or the digest cannot be used in a
+// precondition.
 func (k Key) Expect(digest string) (name, state string, ok bool) {
 	label, name := k.split()
 	ok = juno.CheckName(name) == nil && digest != "" && !strings.HasPrefix(digest, OtherScope)

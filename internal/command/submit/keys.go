@@ -45,7 +45,7 @@ const (
 )
 
 // Keys changes keys of clients, in the log and in a directory. The caller holds the directory's
-// lock, and makes one change at a time.
+// lock, or the lock on keys/ if another process has the ledger open. It makes one change at a time.
 //
 // A change that brings a new key has four steps: settle any earlier change; generate the key and
 // store it beside the present one; submit the change; and replace the present key by the new one.

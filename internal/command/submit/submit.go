@@ -36,7 +36,8 @@ func CheckNumber(first juno.RequestID) error {
 }
 
 const (
-	// NumbersEnd bounds the numbers that a client picks by itself.
+	// NumbersEnd bounds the next number that the client of a cluster takes from the reports of the
+	// nodes.
 	NumbersEnd juno.RequestID = requestFirstMax
 	// NumbersSpread bounds the random gap that a program leaves after the used numbers when others
 	// may act for the same client. It is a quarter of the window of numbers that nodes remember, so
@@ -89,7 +90,7 @@ type Submission struct {
 	Commands []juno.Command
 	Mode     juno.Mode
 	First    juno.RequestID // the first request number; 0 picks unused numbers
-	BatchMax int            // the most commands in one batch
+	BatchMax int            // the most commands in one batch, unless it is atomic
 	// Tag identifies the client's session, so that nodes can tell a retry from an equal command of
 	// another program. It is signed in the field Expires of every command; see package calltag.
 	Tag juno.Index

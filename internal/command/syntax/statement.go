@@ -103,9 +103,9 @@ func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
 }
 
 // OpenApostrophe returns the offset of a single quote that MarkIsText takes for the start of a
-// string only because of the line's first word, as in "Credit note Jan '26##CODE…". It returns -1
-// if there is no such quote, or if one of the following lines may close it. following must yield
-// all the rest of the input.
+// string only because the line's first word is a journal verb or in lineWords, as in "Credit note
+// Jan '26##CODE…". It returns -1 if there is no such quote, or if one of the following lines may
+// close it. following must yield all the rest of the input.
 func OpenApostrophe(line string, following iter.Seq[string]) int {
 	start, end := stringAround(line, strings.Index(line, Mark))
 	if start < 0 || end >= 0 || line[start] != '\'' || line[0] == '(' {

@@ -12,7 +12,7 @@ import (
 // clock decides the value of now() in a transaction.
 type clock struct {
 	began juno.Millis // when the transaction began, by this machine's clock
-	seen  juno.Head   // the head that the last query found
+	seen  juno.Head   // the head that Snapshot read last
 	now   juno.Millis // 0 until a statement asks
 	// before is the entry that the transaction was reading when now was chosen. Its commit time is
 	// earlier than now.

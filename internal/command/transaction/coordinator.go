@@ -9,7 +9,7 @@ import (
 	"juno/internal/command/typed"
 )
 
-// holdMax bounds how long an exclusive commit waits for the other writes of its server, and how
+// holdMax bounds how long an exclusive commit waits for the ordinary writes of its server, and how
 // long it then holds them back. After that they run concurrently, which is safe, because the ledger
 // checks the preconditions.
 const holdMax = 2 * time.Second

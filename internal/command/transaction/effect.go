@@ -148,7 +148,8 @@ func writtenKeys(items []*item) (all []statekey.Key) {
 }
 
 // createdKeys returns the keys of the unique names that an item takes: references, payment ids and
-// the account that it opens. If it opens none, the last key is empty, and matches nothing.
+// the account that it opens. If no trial has reported its keys and it opens no account, the last
+// key is empty, and matches nothing.
 func (it *item) createdKeys() (all []statekey.Key) {
 	if it.keys != nil {
 		return it.keys.Created

@@ -42,7 +42,7 @@ type item struct {
 	// dropped is the number of the statement that was the newest when the item was dropped. It is 0
 	// while the item is live.
 	dropped  int
-	replaces *item  // the earlier item whose postings this one continues
+	replaces *item  // the earlier item that this one continues, or that a probe stands for
 	id       string // the id of its first payment; see identify
 	effect
 }

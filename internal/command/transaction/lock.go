@@ -20,7 +20,7 @@ var (
 	errWriterTimeout = errors.New("the write has waited long enough")
 )
 
-// SetLockTimeout bounds each wait for a lock. 0 means no limit.
+// SetLockTimeout bounds each wait for a lock. 0 means no limit, except writerWaitMax for a write.
 func (s *Session) SetLockTimeout(d time.Duration) { s.lockTimeout = d }
 
 // acquire takes the lock of a key, and reports whether the session did not have it before. With

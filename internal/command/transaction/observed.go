@@ -20,7 +20,8 @@ type observed struct {
 	// all says that every other account counts as read, since the snapshot allAt.
 	all   bool
 	allAt juno.Index
-	// written has, for each key, the last entry of the block's newest applied write of that key.
+	// written has, for each guarded key, the last entry of the block's newest write of that key
+	// that applied under preconditions.
 	written map[statekey.Key]juno.Index
 }
 

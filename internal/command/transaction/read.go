@@ -109,7 +109,7 @@ type readSet struct {
 	queries []*recorded
 	bytes   int
 	memory  int        // an estimate
-	oldest  juno.Index // the entry at which the first was read; 0 if there are none
+	oldest  juno.Index // the entry of the first read or the last rebase; 0 if there are none
 	dropped bool       // the limits were exceeded, and queries was discarded
 }
 
@@ -239,8 +239,9 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	if err == nil {
 		defer rows.Close()
 		var b []byte
-		// provisional is the log index that the rows of the buffered writes show in a result. Under
-		// rules version 3 it is the next index, and later it is the greatest integer.
+		// provisional is the log index by which appendRow recognizes the rows of the buffered
+		// writes. Under rules version 3 it is the next index. Later it is the greatest integer,
+		// which matches none of those rows, because a result shows NULL for their indexes.
 		provisional := q.At + 1
 		if s.batches() {
 			provisional = math.MaxInt64
@@ -258,9 +259,9 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	return (*[sha256.Size]byte)(h.Sum(nil)), err
 }
 
-// appendRow encodes a row for a digest. A row that the buffered writes made or changed has the log
-// index provisional. Its index, times and transfer id can differ between two runs of the query
-// without any conflict, so they are left out.
+// appendRow encodes a row for a digest. A row with the log index provisional is one that the
+// buffered writes made or changed. Its index, times and transfer id can differ between two runs of
+// the query without any conflict, so they are left out.
 func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
 	isProvisional := func(i int) bool {
 		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)

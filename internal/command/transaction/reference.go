@@ -58,7 +58,8 @@ func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
 }
 
 // paysUnnamed reports whether the item is live, may move money, and has neither a reference nor an
-// id. Such an item would pay again if it were sent again.
+// id. Such an item would pay again if it were sent again. A reversal of a whole entry cannot pay
+// twice, and counts only if a trial has listed its changes.
 func (it *item) paysUnnamed() bool {
 	pays := it.entry != nil || len(it.changes) > 0
 	if !pays && it.moves == "" { // no trial has listed its changes

@@ -17,7 +17,8 @@ type Result struct {
 	// Statement.Brief applies, it omits the newly applied rows, and the refused rows after the
 	// first RefusalsListed commands. Len, Applied and Refusals count those too.
 	Rows []Row
-	// Buffered says that the rows wait for COMMIT. Their outcomes then come from a trial.
+	// Buffered says that the rows wait for COMMIT. Their outcomes then come from a trial, and a row
+	// that has had no trial counts as applied.
 	Buffered bool
 	// Awaited says that Commit replaces Rows; see Statement.Awaited.
 	Awaited bool
@@ -29,7 +30,7 @@ type Result struct {
 
 	write         *juno.Write
 	returnsStatus bool           // as in Statement
-	outcomes      []juno.Outcome // the outcomes of the commands that were sent
+	outcomes      []juno.Outcome // of the sent commands; writeParts keeps two for each part
 
 	brief bool
 	// refusedItems counts the listed refusals. The omitted rows are counted by their outcome.

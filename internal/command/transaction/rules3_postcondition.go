@@ -103,7 +103,7 @@ func balanceTests(rows [][]juno.Value) (all []string) {
 }
 
 // postcondition returns a statement that requires the first test, and as many more as fit into the
-// given number of bytes.
+// given number of bytes, up to testsMax in all.
 func postcondition(tests []string, bytesMax int) journal.Statement {
 	for n := min(len(tests), testsMax); ; n-- {
 		text := "(require (and true " + strings.Join(tests[:n], " ") + postconditionEnd

@@ -28,8 +28,8 @@ type kept struct {
 	upto int
 }
 
-// try implements protocol. A short block repeats its earlier writes in each trial, and a long one
-// has the nodes keep them.
+// try implements protocol. Each trial repeats the earlier writes, as net changes where it can. If
+// it would have to execute more than repeatedMax items again, the nodes keep the writes instead.
 func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
 	return b.tryNext(func(items []*item) ([]finding, juno.Head, error) {
 		// The keys of a plain item follow from its text, so only other items need them reported.
@@ -82,9 +82,9 @@ func (p keyProtocol) learn(ctx context.Context, items []*item) error {
 	return err
 }
 
-// attach implements protocol. In a long block it saves the nodes from executing every item again: a
-// query that no item can affect gets no writes, and a query of balances gets sums if the nodes
-// report them.
+// attach implements protocol. If summary.exact exceeds repeatedMax and no item is untried, it saves
+// the nodes from executing every item again: a query that no item can affect gets no writes, and a
+// query of balances gets sums if the nodes report them.
 func (p keyProtocol) attach(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (juno.Query, error) {

@@ -59,7 +59,7 @@ func (s *Session) submit(
 	defer release()
 	mode := juno.Batch
 	if len(texts) == 1 {
-		mode = juno.Single // unlike a batch, its number can be queried by itself
+		mode = juno.Single // unlike a batch, it needs no head entry in the log
 	}
 	outcomes, err := s.ledger.Submit(ctx, first, texts, mode)
 	if err == nil && len(outcomes) != len(texts) {
@@ -110,7 +110,8 @@ func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, j
 }
 
 // errReused returns the error for a block whose request number belongs to a logged command with
-// other writes. Number has set the snapshot to the entry before that command.
+// other writes. It assumes that the snapshot is the entry before that command. Number sets it so,
+// but findLogged does only outside a block.
 func (s *Session) errReused(b *buffer) error {
 	return fail("23505", "request number %d was used by entry %d, for other writes", b.request,
 		s.snapshot+1).advise("If this is a retry, the table commands has the outcome of the " +

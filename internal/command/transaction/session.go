@@ -74,10 +74,11 @@ type block struct {
 	read     bool       // a statement has read
 	snapshot juno.Index // the entry that statements read at; 0 until it is taken
 	buffer   buffer
-	// time is the wall clock at the newest write. Trials and reads take it as the commit time.
+	// time is the wall clock at the newest write that was buffered or tried. Trials and reads take
+	// it as the commit time.
 	time       juno.Millis
 	savepoints []savepoint
-	locked     bool // set by LOCK TABLE or a locking read
+	locked     bool // set by Lock, as for LOCK TABLE or a locking read
 	reads      readSet
 	observed   observed
 	applied    []span // writes that were sent at once

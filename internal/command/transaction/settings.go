@@ -9,7 +9,8 @@ const ModeSetting = "juno.transactions"
 type Mode string
 
 const (
-	// Atomic is the default. It is like Strict, with these exceptions:
+	// Atomic is the default. It is like Strict, except for the rules of implicit blocks (see
+	// Session.Joins and reference.go) and in these cases:
 	//
 	//   - A statement whose RETURNING names status or error_code is normally sent row by row.
 	//   - A write that returns a position in the log is normally sent at once, if nothing is

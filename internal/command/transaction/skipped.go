@@ -49,7 +49,7 @@ func (b *buffer) usesID(it *item) bool {
 }
 
 // warningsOfSkipped returns the warnings of ON CONFLICT for the running statement. It looks only
-// for the client's own payments, because a limited client does not see other clients' payments.
+// for the client's own payments, because a limited client may not see other clients' payments.
 func (s *Session) warningsOfSkipped(ctx context.Context) []string {
 	warnings := s.skipped.warnings
 	for used := range slices.Chunk(s.skipped.usedIDs, idsPerQuery) {

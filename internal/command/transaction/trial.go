@@ -21,7 +21,7 @@ const trialItemsMax, trialBytesMax = 10_000, 1 << 20
 
 // report is the result of trying the next items of a buffer.
 type report struct {
-	at       juno.Head // the entry after which they were tried
+	at       juno.Head // the entry after which they were tried; zero if that is unverified
 	upto     int       // the index after the last item that it covers
 	findings []finding // in order; an item without one applies as its text says
 }

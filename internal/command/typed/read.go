@@ -126,7 +126,8 @@ func AmountOf(v juno.Value, err *error) juno.Amount {
 // Lookup returns the entries with a reference in the order of the log, and the index at which they
 // were read. Without a client it returns the entries of all clients. The reference of a group
 // stands for all its entries. The error is juno.ErrPending if only a pending entry has the
-// reference. warn, unless nil, is called with the reason if an empty result proves nothing.
+// reference. warn, unless nil, is called if a limited reader names another client and finds
+// nothing, which then proves nothing.
 func Lookup(
 	ctx context.Context, query Query, reference, client string, at juno.Index, warn func(string),
 ) (found []juno.PostedEntry, read juno.Index, err error) {

@@ -10,7 +10,7 @@ package written
 // Row is one row of an INSERT, checked, or the command of a CALL.
 type Row[A any] struct {
 	Source, Target string // set for a row of transfers
-	Account, Side  string // set for a row of postings
+	Account, Side  string // set for a row of postings, and Account also for one of accounts
 	Amount         A
 	Currency       string
 	Memo           string

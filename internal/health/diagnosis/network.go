@@ -50,7 +50,8 @@ func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
 	return longest
 }
 
-// heardLately reports whether a node has received a vote from its peer within votedLately.
+// heardLately reports whether a node has received a vote, or on CometBFT another sign of life, from
+// its peer within votedLately.
 func heardLately(p *juno.PeerReport) bool {
 	return p.HeardMillis >= 0 && p.HeardMillis < votedLately.Milliseconds()
 }

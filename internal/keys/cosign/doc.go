@@ -9,9 +9,9 @@
 //
 // The membership is the list of nodes and administrators, and each change of it begins a new epoch.
 // The mode is the set of switches for the whole ledger, such as a halt of writes. A change of
-// either needs a threshold of administrators, and a new key countersigns the change that enrols it,
-// as a proof of possession. A [Party] is one of these signers. Every party states the change
-// itself, and signs one that was begun elsewhere only if the two are equal.
+// either normally needs a threshold of administrators, and a new key countersigns the change that
+// enrols it, as a proof of possession. A [Party] is one of these signers. Every party states the
+// change itself, and signs one that was begun elsewhere only if the two are equal.
 //
 // The package reads keys from a data directory. There, a key that is to replace the present key of
 // a name is stored beside it as the next key. Carrying an unfinished command or change to the next

@@ -37,9 +37,9 @@ type Joined struct {
 // there unless it comes from a data directory. Other keys make a clients' directory, which has
 // no log, and are copied. No key is decrypted.
 //
-// A key must either have the name and role in the ledger that its request asks for, or not be in
-// the ledger yet. A key that is to replace another is accepted only with replace. Nothing is
-// changed if a key is refused.
+// A key must either have the role and the name (for a node, the address) in the ledger that its
+// request asks for, or not be in the ledger yet. A key that is to replace another is accepted only
+// with replace. Nothing is changed if a key is refused.
 func (l *Ledger) Join(path string, files []string, replace bool) (_ []Joined, err error) {
 	j := &joining{Ledger: *l, replace: replace}
 	if err := j.open(path, len(files)); err != nil {

@@ -69,8 +69,8 @@ func loadOwnKey(path string) (*ownKey, error) {
 	return k, nil
 }
 
-// findHome reports whether the file is one of the keys of a data directory. If so, it sets home,
-// name and role from the file's path.
+// findHome reports whether the file is one of the present keys of a data directory. If so, it sets
+// home, name and role from the file's path.
 func (k *ownKey) findHome() bool {
 	path, err := filepath.Abs(k.Path)
 	if err != nil {

@@ -49,7 +49,7 @@ func Keep(fsys vfs.FS, path string, successor juno.PublicKey) error {
 // Replaced returns the readable keys that were at path before the present one.
 func Replaced(fsys vfs.FS, path string) (all []*File) {
 	folder, base := filepath.Dir(path), filepath.Base(path)
-	names, _ := fsys.List(folder) // reading the present key reports any error
+	names, _ := fsys.List(folder) // reading the present key reports a missing folder
 	for _, name := range names {
 		if name == base || original(name) != base {
 			continue

@@ -44,9 +44,9 @@ type prefix struct {
 	// batchEnd is the last entry of the newest batch of commands that was passed on.
 	batchEnd juno.Index
 	proven   juno.Index // the newest entry whose proof was handed on
-	// headers has the header of last, and then the headers of the entries after the point. hashes
-	// has the chain hashes of the entries after the point, so it is empty until the point is
-	// passed.
+	// headers has the header of last, unless last is the position of a snapshot, and then the
+	// headers of the entries after the point. hashes has the chain hashes of the entries after the
+	// point, so it is empty until the point is passed.
 	headers []juno.EntryHeader
 	hashes  []juno.Hash
 }

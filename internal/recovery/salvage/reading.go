@@ -15,7 +15,8 @@ import (
 type reading struct {
 	*Source
 	// start is the index of the snapshot with which the source begins, or 0. For an archive it is
-	// the last entry of the file that has the snapshot.
+	// the last entry of the file that has the snapshot. For a directory without a usable snapshot,
+	// it is the entry after which its span begins.
 	start juno.Index
 	// proven is the last entry with a certificate, as far as that is known without reading the
 	// entries. For an archive it comes from the names of the files, and for an export it is 0.

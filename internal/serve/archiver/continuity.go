@@ -124,7 +124,7 @@ func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
 // confirmContinuity ends a round that has archived the entries up to last, and records last as the
 // entry that the next round expects. It fails if the archive was found empty and begun again. If
 // the round has added entries, it looks for the expected entry once more, because the archive may
-// have been unmounted during the round.
+// have been unmounted during the round. It does nothing if needsContinuity reports false.
 func (a *Archiver) confirmContinuity(ctx context.Context, expected, last juno.Index) error {
 	if !a.needsContinuity() {
 		return nil

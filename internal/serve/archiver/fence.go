@@ -60,7 +60,7 @@ func (a *Archiver) checkFenceable(ctx context.Context) error {
 	// takeover that an operator has confirmed; its First is 0 if there is none. seen says that this
 	// destination is known to have had files of the ledger.
 	path, had := a.to.dir.Path, a.tracker.Last().Had
-	known, _ := lineage.ReadKnown(vfs.OS{}, path) // CheckRound refuses if it is damaged
+	known, _ := lineage.ReadKnown(vfs.OS{}, path) // a damaged file skips this check
 	resumed := lineage.Read(vfs.OS{}, path).Takeovers().LastResumed()
 	archived := len(had) > 0 && had[len(had)-1].Last >= resumed.First
 	seen := known.Seen && a.to.is(known.Archive)

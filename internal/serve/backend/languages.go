@@ -60,8 +60,9 @@ func beginsCommand(language juno.Language, text string) bool {
 		strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
 }
 
-// isMemo reports whether a text that begins like SQL is a command with a memo. That is so if
-// its mark is in the first statement, outside of strings and comments.
+// isMemo reports whether a text that begins like SQL is a command with a memo. That is so if its
+// mark is in the first statement, outside of strings and comments, and the text does not begin with
+// a comment.
 func isMemo(text string) bool {
 	memo, _, marked := strings.Cut(text, juno.CodeMark)
 	if !marked || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") {
@@ -111,7 +112,8 @@ func endsInCode(text string) bool {
 	return !s.Quoted && !s.Comment
 }
 
-// openBrackets counts the unclosed brackets of a program. It returns 0 for other commands.
+// openBrackets counts the unclosed brackets of a program. It returns 0 for other commands, and for
+// a program that begins with a comment.
 func openBrackets(language juno.Language, text string) int {
 	if _, program, ok := strings.Cut(text, juno.CodeMark); ok && language != juno.LanguageHopper {
 		text = program

@@ -125,8 +125,8 @@ func (c *nodeConn) begin(
 }
 
 // sendFirstParts sends all but the last part of a long request, and returns the last part's frame.
-// The parts have a header of their own. The node responds to the last part under the header of the
-// assembled request.
+// The parts have a header of their own. After the last part, the node responds to the assembled
+// request under that request's own header.
 func (c *nodeConn) sendFirstParts(request []byte) ([]byte, error) {
 	h := c.header()
 	for at := 0; ; at += rpc.PartBytes {

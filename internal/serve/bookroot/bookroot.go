@@ -33,7 +33,7 @@ const (
 // namePattern needs no escaping in a URL or a cookie, and fits PostgreSQL's names of databases.
 var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
 
-// ErrName describes the names that IsName accepts.
+// ErrName describes the names that IsName accepts, except that IsName also refuses a leading dot.
 var ErrName = errors.New("the name of a book has up to 63 of the characters A-Z a-z 0-9 _ . -, " +
 	"and does not begin with -")
 
@@ -113,7 +113,7 @@ func List(root string, warn func(string)) ([]Book, error) {
 }
 
 // read returns the book in a subdirectory. isBook is false unless the subdirectory has a genesis
-// file or a token file. read does not check the stored names.
+// file or a token file, or cannot be read. read does not check the stored names.
 func read(root, name string) (b Book, isBook bool) {
 	b = Book{Name: name, Path: filepath.Join(root, name)}
 	info, err := os.Stat(b.Path)
@@ -192,7 +192,8 @@ func checkNames(
 	return books
 }
 
-// missing returns a book for each stored name that has no directory.
+// missing returns a book for each stored name of which neither the name nor the ledger is among the
+// found books.
 func missing(root string, found []Book, names map[juno.ClusterID]string) (books []Book) {
 	for id, name := range names {
 		// A ledger that is present under another name is reported there.

@@ -7,8 +7,8 @@ import (
 
 // Replaced reports whether the node of a directory was replaced by another machine. That is so if
 // an earlier membership has the node's key under its ID, and the newest one has another key under
-// that ID. former is the node's record in the last membership that has its key. If the directory's
-// files cannot be read, Replaced reports false.
+// that ID, which is not the directory's next key either. former is the node's record in the last
+// membership that has its key. If the directory's files cannot be read, Replaced reports false.
 func Replaced(dir *datadir.Directory) (former juno.Member, replaced bool) {
 	memberships, err := dir.Memberships(juno.ClusterID{})
 	if err != nil {

@@ -14,7 +14,7 @@ const addressBytesMax = 103
 
 // withAddress calls use with an address of a directory's socket. The address is the socket's path
 // if that is usable. If the path is too long, or would name an abstract socket, the address leads
-// to the same file by a shorter name, which is valid only during the call.
+// to the same file by another name, which is valid only during the call.
 func withAddress(dir string, use func(address string) error) error {
 	path := filepath.Join(dir, Name)
 	var err error

@@ -25,7 +25,8 @@ func Family() types.Family {
 // oneDimension is the hint of the errors that refuse a nested array.
 const oneDimension = "Arrays have one dimension. Use JSON for nested lists."
 
-// itemOverheadMax is the most bytes that the encoding of an item adds to its name and text.
+// itemOverheadMax is the number of bytes that are counted for the encoding of an item, besides its
+// name and text. A long number or text can need more.
 const itemOverheadMax = 16
 
 func encodedSize(item types.Item) int {

@@ -58,8 +58,9 @@ func (t *tokens) next() (n node, size int32) {
 	return n, size
 }
 
-// compare orders jsonb values: by kind, then containers by their size, then item by item. It cannot
-// return an error, so texts that are not valid JSON come last, in the order of their bytes.
+// compare orders jsonb values: by kind, then containers by their size, then item by item. An empty
+// array at the top level comes before all other values. It cannot return an error, so texts that
+// are not valid JSON come last, in the order of their bytes.
 func compare(a, b string) int {
 	if a == b {
 		return 0

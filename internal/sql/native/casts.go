@@ -164,7 +164,8 @@ func leading(s string, fraction bool) string {
 }
 
 // leadingInteger is SQLite's cast to an integer. It truncates, and saturates at the limits of
-// int64. Of a text it reads the leading digits: '12abc' is 12, and 'abc' is 0.
+// int64. Of a text it reads the leading digits: '12abc' is 12, and 'abc' is 0. A fraction such as
+// '7%2' is truncated too, but is an error if it overflows.
 func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; {
 	case v.Class == types.Integer:

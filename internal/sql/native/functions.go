@@ -2,7 +2,8 @@ package native
 
 import "juno/internal/sql/types"
 
-// floats lists the functions that compute in floating point whatever they are given.
+// floats lists the functions that compute in floating point whatever they are given. It also lists
+// % on floats, and the integer function random.
 //
 // In these lists, l.native takes the names, the result type and the argument types. l.untyped takes
 // the names, the result type, and the fewest and most arguments. juno limits the signatures to the

@@ -63,7 +63,7 @@ func FromRat(r *big.Rat) Decimal {
 }
 
 // smallRatio is FromRat for num/den in lowest terms. It returns false if the decimal form would
-// need a big integer.
+// need a big integer, or more than smallDigitsMax places.
 func smallRatio(num, den int64) (d Decimal, ok bool) {
 	twos, fives := bits.TrailingZeros64(uint64(den)), 0
 	odd := den >> twos
@@ -142,7 +142,8 @@ func (d Decimal) Abs() Decimal {
 }
 
 // aligned returns the unscaled integers of d and e at the larger of their scales. It returns false
-// if one is a fraction or does not fit into an int64.
+// if one is a fraction or does not fit into an int64, or if the scales differ by more than
+// smallDigitsMax.
 func aligned(d, e Decimal) (x, y int64, ok bool) {
 	switch steps := d.scale - e.scale; {
 	case !d.isSmall() || !e.isSmall() || steps > smallDigitsMax || steps < -smallDigitsMax:

@@ -200,8 +200,9 @@ func logFloat(f func(float64) float64) types.Scalar {
 	})
 }
 
-// cbrtFloat returns the cube root. It is refused unless the profile has LooseTypes, because the
-// result would have to equal PostgreSQL's, which is often not the nearest float.
+// cbrtFloat returns the cube root. Except for zero and the infinities, it is refused unless the
+// profile has LooseTypes, because the result would have to equal PostgreSQL's, which is often not
+// the nearest float.
 func cbrtFloat(c *types.Call, x float64) (types.Value, error) {
 	switch {
 	case x == 0 || infinite(x):

@@ -104,7 +104,8 @@ func parseDigits(digits string) *big.Int {
 		n := shifted(parseDigits(digits[:half]), len(digits)-half)
 		return n.Add(n, parseDigits(digits[half:]))
 	}
-	// Multiply the number so far by a power of ten and add the next digits, as many as fit a word.
+	// Multiply the number so far by a power of ten and add the next digits. A step takes up to
+	// wordDigits of them, which fit a word.
 	const wordDigits = 9 * bits.UintSize / 32
 	words := make([]big.Word, 0, 1+len(digits)/wordDigits)
 	for digits != "" {

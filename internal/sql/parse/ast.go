@@ -263,9 +263,9 @@ type Source struct {
 // AsOf is the position at which a table of the ledger is read.
 type AsOf struct {
 	Start int
-	// Time is true if Moment is a time and not a log index: it follows FOR SYSTEM_TIME AS OF,
-	// TIMESTAMP, DATE or END OF DAY. These words are not part of Moment, except a TIMESTAMP that
-	// begins a type such as TIMESTAMP WITH TIME ZONE.
+	// Time is true if keywords mark Moment as a time and not a log index: it follows FOR
+	// SYSTEM_TIME AS OF, TIMESTAMP, DATE or END OF DAY. These words are not part of Moment, except
+	// a TIMESTAMP that begins a type such as TIMESTAMP WITH TIME ZONE.
 	Time   bool
 	Day    bool // the end of the day of Moment: DATE or END OF DAY
 	Moment *Expr

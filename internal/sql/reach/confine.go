@@ -50,7 +50,8 @@ var moduleOfSchema = strings.NewReplacer("__", "-", "_", "/", "$", "/")
 // its key column is "key".
 func keyColumnsOf(table string) []keyColumn {
 	schema, _, ofContract := strings.Cut(table, ".")
-	// The module is ambiguous if the schema has three underscores in a row.
+	// moduleOfSchema can be wrong if the schema has three underscores in a row: "/-" would come
+	// back as "-/".
 	if ofContract && !strings.Contains(schema, "___") {
 		module := moduleOfSchema.Replace(schema)
 		return []keyColumn{{name: "key", kind: statekey.Row, module: module}}

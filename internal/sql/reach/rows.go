@@ -20,10 +20,10 @@ func (q *Query) Lock() (parse.Lock, bool) {
 }
 
 // Rows describes the tables whose rows a query locks with FOR UPDATE or FOR SHARE. A row is locked
-// by its key. Unless Named gives all those keys, the caller runs the query that Naming returns,
-// which has them in extra columns, and passes each result row to Append. For SKIP LOCKED, the
-// caller then runs the query that Without returns, which leaves out the rows that others have
-// locked.
+// by its key. Unless Named gives all those keys or Listed is false, the caller runs the query that
+// Naming returns, which has them in extra columns, and passes each result row to Append. For SKIP
+// LOCKED, the caller then runs the query that Without returns, which leaves out the rows that
+// others have locked.
 type Rows struct {
 	*Query
 	tables []lockedTable
@@ -92,8 +92,9 @@ func (r *Rows) add(from *parse.Source, joined bool) {
 	r.tables = append(r.tables, t)
 }
 
-// tableOf returns the name of the ledger's table that a source reads. It returns "" if the source
-// is no such table, reads it at an earlier position, or renames its columns.
+// tableOf returns the name of the table that a source reads. It returns "" if the source is
+// something else, such as a WITH query, or if it reads the table at an earlier position or renames
+// its columns.
 func (r *Rows) tableOf(from *parse.Source) string {
 	isCTE := func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, from.Table.Text) }
 	switch {

@@ -35,7 +35,7 @@ type Expression struct {
 	root           *node
 	groups         int
 	usesLocale     bool
-	states         int // the total states of the automata built so far
+	states         int // the nodes compiled so far, as an estimate of the automata's states
 }
 
 // Span is a range of byte offsets in a text. To is exclusive.

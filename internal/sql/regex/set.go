@@ -57,7 +57,7 @@ func (s *set) isCaseOfRange(r rune) bool {
 	return r == 'i' && from('İ') || r == 'I' && from('ı') // which SimpleFold leaves out
 }
 
-// classes holds the character classes, as the C library defines them in the locale C.UTF-8.
+// classes holds the character classes, as PostgreSQL has them in the locale C.UTF-8.
 var classes = map[string]func(rune) bool{
 	"alnum": IsAlphanumeric, "alpha": isAlpha, "digit": isDigit, "word": isWord, "space": isSpace,
 	"print": isPrint, "cntrl": unicode.IsControl,

@@ -52,7 +52,7 @@ func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc 
 		right := operand{values: r.columnsOf(rel, b.Start), row: true}
 		return r.compareOperands(operator, at, left, right)
 	}
-	// X'…' is a bit string in PostgreSQL, but Juno reads it as a bytea if the other operand is one.
+	// X'…' is a bit string in PostgreSQL, but Juno reads it as a bytea if the left operand is one.
 	if !left.row && b.Op == parse.OpBytes {
 		x := left.values[0]
 		return r.compare(operator, at, x, r.listBeside(x, []*parse.Expr{b}, sc)[0])
@@ -212,7 +212,8 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 }
 
 // comparedType returns the type in which PostgreSQL compares two types, or 0 if it cannot compare
-// them. Unlike PostgreSQL, it also lets an xid be compared with a bigint.
+// them. Unlike PostgreSQL, it also lets an xid be compared with a bigint. Two equal types give that
+// type, even one such as json that has no comparison.
 func comparedType(a, b types.Type) types.Type {
 	either := func(t types.Type) bool { return a == t || b == t }
 	both := func(f func(types.Type) bool) bool { return f(a) && f(b) }

@@ -165,7 +165,8 @@ func (r *resolver) watchAmounts(all *parts) {
 	}
 }
 
-// notePinned notes the columns that the WHERE of a SELECT equates with a constant or a parameter.
+// notePinned notes the columns that the WHERE of a SELECT equates with a constant or a parameter on
+// their right.
 func (r *resolver) notePinned(s *tree.Select) {
 	if s == nil {
 		return
@@ -360,8 +361,8 @@ func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
 	}
 }
 
-// watchChoice watches an ORDER BY that decides which rows a query returns, by a limit or DISTINCT
-// ON. Otherwise the query's ORDER BY only lists the rows, and is not watched.
+// watchChoice watches an ORDER BY that decides which rows a query returns, by LIMIT, OFFSET or
+// DISTINCT ON. Otherwise the query's ORDER BY only lists the rows, and is not watched.
 func (r *resolver) watchChoice(q *tree.Query) {
 	rel := r.relations[q]
 	if rel == nil || len(q.Order) == 0 {

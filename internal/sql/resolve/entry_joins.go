@@ -103,9 +103,9 @@ func (j entryJoins) sameCommand(a, b *tree.Source) bool {
 }
 
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
-// that tells their entries apart. meansCommands exempts some joins. It also gives the warnings that
-// noteYielded (newer_columns.go) has postponed, unless the two tables turn out to be joined by
-// their log index.
+// that tells their entries apart. A join of pending entries with journal entries is exempt, and
+// meansCommands exempts some others. watchEntryJoins also gives the warnings that noteYielded
+// (newer_columns.go) has postponed, unless the two tables turn out to be joined by their log index.
 func (r *resolver) watchEntryJoins(all *parts) {
 	j := r.findEntryJoins(all)
 	for _, pair := range j.byIndex {
@@ -176,6 +176,7 @@ func isPending(s *tree.Source) bool {
 }
 
 // comparedPairs returns the operands that a comparison, IN, ANY or ALL compares with each other.
+// From the list of an IN it takes only the first item.
 func comparedPairs(e *tree.Expr) (pairs [][2]*tree.Expr) {
 	switch e.Op {
 	case tree.OpCompare, tree.OpIn:

@@ -115,7 +115,8 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 }
 
 // number resolves a numeric literal. negated says that a minus precedes it. An integer gets the
-// type Int4 if it fits and the profile has that type, and otherwise Int8.
+// type Int4 if it fits and the profile has that type, and otherwise Int8, or Numeric if it is too
+// large for that.
 func (r *resolver) number(e *parse.Expr, negated bool) value {
 	text := e.Text
 	if negated {

@@ -232,8 +232,8 @@ func (r *resolver) beginDays(values []value) {
 	}
 }
 
-// inMillis prepares an integer that is compared with a time. It wraps it in toMillis, because it
-// may count seconds. Other values, and log indexes, are returned unchanged.
+// inMillis prepares an integer or a Dynamic that is compared with a time. It wraps it in toMillis,
+// because it may count seconds. Other values, and log indexes, are returned unchanged.
 func (r *resolver) inMillis(v value) value {
 	if v.Type != types.Int8 && v.Type != types.Dynamic || v.index || v.null {
 		return v

@@ -36,7 +36,7 @@ func (r *resolver) watchNull(operator string, v, other value) {
 }
 
 // warnOfNulls gives the warning that watchNull or watchList has noted, if the statement reads the
-// ledger. It must run after the statement is resolved, when that is known.
+// ledger and has no NULL IS NULL. It must run after the statement is resolved, when both are known.
 func (r *resolver) warnOfNulls() {
 	if r.nulls.warning != "" && !r.nulls.optional && r.out.Ledger {
 		r.warn(r.nulls.warning)

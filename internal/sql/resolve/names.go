@@ -2,9 +2,9 @@ package resolve
 
 import "slices"
 
-// nameAsDefined gives each result that is a column without an alias the spelling with which that
-// column is defined. This matters in Juno's dialect, where names match in any case: the result of
-// SELECT MEMO is called memo.
+// nameAsDefined gives each result that is a column name without an alias or parentheses the
+// spelling with which that column is defined. This matters in Juno's dialect, where names match in
+// any case: the result of SELECT MEMO is called memo.
 //
 // It also records the statement's own spelling, MEMO, in Column.Written, unless some result is in
 // parentheses. Package db/sql prefers that spelling for some plain listings of a table.

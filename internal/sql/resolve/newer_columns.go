@@ -142,8 +142,8 @@ func (r *resolver) passedOn(name *parse.Expr, sc *scope) *reference {
 	return nil
 }
 
-// warnOfSortName warns if a name in ORDER BY or DISTINCT ON chooses a result, although * stands for
-// a newer column of the same name.
+// warnOfSortName warns if a name in ORDER BY, GROUP BY or DISTINCT ON chooses a result, although *
+// stands for a newer column of the same name.
 func (r *resolver) warnOfSortName(e *parse.Expr, rel *relation, chosen output) {
 	r.search(e.Start, chosen.name, len(rel.newer))
 	for _, o := range rel.newer {

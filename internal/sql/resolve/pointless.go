@@ -133,8 +133,9 @@ func (n *names) visit(e *parse.Expr) bool {
 }
 
 // filteredValues returns x for sum(x) FILTER (WHERE …) and for sum(CASE WHEN … THEN x END), and
-// likewise for avg, min and max. It returns nil for any other expression. The conditions only
-// choose rows, as WHERE does, so the value of such an aggregate still comes from x alone.
+// likewise for avg, min and max. If the CASE has several branches, it returns the value of each. It
+// returns nil for any other expression. The conditions only choose rows, as WHERE does, so the
+// value of such an aggregate still comes from x alone.
 func (r *resolver) filteredValues(e *parse.Expr) []*parse.Expr {
 	if e.Op != parse.OpCall || e.Call.Over != nil || len(e.Args) != 1 ||
 		!slices.Contains([]string{"sum", "avg", "min", "max"}, r.folded(e.Call.Name.Text)) {

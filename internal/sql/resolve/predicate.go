@@ -174,7 +174,7 @@ func isComparison(operator string) bool {
 
 // placeholder returns a value of type t that stands for the values of a column or the elements of
 // an array while their conversion is chosen. It has the facts of the value of, apart from its
-// former currency.
+// former currency, which is dropped, and money, which is adjusted to t.
 func placeholder(of value, t types.Type, at int) value {
 	of.Expr, of.former = &tree.Expr{Op: tree.OpOutput, Type: t, Offset: at}, former{}
 	of.money = of.money && holdsText(t) || t == types.Numeric

@@ -14,7 +14,8 @@ import (
 // relation is a resolved query. Its literals have no type until it is settled.
 type relation struct {
 	query *tree.Query
-	// outputs are the results of a SELECT. For any other query they are expressions of OpOutput.
+	// outputs are the results of a SELECT. For VALUES, and for a set operation whose types have
+	// been found, they are expressions of OpOutput.
 	outputs     []output
 	newer       []output  // columns of later releases that * has not shown; see withNewer
 	scope       *scope    // for a SELECT
@@ -34,8 +35,8 @@ type relation struct {
 // output is a column of a relation.
 type output struct {
 	name string
-	// defined is set for a result that is a column without an alias. It is the spelling of that
-	// column where it is defined.
+	// defined is set in Juno's dialect for a result that is a column name without an alias or
+	// parentheses. It is the spelling of that column where it is defined.
 	defined string
 	aliased bool
 	value

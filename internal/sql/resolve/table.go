@@ -151,7 +151,8 @@ func isDateLike(v value) bool {
 	return v.Type.Category() == 'D' || v.isLiteral() && !isInteger(v.Type)
 }
 
-// hasScalar reports whether there is a scalar function with the given name.
+// hasScalar reports whether an overload of the given name has a Signature.Scalar. Native functions
+// have none.
 func hasScalar(name string) bool {
 	for _, s := range builtin.Named(name) {
 		if s.Scalar != nil {

@@ -54,7 +54,8 @@ func (r *resolver) warnOfTimeOrder(format string) {
 
 // watchTimeBound warns where a printed time is compared by order, as in to_char(t, 'DD.MM.YYYY') <
 // '01.04.2026'. The other operand is the bound. The result misleads if the format does not sort
-// like time, or if the bound is not written in that format. printAlike does the same for strftime.
+// like time, or if the bound is not written in that format. For strftime, printAlike also warns of
+// such a format, but converts the bound where it can.
 func (r *resolver) watchTimeBound(e *tree.Expr) {
 	if e.Op != tree.OpCompare || len(e.Args) != 2 || testsEquality(e.Name) || !r.out.Ledger {
 		return

@@ -25,7 +25,8 @@ const (
 )
 
 // Refuser returns the kind of node that an error comes from, if the node has refused the prefix of
-// a query. For any other error it returns Current.
+// a query. Errors of the lexer that release 0.2.0 may give instead count as such a refusal,
+// whichever node reports them. For any other error it returns Current.
 func Refuser(err error) Node {
 	switch {
 	case query.RefusesClock(err):

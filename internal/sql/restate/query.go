@@ -121,8 +121,8 @@ func (w *writer) count(x *parse.Expr, none string) string {
 // keys lists the columns in whose order a node can read a table without sorting.
 var keys = []string{"log_index", "committed_at", "name"}
 
-// isIndexed reports whether the names in keys mean columns of a table in this query. Those columns
-// are never NULL.
+// isIndexed reports whether a query reads just one of the tables listed below, and has no alias
+// that hides a name in keys. In those tables, the columns with these names are never NULL.
 func isIndexed(b *parse.Body) bool {
 	if b.Select == nil || len(b.Select.From) != 1 || b.Select.From[0].Table == nil {
 		return false

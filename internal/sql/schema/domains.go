@@ -30,7 +30,7 @@ var (
 )
 
 // domains has the domains of the columns that are not named currency, by table.column. An
-// end-to-end test compares them with the tables' rows.
+// end-to-end test compares them with the rows of the tables that need no arguments.
 var domains = map[string]*Domain{
 	"account_changes.field": {
 		values:   strings.Fields("status kind owner guard currencies floor"),

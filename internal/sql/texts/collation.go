@@ -23,7 +23,8 @@ func DependsOnCollation(s *types.Signature) bool {
 	case "lower", "upper", "initcap", "~", "!~", "~*", "!~*", "~~*", "!~~*":
 		return true
 	case "substring":
-		// Only substring(text FROM pattern) matches a pattern.
+		// Only substring(text FROM pattern) and substring(text SIMILAR pattern ESCAPE e) match a
+		// pattern.
 		return s.Args[1] == text
 	}
 	return strings.HasPrefix(s.Name, "regexp_")

@@ -84,7 +84,8 @@ func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
 }
 
 // warnOfOrder warns of a date such as 03/04/2026 that was read month first, and would be a
-// different valid date if read day first. Only the first such date of a statement gets a warning.
+// different valid date if read day first. Only the first such date gets a warning while a statement
+// is resolved, and again only the first while it runs.
 func (l *literal) warnOfOrder(text string) {
 	const place = math.MinInt64 // a key for Env.First that the resolver never uses
 	if !l.monthFirst || l.day > 12 || l.day == l.month || l.env.Warnings == nil {

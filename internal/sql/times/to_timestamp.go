@@ -13,7 +13,7 @@ import (
 // scanned has the fields that to_date and to_timestamp have read. A missing field is 0.
 type scanned struct {
 	scanner
-	exact bool // FX was given: spaces must match exactly
+	exact bool // FX was given: each literal character skips one character of the text
 	// spaces counts the skipped spaces that no character of the template has matched.
 	spaces int
 
@@ -173,7 +173,7 @@ func (s *scanned) invalid(e element) error {
 	return types.Errorf(invalidFormat, "invalid value %.20q for %q", s.text[s.at:], e.text)
 }
 
-// set assigns a field, and refuses a second, different value for it.
+// set assigns a field, and refuses a second, different value for it unless the first was 0.
 func set(e element, field *int, n int) error {
 	if *field != 0 && *field != n {
 		return types.Errorf(invalidFormat, "conflicting values for %q field in formatting string",

@@ -25,7 +25,8 @@ type token struct {
 const (
 	tokensMax = 24
 	// inputBytesMax limits the text of a date, time or interval. PostgreSQL accepts a longer one
-	// only if it is padded, as with white space or punctuation between the fields.
+	// only if it is padded, as with white space or punctuation between the fields, or if it is an
+	// interval in the form of ISO 8601.
 	inputBytesMax = 512
 	// fieldBytesMax is the total length of fields that PostgreSQL accepts for every one of these
 	// types, counting one extra byte for each field.

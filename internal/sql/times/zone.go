@@ -138,7 +138,8 @@ var posixZone = pattern(`^(` + posixName + `*)(` + posixOffset + `)` +
 	`(?:(<[^<>]+>|[A-Z]+)(` + posixOffset + `)?((?:` + posixDay + `){2})?)?$`)
 
 // posixOrNamedZone loads an IANA or POSIX zone without using the cache, or returns nil. It also
-// accepts NAME@VERSION if VERSION is the version of the embedded data.
+// accepts NAME@VERSION if VERSION is the version of the embedded data, and then looks NAME up with
+// findZone, which does use the cache.
 func posixOrNamedZone(name string) *time.Location {
 	if plain, versioned := strings.CutSuffix(name, "@"+ZoneVersion()); versioned {
 		return findZone(plain)

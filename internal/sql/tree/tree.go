@@ -37,7 +37,8 @@ type Statement struct {
 	ByRules bool // it may mean something else under another rules version
 	// Unlike is set if the result may differ from anything that PostgreSQL would accept, because it
 	// rests on SQLite's order of types, in which every number is less than every text, on a text
-	// that is taken for a condition, or on an arbitrary row of a group.
+	// that is taken for a condition, or on an arbitrary row of a group. Such a row counts only if a
+	// result column or HAVING reads it outside any subquery or window.
 	Unlike bool
 	// AnyRow is set if an ungrouped column is read from an arbitrary row of its group. ExtremeRow
 	// is set if one is read from the row of a single min or max, which is arbitrary only if there
@@ -102,8 +103,8 @@ type Column struct {
 	// NotNull is set if no row of a table has NULL here. A scan in the order of the column then
 	// serves both NULLS FIRST and NULLS LAST.
 	NotNull bool
-	// Declared is the oid of the column's type in the catalog if Juno lacks that type and reads it
-	// as Type, and otherwise 0.
+	// Declared is the oid of the column's type in the catalog if the column is read as Type because
+	// Juno lacks that type or it is a pseudo-type, and otherwise 0.
 	Declared uint32
 	// Money says that a Dynamic column may hold amounts, so that a float in it is an error.
 	Money bool

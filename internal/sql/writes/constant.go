@@ -138,7 +138,8 @@ func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) 
 		return v, false
 	case v.Kind == kind && (loose || m.Args == nil && to != types.Date && to != types.Int2 &&
 		to != types.Int4 && to != types.Bpchar):
-		// The value has the right kind, and the cast neither rounds, cuts nor checks a range.
+		// The value has the right kind. In the dialect postgres, the cast also neither rounds, cuts
+		// nor checks a range. In the dialect juno, any modifier is ignored here.
 		return v, true
 	case v.Kind == juno.Integer:
 		v.Text = strconv.FormatInt(v.Integer, 10)

@@ -61,9 +61,9 @@ func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno
 }
 
 // findNewest returns a ledger's last parts, at most one page of them, without listing them all. A
-// page is as many parts as one request to a bucket lists. It doubles the entry at which a listing
-// begins until one is empty, and then bisects. It stops at a listing with less than a page but at
-// least one part. After an error it returns the last full page that it has found.
+// page is 999 parts, one fewer than a request to a bucket lists. It doubles the entry at which a
+// listing begins until one is empty, and then bisects. It stops at a listing with less than a page
+// but at least one part. After an error it returns the last full page that it has found.
 func findNewest(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (page []Part, _ error) {

@@ -16,8 +16,9 @@ import (
 // Listing is the objects of one timeline of a ledger, from some entry on.
 type Listing struct {
 	Parts []Part // ascending by their first entries
-	// Markers are the names of the other objects, which record writers and halts. They sort after
-	// all parts, so every listing has them unless it is Cut. Timeline.Locate finds their objects.
+	// Markers are the names of the other objects, such as the ones that record writers and halts.
+	// They sort after all parts, so every listing has them unless it is Cut. Timeline.Locate finds
+	// their objects.
 	Markers []string
 	// Cut says that the listing is incomplete, because ListWhile has stopped at a part that its
 	// caller did not want.
@@ -127,7 +128,8 @@ func ListBack(
 	return l, err
 }
 
-// ListAround lists the parts from the one that has the given entry on.
+// ListAround lists the parts from the one that has the given entry on. It may list some earlier
+// parts too.
 func ListAround(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, index juno.Index,
 ) (*Listing, error) {

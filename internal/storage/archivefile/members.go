@@ -17,9 +17,10 @@ import (
 )
 
 // A record is overruled if a timeline of lower rank has archived a change of membership that it
-// lacks, because the key that has signed it may have been stolen and replaced. It would take too
-// long for a reader to open the files of every timeline to find that out. So a round stores the
-// changes in a marker, LEDGER/membership-RANK.COUNT, before it archives them.
+// lacks, because the key that has signed it may have been stolen and replaced. A timeline that
+// itself lacks an earlier change does not count. It would take too long for a reader to open the
+// files of every timeline to find that out. So a round stores the changes in a marker,
+// LEDGER/membership-RANK.COUNT, before it archives them.
 
 const membershipPrefix = "membership-"
 
@@ -122,8 +123,8 @@ func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships
 }
 
 // endOfFirst lists the last files of the ledger's first timeline. oldest is the first element of
-// some timeline's folders. If that timeline branches from the first one, the listing begins at the
-// file with the branch point. Otherwise it has at most one page of the last files.
+// some timeline's folders. If that timeline branches from the first one, the listing goes back at
+// least to the file with the branch point. Otherwise it has at most one page of the last files.
 func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, error) {
 	first := Pin(c.at, c.timeline(nil))
 	if oldest.Writer.First > 0 || oldest.Last.Index == unlimited {

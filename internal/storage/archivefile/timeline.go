@@ -94,7 +94,7 @@ func (t *Timeline) Locate(marker string) string {
 	return folderOf(t.ledger, t.Writer()) + strings.TrimPrefix(marker, t.ledger.String())
 }
 
-// Has reports whether the ledger's own folder had an object when the timeline was chosen.
+// Has reports whether the ledger's own folder had a marker when the timeline was chosen.
 func (t *Timeline) Has(name string) bool { return slices.Contains(t.shared, name) }
 
 // IsDamaged reports whether the timeline's record came from a directory's memory (see Winner), and

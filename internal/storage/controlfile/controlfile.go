@@ -14,9 +14,9 @@
 //	5-00c0ffee00c0ffee-resumed crc32c=6d2ba231
 //
 // Releases up to 0.8.0 ignore the checksum, and omit it when they write the file, so it is
-// optional. A file without one may contain only what those releases wrote. Otherwise damage to the
-// checksum's name would switch the check off. A file with a valid checksum may have the fields of
-// later releases, which are ignored.
+// optional. A file without one may contain only known fields or valid words. Otherwise damage to
+// the checksum's name would switch the check off. A file with a valid checksum may have the fields
+// of later releases, which are ignored.
 package controlfile
 
 import (

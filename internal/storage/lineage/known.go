@@ -24,8 +24,8 @@ type Known struct {
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`
 	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
-	// names another location once the directory is moved, although nobody has edited it. It is set
-	// only together with a fence or with Resumed.
+	// names another location once the directory is moved, although nobody has edited it. It is
+	// filled in only when a fence or Resumed is stored, and stays after the fence ends.
 	Setting string `json:"setting,omitempty"`
 	// Unconfigured says that the fence was stored while the "archive" setting was empty. Such a
 	// directory is still compared with an archive if a command names one, as juno archive --to
@@ -83,7 +83,7 @@ func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 
 // HistoryArchive returns the archive from which a directory's early entries are read. That is the
 // directory's "archive" setting, unless the setting names a folder without the ledger, and the
-// original directory's archive may have it.
+// original directory's archive is a folder that may have it.
 func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
 	known, _ := ReadKnown(fsys, dir) // a damaged file names no other archive
 	original := known.Original

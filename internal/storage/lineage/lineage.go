@@ -162,7 +162,7 @@ func (ws Writers) String() string {
 }
 
 // With returns the union of two lists. If writers of two different directories have the same first
-// entry, only the writer in ws is kept.
+// entry, only the first one is kept, so a writer in ws takes precedence.
 func (ws Writers) With(others Writers) (all Writers) {
 	for _, w := range slices.Concat(ws, others) {
 		excludes := func(v Writer) bool {

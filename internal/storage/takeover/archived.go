@@ -17,7 +17,8 @@ import (
 // with the archive again, and the unsigned marker of the new writer cannot fence it. So a round
 // that has archived a resumed takeover also stores the signed fence file LEDGER/fence-WRITER-HASH,
 // with the chain hash of the writer's first entry. That file fences a directory only if the archive
-// has lost the takeover (see lostTakeovers).
+// has lost the takeover, or the directory's log has another entry at that index (see
+// lostTakeovers).
 
 // archivedTakeover is what the name of such a file says.
 type archivedTakeover struct {

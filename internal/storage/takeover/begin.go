@@ -162,7 +162,8 @@ func (c *Comparison) withTakeover(
 func (g *Guard) forgetFence() error {
 	k, damage := lineage.ReadKnown(g.FS, g.Dir)
 	if damage != nil && g.Archive == "" {
-		// Whatever fence the file held has ended with the setting.
+		// A fence from the configured archive has ended with the setting. One that was stored
+		// without a setting (Known.Unconfigured) cannot be read any more, and is lost.
 		return lineage.Known{}.Write(g.FS, g.Dir)
 	}
 	if k.Proven == 0 {

@@ -54,7 +54,8 @@ type search struct {
 	// seen counts the listed files that earlier calls of examine have dealt with. tries counts the
 	// files that it has read without finding agreement.
 	seen, tries int
-	// silent says that the read of a file has timed out, so that no further part is read.
+	// silent says that the read of a file has timed out, so that comparePart and proveWriters read
+	// no further part.
 	silent bool
 }
 

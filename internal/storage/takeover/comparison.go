@@ -43,7 +43,7 @@ type Comparison struct {
 	// later entries with it.
 	ahead *evidence
 	// fencedBy is the writer whose promotion record or signed fence file fences the directory, or
-	// zero.
+	// zero. It is a placeholder if overruled is set.
 	fencedBy lineage.Writer
 	// lost says that the archive once had the entries of that writer, and has lost them.
 	lost bool

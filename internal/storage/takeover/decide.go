@@ -22,7 +22,7 @@ type facts struct {
 	fenceUnknown bool // the file that stores a fence is damaged, and the archive cannot be compared
 	markDamaged  bool // it is a copy whose mark is damaged, and may have recorded a halt
 	hidden       bool // a promotion record is lost or invalid, and may name a later primary
-	awaitsRecord bool // it was promoted, and its next round abandons the archive's later entries
+	awaitsRecord bool // it has an order, and its next round abandons the archive's later entries
 }
 
 // step is what a directory does next.

@@ -43,8 +43,9 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 }
 
 // read verifies a file's certificate, and returns the hashes that the file proves. If its entries
-// lead from a position of the log to the certificate, those are the hashes of all of them.
-// Otherwise it is only the hash in the certificate.
+// lead from a position of the log or from its snapshot to the certificate, those are the hashes
+// from there on, provided that there are at most hashesMax. Otherwise it is only the hash in the
+// certificate.
 func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error) {
 	// A file gets more time if it may prove that the log is behind.
 	within := archivefile.AnswerWithin

@@ -212,8 +212,8 @@ func (c *Comparison) FirstAbandoned() juno.Index {
 		// Fork is only an upper bound, because the log may have dropped the first entries that
 		// differ. The histories may differ from the first entry of the first foreign writer on.
 		return min(c.Fork, cmp.Or(c.writers.Other(c.own, 0, c.Fork), w).First)
-	// No fork is proven, but the log goes beyond both the archive and the new primary's first
-	// entry.
+	// No fork is proven, but the log goes beyond the archive, and reaches the index of the new
+	// primary's first entry.
 	case c.Tip >= w.First && c.Tip > c.Proven:
 		// The new primary's entries from w.First on are its own, even if they are not archived yet.
 		return max(w.First, c.Proven+1)

@@ -31,8 +31,9 @@ func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
 }
 
 // firstCertified returns the position in a file's first certificate at or after the entry from, or
-// the zero position if there is none. It verifies the signatures, because a forged position would
-// break the chain, and a later file would be blamed for that.
+// the zero position if there is none. It also returns zero if it finds that the file's snapshot
+// stands in place of that entry. It verifies the signatures, because a forged position would break
+// the chain, and a later file would be blamed for that.
 func (f *fetcher) firstCertified(p *file, from juno.Index) (juno.Pos, error) {
 	c, err := openCursor(f.ctx, f.store, p)
 	if err != nil {

@@ -6,8 +6,9 @@ import (
 )
 
 // Share is a node in the tree that says who uses a resource, such as memory or connections. Below
-// the root are the books, and below a book its tokens. For example, the share with the path
-// "north", "web" has the sessions of the token web of the book north as its members.
+// the root are the books, and below a book its tokens. For connections, each token also has its
+// addresses below it. For example, in the tree for memory, the share with the path "north", "web"
+// has the sessions of the token web of the book north as its members.
 //
 // A share has no fixed size: one token may use the whole resource. Once the resource is used up,
 // Rival says who gives way. The zero value is a root. It is not safe for concurrent use.
@@ -62,7 +63,8 @@ func (s *Share[T]) Used() int64 { return s.used }
 
 // Rival returns the share that has to give way to s. That is the largest token of the largest book,
 // if that book uses more than the book of s. Otherwise it is the largest token of the same book, if
-// that token uses more than s. If s is the largest itself, Rival returns nil.
+// that token uses more than s. If tokens have addresses below them, the same rule continues on that
+// level, and the result is an address. If s is the largest itself, Rival returns nil.
 func (s *Share[T]) Rival() *Share[T] {
 	if s.parent == nil {
 		return nil

@@ -7,7 +7,7 @@
 // shell, have optional methods of their own.
 //
 // The comment of each interface names the released interface that it extends. The comments use
-// these terms, which docs/GLOSSARY.md explains in full:
+// these terms, most of which are also in docs/GLOSSARY.md:
 //
 //   - A position is the index of a log entry with its chain hash, which covers all entries up to
 //     there. The head is the position of the last committed entry.
@@ -178,7 +178,8 @@ type ResigningNode interface {
 
 // ExportedLedger is an rpc.Ledger that answers rpc.Export.
 type ExportedLedger interface {
-	// ExportAfter writes an export file to w, with the entries that follow after, through upto.
+	// ExportAfter writes an export file to w, with the entries that follow after, at least through
+	// upto.
 	ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error
 }
 

@@ -153,6 +153,7 @@ func (s *statement) end() string {
 }
 
 // check returns an error unless the opening balance plus the booked rows gives the closing balance.
+// A statement that lacks either balance passes.
 func (s *statement) check() error {
 	if s.opening == nil || s.closing == nil {
 		return nil
@@ -180,7 +181,7 @@ func (s *statement) check() error {
 }
 
 // checkSequence returns an error unless each statement opens with the balance with which the one
-// before it in that currency closed.
+// before it in that currency closed. It compares only the balances that are stated.
 func checkSequence(all []*statement) error {
 	last := map[string]*statement{}
 	for _, s := range all {

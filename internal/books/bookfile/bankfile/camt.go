@@ -17,8 +17,8 @@ type camtReader struct {
 	entries, booked int
 }
 
-// readCamt reads a camt file. Each entry is read at its end tag and then dropped. The other fields
-// of a statement are read at the statement's end tag.
+// readCamt reads a camt file. Each entry is read at its end tag and then dropped. The account, the
+// number and the balances of a statement are read at the statement's end tag.
 func readCamt(f *File, text string) error {
 	c := &camtReader{File: f}
 	f.Batches = true

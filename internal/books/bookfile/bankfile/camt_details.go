@@ -73,8 +73,9 @@ func foreignAmount(e *element, currency string) string {
 	return ""
 }
 
-// readCharges adds to r.Fee the charges of e that the file says are included in the amount. Other
-// charges may be booked by an entry of their own, so they are only kept in a tag.
+// readCharges adds to r.Fee the charges of e that the file says are included in the amount, if they
+// are debits in r's currency. Other charges may be booked by an entry of their own, so they are
+// only kept in a tag.
 func readCharges(r *Row, e *element) {
 	records := e.all("Chrgs/Rcrd")
 	if len(records) == 0 {

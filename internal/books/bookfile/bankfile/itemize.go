@@ -50,7 +50,8 @@ func (f *File) itemize(all []*statement) {
 	}
 }
 
-// unnamed returns the key without its id or texts, so that only the day and the amount count.
+// unnamed returns the key without its id or texts, so that only the day, the amount, the currency
+// and the pending flag count.
 func (p payment) unnamed() payment {
 	p.name = ""
 	return p

@@ -227,7 +227,8 @@ func (m *mt940Reader) readLine(f field) error {
 }
 
 // bookingDay returns the date of booked, a month and a day, in the year that is nearest to the
-// value date. It uses only the month of value, because a value date can be 30 February.
+// value date. It uses only the month of value, because a value date can be 30 February. If booked
+// is empty, it returns the value date instead.
 func bookingDay(value, booked string) (string, bool) {
 	if booked == "" {
 		return day(swiftDate, value)

@@ -280,7 +280,8 @@ func (o *ofxReader) amount(name string) (juno.Amount, error) {
 
 // endStatement ends the current statement, notes whether its balance is late, and decides the signs
 // of its rows. Normally the written signs count, and not the types. But some banks write no minus
-// at all: such a statement is refused unless the option Unmarked says how to read it.
+// at all: a statement that has debits but no minus is refused unless the option Unmarked says how
+// to read it.
 func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
