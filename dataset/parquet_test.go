@@ -233,3 +233,13 @@ func TestRecorder(t *testing.T) {
 		}
 	}
 }
+
+func TestRecorderBefore1970(t *testing.T) {
+	of := newRecorder([]parquetField{{kind: juno.Instant}}, 0)
+	for at := juno.Millis(-150_000); at < 150_000; at += 7_500 {
+		row, err := of.record([]juno.Value{{Kind: juno.Instant, Text: at.String()}})
+		if err != nil || row[0].Int64() != int64(at) {
+			t.Errorf("%s: %v, %v; want %d", at, row, err, at)
+		}
+	}
+}

@@ -127,7 +127,9 @@ func (r *recorder) time(text string) (juno.Millis, error) {
 	t, err := juno.ParseMillis(text)
 	if err == nil {
 		const minute = 60_000
-		r.minute, r.start = string(append([]byte(nil), text[:minuteDigits]...)), t/minute*minute
+		// The remainder of a time before 1970 is negative.
+		r.start = t - (t%minute+minute)%minute
+		r.minute = string(append([]byte(nil), text[:minuteDigits]...))
 	}
 	return t, err
 }
