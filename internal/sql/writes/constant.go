@@ -132,14 +132,18 @@ var castKinds = map[types.Type]juno.ValueKind{
 // values that need no conversion and gives the others a text, which the rest then parses.
 func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) (juno.Value, bool) {
 	kind, loose := castKinds[to], c.Profile.LooseTypes
+	// The dialect juno ignores the length of a text, but not the precision of a number or a time.
+	rounds := m.Args != nil && (kind == juno.Exact || kind == juno.Instant)
 	switch {
 	case kind == juno.Null:
 		// castKinds does not have the type.
 		return v, false
-	case v.Kind == kind && (loose || m.Args == nil && to != types.Date && to != types.Int2 &&
-		to != types.Int4 && to != types.Bpchar):
+	case v.Kind == kind && (loose && !rounds || m.Args == nil && to != types.Date &&
+		to != types.Int2 && to != types.Int4 && to != types.Bpchar):
 		// The value has the right kind, and the cast neither rounds, cuts nor checks a range.
 		return v, true
+	case v.Kind == juno.Instant && kind == juno.Instant && loose:
+		return c.instant(juno.Millis(v.Integer).String(), types.Timestamptz, m, at)
 	case v.Kind == juno.Integer:
 		v.Text = strconv.FormatInt(v.Integer, 10)
 	// A number has lost its trailing zeros by now, which PostgreSQL's cast to a text would show. So
@@ -151,7 +155,7 @@ func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) 
 	switch {
 	case kind == juno.Instant:
 		return c.instant(v.Text, to, m, at)
-	case loose || kind == juno.Exact && m.Args == nil && strings.Contains(v.Text, "%"):
+	case !rounds && (loose || kind == juno.Exact && strings.Contains(v.Text, "%")):
 		// The ledger's own parser reads the dialect juno, and a fraction such as '1%3'.
 		v, err := juno.ParseValue(kind, v.Text)
 		return v, err == nil && kind != juno.Blob

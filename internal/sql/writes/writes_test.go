@@ -45,3 +45,32 @@ func TestRepeatedStatement(t *testing.T) {
 		w.Columns[0] = "changed"
 	}
 }
+
+// The modifier of a cast rounds a constant in the dialect juno, as it does in a query.
+func TestCastModifiers(t *testing.T) {
+	const into = "INSERT INTO transfers (source, target, amount, currency) VALUES ('a', 'b', "
+	at := juno.TimeValue(1_767_225_600_600)
+	for _, c := range []struct {
+		text, want string // want is empty if the statement is left to a query
+		args       []juno.Arg
+	}{
+		{into + "1.005::numeric(5,2), 'USD')", "transfer(a->b, 1.01 USD)", nil},
+		{into + "'1.005'::decimal(5,2), 'USD')", "transfer(a->b, 1.01 USD)", nil},
+		{into + "'2%3'::numeric(5,2), 'USD')", "transfer(a->b, 0.67 USD)", nil},
+		{into + "1.005::numeric, 'USD')", "transfer(a->b, 1.005 USD)", nil},
+		{into + "1000::numeric(5,2), 'USD')", "", nil},
+		{into + "?::numeric(5,2), 'USD')", "", juno.Args(juno.IntegerValue(1000))},
+		{"CALL f(1.005::numeric(5,2), 'abc'::varchar(2))", `(f 1.01 "abc")`, nil},
+		{"CALL f(?::timestamptz(0))", "(f @2026-01-01T00:00:01.000Z)", juno.Args(at)},
+		{"CALL f(?::timestamp(3))", "(f @2026-01-01T00:00:00.600Z)", juno.Args(at)},
+		{
+			"SET STATEMENT timezone = 'Europe/Berlin' FOR CALL f(?::timestamp(3))",
+			"(f @2026-01-01T00:00:00.600Z)", juno.Args(at),
+		},
+	} {
+		w, err := Parse(c.text, c.args)
+		if err != nil || strings.Join(w.Texts, ";") != c.want {
+			t.Errorf("%s: %+v, %v", c.text, w, err)
+		}
+	}
+}
