@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"juno/internal/sql/types"
@@ -69,18 +70,34 @@ func modified(name string, modifier value) string {
 
 var typeModifier = regexp.MustCompile(`\([\d\s,]+\)`)
 
+// floatType returns the type that float stands for with a modifier such as "(10)", which is the
+// number of bits in the mantissa. It returns "" if no type has that precision.
+func floatType(modifier string) string {
+	switch bits, _ := strconv.Atoi(strings.TrimSpace(strings.Trim(modifier, "()"))); {
+	case bits < 1 || bits > 53:
+		return ""
+	case bits <= 24:
+		return "float4"
+	}
+	return "float8"
+}
+
 // builtinType returns the oid of one of PostgreSQL's own types by any of its names, or 0. It
-// ignores a modifier such as (10), and so does not accept float(n), whose modifier chooses the
-// type.
+// ignores a modifier such as (10), except that of float, which chooses the type.
 func builtinType(text string) uint32 {
 	const longest = 80
-	if len(text) > longest || strings.Contains(strings.ToLower(text), "float(") {
+	if len(text) > longest {
 		return 0
 	}
 	text, array := strings.CutSuffix(strings.TrimSpace(text), "[]")
 	words := strings.Join(strings.Fields(strings.ToLower(typeModifier.ReplaceAllString(text, " "))),
 		" ")
 	name := aliases[words]
+	if modifier := typeModifier.FindString(text); words == "float" && modifier != "" {
+		if name = floatType(modifier); name == "" {
+			return 0
+		}
+	}
 	for _, t := range system.Types() {
 		if name == "" && t.Name[0] != '_' && modified(t.Name, null) == words {
 			name = t.Name
