@@ -171,7 +171,18 @@ func validModule(name string) bool {
 // Contracts returns a state as programs see it, for trying them out. Nothing that they do changes
 // the view.
 func Contracts(v View) hopper.State {
-	// If the view fails here, it will make the program fail too.
-	r, _ := NewMachine().trial(v, &juno.Entry{})
+	r, err := NewMachine().trial(v, &juno.Entry{})
+	if err != nil {
+		return failedState{err}
+	}
 	return r.programState()
 }
+
+// failedState stands for a state that could not be read. A program that reads it fails with err.
+type failedState struct{ err error }
+
+// Get implements hopper.State.
+func (s failedState) Get(hopper.Item) (hopper.Value, error) { return nil, s.err }
+
+// Rows implements hopper.State.
+func (s failedState) Rows(_, _, _ string, _ int) ([]hopper.Row, error) { return nil, s.err }
