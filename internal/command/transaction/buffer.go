@@ -22,8 +22,9 @@ type buffer struct {
 	// request is the request number that the application chose for the commit, or 0.
 	request juno.RequestID
 	// logged is the command that the log already has under that number. It is not empty in a
-	// resend.
-	logged string
+	// resend, and loggedAt is then the index of its entry.
+	logged   string
+	loggedAt juno.Index
 
 	// entries has the journal entries that further rows of postings can join, by reference. If it
 	// is nil, join rebuilds it.

@@ -97,7 +97,7 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 	// preconditions, so that the ledger returns the first outcome.
 	if b.logged != "" && !separate {
 		if !sameWrites(b.logged, items) {
-			return v, s.errReused(b)
+			return v, errReused(b)
 		}
 		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
 		return v.located(items), err

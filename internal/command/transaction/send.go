@@ -81,7 +81,7 @@ func (s *Session) Number(ctx context.Context, request juno.RequestID) error {
 			advise("A transaction is one command: number only its first write.")
 	}
 	text, index, err := s.Logged(ctx, request)
-	if b.request, b.logged = request, text; text != "" {
+	if b.request, b.logged, b.loggedAt = request, text, index; text != "" {
 		s.snapshot = index - 1
 	}
 	return err
@@ -110,10 +110,10 @@ func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, j
 }
 
 // errReused returns the error for a block whose request number belongs to a logged command with
-// other writes. Number has set the snapshot to the entry before that command.
-func (s *Session) errReused(b *buffer) error {
+// other writes.
+func errReused(b *buffer) error {
 	return fail("23505", "request number %d was used by entry %d, for other writes", b.request,
-		s.snapshot+1).advise("If this is a retry, the table commands has the outcome of the " +
+		b.loggedAt).advise("If this is a retry, the table commands has the outcome of the " +
 		"first attempt. Take a new number only for a new payment.")
 }
 

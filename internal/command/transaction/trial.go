@@ -156,7 +156,8 @@ func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Inde
 		}
 	}
 	e := refusedItem(f.item, f.Outcome)
-	if b.logged != "" {
+	// A statement that is sent at once in an open block is tried at the block's snapshot instead.
+	if b.logged != "" && b.loggedAt == at+1 {
 		e.Message += fmt.Sprintf(" (as it was before entry %d, which has used request number %d)",
 			at+1, b.request)
 	}

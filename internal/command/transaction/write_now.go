@@ -201,10 +201,9 @@ func (s *Session) findLogged(ctx context.Context, b *buffer) (err error) {
 	if b.request == 0 {
 		return nil
 	}
-	var index juno.Index
-	b.logged, index, err = s.Logged(ctx, b.request)
-	if index != 0 && s.state == Idle { // a resend must drop the same rows as the first attempt
-		s.snapshot = index - 1
+	b.logged, b.loggedAt, err = s.Logged(ctx, b.request)
+	if b.loggedAt != 0 && s.state == Idle { // a resend must drop the same rows as the first attempt
+		s.snapshot = b.loggedAt - 1
 	}
 	return err
 }

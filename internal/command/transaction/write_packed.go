@@ -91,7 +91,10 @@ func (s *Session) tryPacked(
 	m := packedSummary{map[uniqueName]int32{}, map[string]int32{}, map[string][]query.Change{}}
 	var unnamed []*item // a payment that checkRepeated refuses, if there is one
 	for items := range p.chunks {
-		b := &buffer{items: items, request: all.request, logged: all.logged, independent: true}
+		b := &buffer{
+			items: items, request: all.request, logged: all.logged, loggedAt: all.loggedAt,
+			independent: true,
+		}
 		b.statements, b.summary = 1, m.of(p, items)
 		if i := slices.IndexFunc(items, (*item).paysUnnamed); i >= 0 {
 			unnamed = []*item{items[i]}
