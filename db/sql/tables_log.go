@@ -160,7 +160,7 @@ func evidenceTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Kind) }),
 		f("node", kindText, pushNone, "by whom",
 			func(o *result, r *row) { nodeText(o, r.Node) }),
-		f("log_index", kindIndex, pushNone, "about which entry",
+		f("log_index", kindIndex, pushNone, "newest committed entry when it was found",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("statement_a", kindText, pushNone, "one statement, hexadecimal",
 			func(o *result, r *row) { o.hex(r.StatementA) }),

@@ -202,7 +202,7 @@ func (v *View) Evidence() (sql.Cursor[sql.EvidenceRow], error) {
 		return rowsOf[sql.EvidenceRow](v, nil, nil)
 	}
 	rows, err := v.l.options.Tables.Evidence(v.ctx)
-	// A view of the present also shows evidence about entries after its index.
+	// A view of the present also shows evidence that was found after its index.
 	if !v.l.present(v.at) {
 		rows = slices.DeleteFunc(rows, func(r sql.EvidenceRow) bool { return r.LogIndex > v.at })
 	}
