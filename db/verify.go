@@ -279,13 +279,14 @@ func (l *Ledger) audit(
 }
 
 // feed passes the entries after o.Start and before o.To to an auditor, in chunks of bounded size,
-// with their certificates if proofs are checked.
+// with their certificates if proofs are checked. If signatures are checked and o.To cuts a client's
+// batch, it also passes the rest of the batch, because the signature covers all its commands.
 func (l *Ledger) feed(
 	ctx context.Context, a *audit.Auditor, o *audit.Options, progress func(done, total juno.Index),
 ) error {
 	log := l.options.Log
-	for from := o.Start.Index + 1; from < o.To; {
-		to := min(from+verifyChunkEntries, o.To)
+	for from, end := o.Start.Index+1, o.To; from < end; {
+		to := min(from+verifyChunkEntries, end)
 		if o.Results != nil {
 			to = l.store.ResultsEnd(from, to, views.ChunkBytesMax)
 		}
@@ -298,6 +299,12 @@ func (l *Ledger) feed(
 				return nil
 			}
 			chunk = append(chunk, e)
+			if o.Signatures && e.Type == juno.EntryBatchHead && e.Index < o.To {
+				// The auditor reports a head that cannot be parsed.
+				if head, err := juno.ParseBatchHead(e.Payload); err == nil {
+					end = max(end, min(e.Index+juno.Index(head.Count), l.Applied())+1)
+				}
+			}
 			if bytes += len(e.Payload); bytes > views.ChunkBytesMax {
 				to = e.Index + 1
 				break
@@ -305,7 +312,7 @@ func (l *Ledger) feed(
 		}
 		a.Entries(chunk)
 		if o.Proofs {
-			if err := l.feedProofs(a, max(from, o.From), to); err != nil {
+			if err := l.feedProofs(a, max(from, o.From), min(to, o.To)); err != nil {
 				return err
 			}
 		}
@@ -313,7 +320,7 @@ func (l *Ledger) feed(
 			return err
 		}
 		from = to
-		progress(to-o.Start.Index-1, o.To-o.Start.Index-1)
+		progress(min(to, o.To)-o.Start.Index-1, o.To-o.Start.Index-1)
 	}
 	return nil
 }

@@ -1,9 +1,11 @@
 package db
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"math/rand"
+	"slices"
 	"testing"
 
 	"juno"
@@ -187,5 +189,42 @@ func TestVerifyCanBeCancelled(t *testing.T) {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("check %d: %v, want context.Canceled", kind, err)
 		}
+	}
+}
+
+// A range that ends inside a batch is verified with the rest of the batch.
+func TestVerifyReadsToTheEndOfABatch(t *testing.T) {
+	w, o := signedLog(t, 20)
+	head := w.log.LastIndex() + 1
+	const text = "transfer(A->B, 1)"
+	command := juno.Command{Language: juno.CommandLanguage(text), Text: text}
+	signed, payloads := juno.SignBatch(w.client, w.genesis.ID(), w.request+1,
+		slices.Repeat([]juno.Command{command}, verifyChunkEntries+10))
+	e := w.entry(juno.EntryBatchHead, signed.Payload())
+	w.log.append(e)
+	for _, e.Payload = range payloads {
+		e.Index, e.Type = e.Index+1, juno.EntryCommand
+		w.log.append(e)
+	}
+	w.commit()
+	l := mustOpen(t, o)
+	mustApply(t, l, w.log.entries...)
+	for _, to := range []juno.Index{head + 1, head + 5, w.log.LastIndex()} {
+		r := sql.VerifyRequest{Kind: sql.VerifySignatures, From: head, To: to}
+		rows, err := l.Audit(t.Context(), r, func(done, total juno.Index) {
+			if done > total {
+				t.Errorf("to %d: %d of %d entries are done", to, done, total)
+			}
+		})
+		if err != nil || len(rows) != 1 || !rows[0].OK || rows[0].Detail != "" ||
+			rows[0].To != to || rows[0].Items != uint64(to-head) {
+			t.Errorf("to %d: %+v, %v", to, rows, err)
+		}
+	}
+	forged := &w.log.entries[head+1]
+	forged.Payload = bytes.Replace(forged.Payload, []byte(", 1)"), []byte(", 9)"), 1)
+	rows := verifyRows(t, l, sql.VerifyRequest{Kind: sql.VerifySignatures, From: 1, To: head + 5})
+	if f := rows[len(rows)-1]; f.OK || f.Check != audit.CheckSignatures {
+		t.Errorf("a forged command: %+v", rows)
 	}
 }
