@@ -76,11 +76,12 @@ func (l *Ledger) recordWitnessRound(answers []witness.Answer, size juno.Index) {
 	round := health.Witness.Last(l.fsys, l.dir.Path)
 	var problems []string
 	for _, a := range answers {
-		// In a cluster, a witness that is ahead has cosigned these entries for another node.
-		cosignedForPeer := errors.Is(a.Err, witness.ErrAhead) && !l.alone()
-		if a.Err == nil || cosignedForPeer {
+		switch lead := l.witnessLeads.note(a, size); {
+		case a.Err == nil, lead == leadReached && !l.alone():
 			round.Time, round.Index = juno.Millis(time.Now().UnixMilli()), size
-		} else {
+		case lead == leadNew && !l.alone():
+			// The next round shows whether the witness has cosigned for another node.
+		default:
 			problems = append(problems, a.String())
 		}
 	}
@@ -101,8 +102,8 @@ const (
 
 // KeepWitnessed asks the witnesses in the settings whenever there are new entries, until ctx ends.
 // It calls notify with the first answer of each witness, and again whenever its kind of answer
-// changes. In a cluster it does not report a witness that is ahead, because other nodes ask it too.
-// Without witnesses in the settings it returns at once.
+// changes. In a cluster other nodes ask a witness too, so one that is ahead is reported only if
+// this node has not caught up a round later. Without witnesses in the settings it returns at once.
 func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer)) {
 	if len(l.settings.Witnesses) == 0 {
 		return
@@ -113,7 +114,7 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer))
 		// The numbers in this error change all the time, so they are not compared.
 		if errors.Is(a.Err, witness.ErrAhead) {
 			text = witness.ErrAhead.Error()
-			if !l.alone() {
+			if !l.alone() && !l.witnessLeads.lasts(a.Witness) {
 				// Another node has asked this witness first.
 				return
 			}

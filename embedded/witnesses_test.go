@@ -3,13 +3,17 @@ package embedded
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"juno"
+	"juno/datadir"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
@@ -170,4 +174,55 @@ func TestWitnessRoundIsReported(t *testing.T) {
 				r.WitnessProblem)
 		}
 	}
+}
+
+// A witness that is ahead has cosigned for a peer only if this node then reaches its size.
+func TestWitnessThatStaysAhead(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "books")
+	// A ledger with an administrator is a cluster, even with one voter.
+	_, err := datadir.Create(path, datadir.Options{
+		Clients: []string{"bank"}, Admins: []string{"admin"}, Open: true,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	key, _ := notary(t, path)
+	var size atomic.Uint64
+	ahead := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/x.tlog.size")
+		w.WriteHeader(http.StatusConflict)
+		fmt.Fprintln(w, size.Load())
+	}))
+	defer ahead.Close()
+	l, err := Open(path, Options{Lookup: func(name string) (string, bool) {
+		return key.String() + " " + ahead.URL, name == "JUNO_WITNESSES"
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	pay := func() juno.Index {
+		submitTexts(t, l, "bank", juno.Single, "transfer(000->001, 1%1)")
+		return l.Head().Index
+	}
+	round := func(lead, cosigned juno.Index, problem bool) {
+		t.Helper()
+		size.Store(uint64(l.Head().Index + lead))
+		_, asked := l.AskWitnesses(t.Context())
+		r, err := l.Report(t.Context())
+		if err := errors.Join(asked, err); err != nil {
+			t.Fatal(err)
+		}
+		if r.Cosigned != cosigned || (r.WitnessProblem != "") != problem {
+			t.Errorf("entry %d is cosigned, want %d; problem %q", r.Cosigned, cosigned,
+				r.WitnessProblem)
+		}
+	}
+	pay()
+	round(1, 0, false)
+	reached := pay()
+	round(100, reached, false)
+	pay()
+	round(99, reached, true)
+	round(99, reached, true)
 }

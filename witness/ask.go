@@ -55,9 +55,24 @@ func (a *Answer) Alarm() bool { return a.Forgot > 0 || errors.Is(a.Err, ErrForke
 var ErrForked = errors.New("the witness has cosigned another history of this ledger: somebody " +
 	"else writes with its keys, or this directory was restored from an old copy and went on")
 
-// ErrAhead means that a witness has cosigned more entries than this copy of the ledger has.
+// ErrAhead means that a witness has cosigned more entries than this copy of the ledger has. The
+// error of such an Answer also wraps a *ConflictError, which has the size that the witness reports.
 var ErrAhead = errors.New("the witness has cosigned more entries of this ledger than are here: " +
 	"another node is ahead, or this directory was restored from an old copy")
+
+// aheadError is ErrAhead with the witness's answer to a request to cosign size entries.
+type aheadError struct {
+	conflict *ConflictError
+	size     juno.Index
+}
+
+// Error implements error.
+func (e *aheadError) Error() string {
+	return fmt.Sprintf("%v: %d, and %d", ErrAhead, e.conflict.Size, e.size)
+}
+
+// Unwrap returns what the error is to errors.Is and errors.As.
+func (e *aheadError) Unwrap() []error { return []error{ErrAhead, e.conflict} }
 
 // askTime is the timeout for one witness.
 const askTime = 15 * time.Second
@@ -179,7 +194,7 @@ func (q *question) ask(ctx context.Context, p Place, known juno.Index) (a Answer
 			a.Err = ErrForked
 			return a, ""
 		case seen > size:
-			a.Err = fmt.Errorf("%w: %d, and %d", ErrAhead, seen, size)
+			a.Err = &aheadError{conflict, size}
 			return a, ""
 		}
 		old = seen
