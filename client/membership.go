@@ -209,8 +209,14 @@ const modeLook = 100 * time.Millisecond
 // many do. ErrOvertaken says that another change, with the same or a higher nonce, has set another
 // mode. If ctx ends before that is known, the change may still come into force; the error is
 // juno.ErrUnknown.
+//
+// A change of client protection is confirmed by a Quorum query of the log instead, which a limited
+// client may be unable to make. voters is then the number of voters that have signed its result.
 func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voters int, err error) {
 	handed := c.Admin(ctx, juno.KindMode, change.Payload())
+	if change.ProtectClients != nil && !change.Halted && change.Rules == 0 {
+		return c.awaitProtection(ctx, change, handed)
+	}
 	asked := time.Now()
 	for try := statusTry; ; try = min(2*try, heardWithin) {
 		said := c.countModes(ctx, change, try)
@@ -274,7 +280,7 @@ func (c *Client) countModes(
 		r := &s.Report
 		// A resume also says whether the deadlines of pending entries are held. A voter that runs
 		// with the other setting is not in the requested mode.
-		resumes := !change.Halted && change.Rules == 0 && change.ProtectClients == nil
+		resumes := !change.Halted && change.Rules == 0
 		otherHold := resumes && r.DeadlinesHeld != change.HoldDeadlines
 		switch {
 		case r.ModeChange < change.Nonce: // the voter has not seen the change yet
