@@ -155,7 +155,10 @@ func updateBook(ctx context.Context, c cli.Console, path string, o restore.Optio
 		if backend.IsCopy(path) && salvage.KindOf(source) == salvage.Archive {
 			withGuard(c, path, func(guard *takeover.Guard) {
 				found := guard.Compare(ctx, source)
-				isNewer = found.Behind()
+				if isNewer = found.Behind(); !isNewer && found.Err != nil {
+					warnTo(c)(fmt.Sprintf("%s is not updated from %s, and may lack entries: %v",
+						path, salvage.NameOf(source), found.Err))
+				}
 			})
 		}
 		return isNewer
@@ -230,12 +233,11 @@ func warnOfBooksWithoutBackup(
 	if salvage.KindOf(address) != salvage.Archive {
 		return
 	}
+	var archived []juno.ClusterID
 	store, err := objects.Open(address, vfs.OS{})
-	if err != nil {
-		// The restores of the books have already reported this error.
-		return
+	if err == nil {
+		archived, err = archivefile.Ledgers(ctx, store)
 	}
-	archived, err := archivefile.Ledgers(ctx, store)
 	if err != nil {
 		warnTo(c)("cannot check whether the archive has further books: " + err.Error())
 	}
