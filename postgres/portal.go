@@ -294,6 +294,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	// Whole makes a result that would lack entries an error; see partial.go.
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
+	ran := false // only the first run locks rows, or warns that it cannot
 	return func(ctx context.Context) (rows, error) {
 		ctx = query.WithClock(ctx, clock)
 		// This is the first run, and juno.as_of is not set.
@@ -314,7 +315,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			if s.tx.LeftUnlocked() {
 				s.warnOfUnlocked()
 			}
-		} else if p.of.statement.Locking {
+		} else if p.of.statement.Locking && !ran {
 			// The query reads at a fixed entry, whose rows cannot change and are not locked. Lock
 			// makes COMMIT check the later reads.
 			s.tx.Lock()
@@ -324,7 +325,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		if err != nil {
 			return nil, err
 		}
-		q.At = rows.Head().Index
+		q.At, ran = rows.Head().Index, true
 		columns := columnsOf(rows.Columns(), p.of.statement.Types, s.settings.exact)
 		if p.columns == nil {
 			p.columns = columns
