@@ -236,7 +236,8 @@ func (s *session) begin(c *dialect.Statement) error {
 	case idle && c.Name == "":
 		s.txn.Start(false)
 		s.txn.Begin(transaction.ReadCommitted)
-		s.block = block{modeBefore: s.mode, saved: []savedSettings{s.save()}}
+		s.block = block{lastingMode: s.mode}
+		s.block.saved = []savedSettings{s.save()}
 	case idle:
 		return errors.New("SET TRANSACTION can only be used in transaction blocks")
 	case c.Name == "":
@@ -252,21 +253,27 @@ func (s *session) begin(c *dialect.Statement) error {
 
 // block is the part of a transaction block that concerns the shell.
 type block struct {
-	modeBefore transaction.Mode // juno.transactions at BEGIN
-	keepMode   bool             // the block has set the mode without LOCAL
+	// lastingMode is juno.transactions as it will be after COMMIT. SET LOCAL does not change it.
+	lastingMode transaction.Mode
 	// saved has the settings at BEGIN, followed by the settings at each savepoint.
 	saved []savedSettings
 }
 
 // savedSettings has the settings that a rollback restores.
 type savedSettings struct {
-	zone string
-	asOf past
+	zone              string
+	asOf              past
+	mode, lastingMode transaction.Mode
 }
 
-func (s *session) save() savedSettings { return savedSettings{s.sql.TimeZone, s.asOf} }
+func (s *session) save() savedSettings {
+	return savedSettings{s.sql.TimeZone, s.asOf, s.mode, s.block.lastingMode}
+}
 
-func (s *session) restore(to savedSettings) { s.sql.TimeZone, s.asOf = to.zone, to.asOf }
+func (s *session) restore(to savedSettings) {
+	s.sql.TimeZone, s.asOf = to.zone, to.asOf
+	s.mode, s.block.lastingMode = to.mode, to.lastingMode
+}
 
 // finish runs COMMIT and ROLLBACK. As in PostgreSQL, COMMIT of a failed transaction rolls it back.
 func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
@@ -279,8 +286,8 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	defer s.txn.Start(false)
 	// Restore the settings from before the block. Its changes, except the ones made by SET LOCAL,
 	// are applied again if it commits.
-	mode, settings := s.mode, s.save()
-	s.mode, s.block = ended.modeBefore, block{}
+	settings := s.save()
+	settings.mode, s.block = ended.lastingMode, block{}
 	s.restore(ended.saved[0])
 	if c.Verb == dialect.Rollback || state == transaction.Failed {
 		if err := s.txn.Rollback(); err != nil {
@@ -292,9 +299,6 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	o, err := s.txn.Commit(ctx)
 	if err == nil {
 		s.restore(settings)
-	}
-	if err == nil && ended.keepMode {
-		s.mode = mode
 	}
 	switch {
 	case err != nil:
@@ -319,7 +323,9 @@ func (s *session) setMode(c *dialect.Statement) error {
 	case c.Local && s.txn.State() == transaction.Idle:
 		return errors.New("SET LOCAL can only be used in transaction blocks")
 	}
-	s.mode, s.block.keepMode = mode, !c.Local
+	if s.mode = mode; !c.Local {
+		s.block.lastingMode = mode
+	}
 	return nil
 }
 
