@@ -78,6 +78,12 @@ func (g *Guard) Begin(last juno.Index) error {
 		// not asked that archive whether the fence has ended.
 		g.Check(context.Background())
 	}
+	if _, damage := g.readKnown(g.Dir); damage != nil && g.Archive == "" && g.Alone() &&
+		!g.Intent.Has(Force) {
+		// The file may have held such a fence, together with the only address of its archive.
+		return &refusal{reason: fmt.Sprintf("%v, and there is no setting archive. %s", damage,
+			knownAdvice)}
+	}
 	if err := g.drawWriter(last+1, g.ordered(), g.Intent); err != nil {
 		return err
 	}
@@ -162,7 +168,7 @@ func (c *Comparison) withTakeover(
 func (g *Guard) forgetFence() error {
 	k, damage := lineage.ReadKnown(g.FS, g.Dir)
 	if damage != nil && g.Archive == "" {
-		// Whatever fence the file held has ended with the setting.
+		// Begin has let the directory start, so a fence in the file would not have applied.
 		return lineage.Known{}.Write(g.FS, g.Dir)
 	}
 	if k.Proven == 0 {
