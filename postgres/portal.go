@@ -293,8 +293,8 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	// Whole makes a result that would lack entries an error; see partial.go.
 	q.Whole = s.settings.get(settingPartial) != "on"
-	ledger := s.ledger()
-	ran := false // only the first run locks rows, or warns that it cannot
+	// ran says that the query has run before. Only its first run locks rows, or warns.
+	ledger, ran := s.ledger(), false
 	return func(ctx context.Context) (rows, error) {
 		ctx = query.WithClock(ctx, clock)
 		// This is the first run, and juno.as_of is not set.

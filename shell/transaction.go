@@ -323,7 +323,8 @@ func (s *session) setMode(c *dialect.Statement) error {
 	case c.Local && s.txn.State() == transaction.Idle:
 		return errors.New("SET LOCAL can only be used in transaction blocks")
 	}
-	if s.mode = mode; !c.Local {
+	s.mode = mode
+	if !c.Local {
 		s.block.lastingMode = mode
 	}
 	return nil

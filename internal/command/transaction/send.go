@@ -81,7 +81,8 @@ func (s *Session) Number(ctx context.Context, request juno.RequestID) error {
 			advise("A transaction is one command: number only its first write.")
 	}
 	text, index, err := s.Logged(ctx, request)
-	if b.request, b.logged, b.loggedAt = request, text, index; text != "" {
+	b.request, b.logged, b.loggedAt = request, text, index
+	if text != "" {
 		s.snapshot = index - 1
 	}
 	return err

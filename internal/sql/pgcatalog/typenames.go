@@ -83,7 +83,7 @@ func floatType(modifier string) string {
 }
 
 // builtinType returns the oid of one of PostgreSQL's own types by any of its names, or 0. It
-// ignores a modifier such as (10), except that of float, which chooses the type.
+// ignores a modifier such as (10), except after float, where it chooses the type.
 func builtinType(text string) uint32 {
 	const longest = 80
 	if len(text) > longest {
