@@ -21,7 +21,7 @@ func (n *Node) Key(id juno.KeyID) (juno.KeyRecord, bool) {
 // Highest returns the highest request number of a client that is in the log, committed or not.
 func (n *Node) Highest(client string) (highest juno.RequestID, err error) {
 	err = n.call(func() error {
-		highest = n.cfg.Validator.Highest(client)
+		highest = n.validator.Highest(client)
 		return nil
 	})
 	return highest, err

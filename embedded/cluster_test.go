@@ -258,6 +258,11 @@ func testStateIsFetched(t *testing.T) {
 	if first := w.Nodes[sleeper-1].log.First(); first < 100 {
 		t.Errorf("the log of node%d begins at %d: nothing was fetched", sleeper, first)
 	}
+	// The node takes request numbers from the fetched state, and not from the one before it.
+	highest, err := w.Nodes[sleeper-1].node.Highest(w.client(2).name)
+	if err != nil || highest < 1000 {
+		t.Errorf("after the fetch the highest request of node2's client is %d: %v", highest, err)
+	}
 	w.submit(sleeper, 100, juno.Single)
 	w.Settle()
 	w.Stop(sleeper)
