@@ -294,7 +294,8 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	// Whole makes a result that would lack entries an error; see partial.go.
 	q.Whole = s.settings.get(settingPartial) != "on"
-	ledger := s.ledger()
+	// ran says that the query has run before. Only its first run locks rows, or warns.
+	ledger, ran := s.ledger(), false
 	return func(ctx context.Context) (rows, error) {
 		ctx = query.WithClock(ctx, clock)
 		// This is the first run, and juno.as_of is not set.
@@ -315,7 +316,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			if s.tx.LeftUnlocked() {
 				s.warnOfUnlocked()
 			}
-		} else if p.of.statement.Locking {
+		} else if p.of.statement.Locking && !ran {
 			// The query reads at a fixed entry, whose rows cannot change and are not locked. Lock
 			// makes COMMIT check the later reads.
 			s.tx.Lock()
@@ -325,7 +326,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		if err != nil {
 			return nil, err
 		}
-		q.At = rows.Head().Index
+		q.At, ran = rows.Head().Index, true
 		columns := columnsOf(rows.Columns(), p.of.statement.Types, s.settings.exact)
 		if p.columns == nil {
 			p.columns = columns
