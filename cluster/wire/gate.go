@@ -119,13 +119,13 @@ func (g *Gate) Closing(c *Inbound) bool {
 	return c.role == roleClosing
 }
 
-// crowded returns the address that has the most newcomers. In a tie it returns the lowest address,
-// so that the result does not depend on the order of the map.
+// crowded returns the address that has the most newcomers. In a tie it returns the address with the
+// oldest newcomer, so that a connection that has just arrived has time for its handshake.
 func (g *Gate) crowded() (most netip.Addr) {
 	n := 0
-	for a, count := range g.addresses {
-		if count > n || (count == n && a.Less(most)) {
-			most, n = a, count
+	for e := g.newcomers.Front(); e != nil; e = e.Next() {
+		if a := accounted(e.Value.(*Inbound).Remote.Addr()); g.addresses[a] > n {
+			most, n = a, g.addresses[a]
 		}
 	}
 	return most

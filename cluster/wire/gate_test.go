@@ -46,6 +46,17 @@ func TestGateEvicts(t *testing.T) {
 	}
 }
 
+// Among addresses with equally many newcomers, the one that has waited longest gives way.
+func TestGateEvictsTheOldestInATie(t *testing.T) {
+	e, now := newEnds(budget{newcomers: 2, perAddress: 2, clients: 2, admins: 1}), time.Now()
+	for fd, address := range []string{"10.0.0.3", "10.0.0.2", "10.0.0.1"} {
+		e.connect(fd+1, address, now)
+	}
+	if got, want := fmt.Sprint(e.closed), "[1]"; got != want {
+		t.Errorf("closed %s, want %s", got, want)
+	}
+}
+
 // A newcomer has as long as a handshake may take, and one whose hello was refused a moment.
 func TestGateTimes(t *testing.T) {
 	e, now := newEnds(budget{newcomers: 9, perAddress: 9, clients: 2, admins: 1}), time.Now()
