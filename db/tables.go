@@ -17,7 +17,8 @@ type Tables struct {
 	// Snapshots returns the snapshots on this node's disk, in order of index.
 	Snapshots func(context.Context) ([]juno.SnapshotInfo, error)
 	// Snapshot verifies the file and the signatures of the snapshot at an index, and returns the
-	// position and the state hash that the snapshot claims.
+	// position and the state hash that the snapshot claims. Its error counts as damage, unless it
+	// wraps fs.ErrNotExist or fs.ErrPermission.
 	Snapshot func(ctx context.Context, index juno.Index) (SnapshotRecord, error)
 	// Evidence returns the proofs of misbehaviour, in the order in which they were found.
 	Evidence func(context.Context) ([]sql.EvidenceRow, error)

@@ -3,7 +3,9 @@ package db
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -409,6 +411,9 @@ func (l *Ledger) auditSnapshot(
 	// The finding is a failure until the end of this function.
 	finding := juno.Finding{Check: "snapshot", From: index, To: index + 1, FirstBad: index}
 	record, err := l.options.Tables.Snapshot(ctx, index)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
+		return nil, err
+	}
 	if err != nil {
 		finding.Expected, finding.Actual, finding.Detail = "a valid snapshot", "damage", err.Error()
 		return []juno.Finding{finding}, ctx.Err()

@@ -251,6 +251,27 @@ func (l *Ledger) snapshotRows(context.Context) ([]juno.SnapshotInfo, error) {
 	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), nil
 }
 
+// verifySnapshot checks the signature, the file and the elements of the snapshot at an index, for
+// the SQL function verify_snapshot.
+func (l *Ledger) verifySnapshot(ctx context.Context, index juno.Index) (db.SnapshotRecord, error) {
+	all, err := l.listSnapshots()
+	if err != nil {
+		return db.SnapshotRecord{}, err
+	}
+	i := slices.IndexFunc(all, func(s snapshot.Listed) bool { return s.Index == index })
+	if i < 0 {
+		return db.SnapshotRecord{}, fmt.Errorf("this node has no snapshot at entry %d: %w", index,
+			fs.ErrNotExist)
+	}
+	s, err := snapshot.Open(ctx, all[i], nil)
+	if err != nil {
+		return db.SnapshotRecord{}, err
+	}
+	defer s.Close()
+	record := db.SnapshotRecord{Pos: s.Manifest.Pos, StateHash: s.Manifest.StateHash}
+	return record, s.Verify(ctx, new(state.SetHash), nil)
+}
+
 // oldestBase returns the snapshot with which a new state begins, or nil if there is none. That is
 // the oldest proven snapshot that the log continues, because the most history can be computed from
 // there. A snapshot that only one node has signed is the last choice, and causes a warning.
