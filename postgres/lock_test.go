@@ -155,13 +155,13 @@ func TestLockThatIsNotTakenWarns(t *testing.T) {
 	const rerun = "DECLARE c CURSOR FOR SELECT name FROM accounts FOR UPDATE; FETCH 2 c; " +
 		"FETCH FIRST c"
 	for text, want := range map[string]string{
-		lockBob:                                    "",
-		"SELECT name FROM accounts FOR UPDATE":     "",
-		rerun:                                      "",
-		"LOCK TABLE accounts NOWAIT":               transaction.TableNotLocked,
-		"SELECT 1 FROM currencies FOR UPDATE":      rows,
-		"SELECT count(*) FROM accounts FOR UPDATE": rows,
-		"SELECT 1 FROM transfers FOR UPDATE":       rows,
+		lockBob:                                "",
+		"SELECT name FROM accounts FOR UPDATE": "",
+		rerun:                                  "",
+		"LOCK TABLE accounts NOWAIT":           transaction.TableNotLocked,
+		"SELECT 1 FROM currencies FOR UPDATE":  rows,
+		"SELECT count(*) FROM accounts FOR UPDATE":               rows,
+		"SELECT 1 FROM transfers FOR UPDATE":                     rows,
 		"SELECT * FROM (SELECT name FROM accounts FOR UPDATE) a": rows,
 	} {
 		warning = ""
