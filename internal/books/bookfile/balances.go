@@ -79,7 +79,7 @@ func (f *File) orderRows() error {
 	var first error
 	asNamed := f.feeIncluded
 	for _, owed := range f.balanceSigns() {
-		for _, feeIncluded := range []bool{f.feeIncluded, !f.feeIncluded} {
+		for _, feeIncluded := range []bool{asNamed, !asNamed} {
 			for _, order := range orders {
 				err := f.tryReading(reading{order, owed, feeIncluded, nil})
 				var wrong *wrongBalance
