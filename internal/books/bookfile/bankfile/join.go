@@ -166,7 +166,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	type listing struct {
 		payment
 		file   int // see statement.filePlace
-		report int // the first line of the interim report
+		report int // the place of the interim report in all, counted from 1
 	}
 	// kept counts the rows that are kept for each payment, and listed counts the rows of each
 	// listing so far. A row is a repetition while its listing has no more rows than were kept. For
@@ -176,7 +176,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	total, pages := 0, new(reportPages)
 	// again has the lines of equal rows that are kept because they are on a later page of a report.
 	var again []string
-	for _, s := range all {
+	for place, s := range all {
 		currency, repeated := s.currency(), false
 		before := last[currency]
 		// further says that the balances show the rows to be new. A statement whose rows add up to
@@ -191,7 +191,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 			}
 			l := listing{payment: paymentOf(r), file: s.filePlace}
 			if s.interim && r.ID != "" {
-				l.report = s.line
+				l.report = place + 1
 			}
 			listed[l]++
 			equal := !further && listed[l] <= kept[l.payment]
