@@ -172,6 +172,9 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 func namesBookedBalance(cells []string) bool {
 	return slices.ContainsFunc(cells, func(cell string) bool {
 		all := words(cell)
+		if slices.ContainsFunc(all, func(word string) bool { return availableWords[fold(word)] }) {
+			return false
+		}
 		for n := min(len(all), 3); n > 0; n-- {
 			if bookedBalanceWords[fold(strings.Join(all[:n], ""))] {
 				return n == len(all) || isDigit(all[n][0]) || asOfWords[all[n]] ||
