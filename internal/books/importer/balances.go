@@ -206,9 +206,9 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 		for _, it := range e.entries {
 			if it.stated() {
 				sum = minus(sum, it.ClearedOn(day))
-				// An uncorrected reversed entry no longer has the row's money once its reversal is
-				// booked.
 			}
+			// An uncorrected reversed entry no longer has the row's money once its reversal is
+			// booked.
 			if it.isUncorrected() && !it.Reversal.Matched && it.Reversal.Date <= day {
 				sum = minus(sum, it.Amount)
 			}

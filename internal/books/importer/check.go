@@ -285,9 +285,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	c.keepCommand(st, c.Entries-1)
 	if isOrdinary(&st.Entry) {
 		return nil
-		// A large entry may exceed a limit, so its command is printed and parsed as it will be
-		// sent.
 	}
+	// A large entry may exceed a limit, so its command is printed and parsed as it will be
+	// sent.
 	text := st.String()
 	if !c.atomic {
 		text = fenced(text, c.fence())
