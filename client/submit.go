@@ -118,7 +118,7 @@ func (c *Client) submit(
 		tag = calltag.Automatic(c.session)
 		run = submit.Renumbering(ctx, run, func(failed juno.RequestID) { c.skip(ctx, failed) })
 	}
-	return submit.Paced(&submit.Submission{
+	return submit.Paced(ctx, &submit.Submission{
 		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
 		BatchMax: batchCommands, Tag: juno.Index(tag), Turns: &c.turns,
 	}, progress, run), nil

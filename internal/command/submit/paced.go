@@ -1,6 +1,7 @@
 package submit
 
 import (
+	"context"
 	"slices"
 
 	"juno"
@@ -18,13 +19,13 @@ const variableFirst = cost.Budget / 2 / cost.Program
 // anyway, and each is sized by the cost of the one before. If the ledger still refuses the end of a
 // batch, those commands begin the next one, so the order is kept. That is not possible under
 // request numbers that the caller chose, which cannot be used twice. For those, Each cuts small
-// batches.
-func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
+// batches. Under WithNumbered the submission is passed on whole, and nothing is sent again.
+func Paced(ctx context.Context, s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 	// Send the submission as it is unless a batch could exceed its budget. That takes many commands
 	// of variable cost, or one that rewrites an earlier entry, whose size its text does not show
 	// (cost.Amendments).
 	amends := func(c juno.Command) bool { return cost.Amendments(&c) > 0 }
-	if s.Mode != juno.Batch || s.First != 0 ||
+	if s.Mode != juno.Batch || s.First != 0 || numberedOf(ctx) != nil ||
 		within(s.Commands, variableFirst) == len(s.Commands) &&
 			!slices.ContainsFunc(s.Commands, amends) {
 		return run(s, progress)
