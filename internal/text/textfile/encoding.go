@@ -119,8 +119,8 @@ func (w *wideReader) Read(p []byte) (int, error) {
 		// A surrogate must be the first of a valid pair. Otherwise r becomes -1, which is refused
 		// below.
 		if err == nil && w.UnitBytes == 2 && utf16.IsSurrogate(r) {
-			low, _ := w.unit()
-			if r = utf16.DecodeRune(r, low); r == utf8.RuneError {
+			low, lowErr := w.unit()
+			if r = utf16.DecodeRune(r, low); r == utf8.RuneError || lowErr != nil {
 				r = -1
 			}
 		}

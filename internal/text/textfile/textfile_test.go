@@ -59,6 +59,7 @@ func TestUnreadableTextIsRefused(t *testing.T) {
 		"\xff\xfea\x00b":                   "not valid UTF-16",
 		"\xff\xfe\x00\xd8a\x00":            "not valid UTF-16",
 		"\xff\xfe\x01\xd8":                 "not valid UTF-16",
+		"\xfe\xff\xd8\x3d\xde":             "not valid UTF-16",
 		"\xfe\xff\xdc\x00\xdc\x00":         "not valid UTF-16",
 		"\x00\x00\xfe\xff\x00\x11\x00\x00": "not valid UTF-32",
 	} {
