@@ -389,7 +389,7 @@ const KindReading Kind = 18
 // bytes: the same, key id (8), signature (64).
 type Reading struct {
 	Node      NodeID
-	Term      Term // the node's current term
+	Term      Term // a term of the node's epoch, usually its current term
 	Asked     Hash // the hash of the request, including whatever makes the request unique
 	At        Pos  // the position at which the node read
 	Answer    Hash // the hash of the result

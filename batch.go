@@ -101,8 +101,8 @@ func ParseBatchHead(payload []byte) (BatchHead, error) {
 
 // SignBatch numbers commands from first, marks them as batched under key, and returns their signed
 // head and their payloads. It modifies the commands in place. It panics unless there are 1 to
-// BatchCommandsMax commands and first is at least 1. If the texts come from outside, call Check on
-// each command first.
+// BatchCommandsMax commands, and all their request ids are at least 1 and below math.MaxUint64. If
+// the texts come from outside, call Check on each command first.
 func SignBatch(
 	key PrivateKey, cluster ClusterID, first RequestID, commands []Command,
 ) (BatchHead, [][]byte) {
@@ -146,8 +146,8 @@ func (h BatchHead) sign(
 	return h, payloads
 }
 
-// CheckBatch returns an error unless payloads are exactly the commands that h covers, in order. It
-// does not check the signature of h.
+// CheckBatch returns an error unless payloads are exactly the commands that h covers, in order, and
+// the texts of an atomic batch are within AtomicTextBytesMax. It does not check the signature of h.
 func (h *BatchHead) CheckBatch(payloads [][]byte) error {
 	if len(payloads) != h.Count {
 		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",

@@ -56,9 +56,9 @@ func CommandLanguage(text string) Language {
 }
 
 // marksAreText reports whether every CodeMark and every backslash of s is inside a string or a
-// comment, and all strings and parentheses are closed. program is true if s is a Hopper program,
-// and false if it is a journal command. A semicolon outside all parentheses begins a comment only
-// in a program.
+// comment, all strings are closed, and the opening and closing parentheses outside strings and
+// comments are equal in number. program is true if s is a Hopper program, and false if it is a
+// journal command. A semicolon outside all parentheses begins a comment only in a program.
 func marksAreText(s string, program bool) bool {
 	depth, quoted, comment := 0, false, false
 	for i := 0; i < len(s); i++ {
@@ -154,7 +154,7 @@ func TransferText(source, target string, a Amount, currency, memo string) (strin
 	return text, nil
 }
 
-// checkTransfer returns a *CellError that names the first invalid part of a transfer.
+// checkTransfer returns a *CellError that names an invalid part of a transfer, if there is one.
 func checkTransfer(source, target string, a Amount, currency string) error {
 	if err := checkAccount(source); err != nil {
 		return &CellError{"source", err}

@@ -14,7 +14,8 @@ type Query struct {
 	// RowsMax stops the statement with an error after that many rows; 0 means the server's limit.
 	RowsMax int
 	// At makes the statement read the ledger as if that entry were the newest; 0 means the newest.
-	// An `AS OF` in the statement can choose an earlier entry, but not a later one.
+	// An `AS OF` in the statement can choose an earlier entry, but not a later index. If it names a
+	// later time by constants or arguments, the last entry at or before that time replaces At.
 	At Index
 	// Whole refuses a result that would lack rows because the node or directory that runs the
 	// statement lacks old entries, for example because it began with a snapshot.

@@ -48,7 +48,7 @@ type BatchProof struct {
 // set as they are known. Its text is JSON, see FormatReceipt.
 type Receipt struct {
 	Genesis *Genesis
-	Epochs  []EpochChange // the ends of all epochs before the certificate's, from epoch 0
+	Epochs  []EpochChange // the ends of the epochs from 0, at least all before the certificate's
 	// Prev is the chain hash before Entry; from it the hash of Entry follows.
 	Prev  Hash
 	Entry Entry

@@ -24,7 +24,8 @@ type NodeReport struct {
 	// Observing says that the node does not vote, although the membership has a voter with its id.
 	// One reason is that this voter has another key. The other is Forgotten: the node's key may
 	// have signed something that is missing from its log, as after a restore from an old backup, so
-	// new votes could contradict the lost ones.
+	// new votes could contradict the lost ones. Both stay set if such a node becomes an observer
+	// with the same key.
 	Observing, Forgotten bool
 	// Recalling says that the node has just started or become a voter, and does not vote until a
 	// quorum has told it what it signed before. Under CometBFT it says that the node has yet to

@@ -425,7 +425,7 @@ const (
 	KindMode       Kind = 11 // an approval of a ModeChange, such as a halt
 	KindSync       Kind = 12 // a node's request for what it misses
 	KindReply      Kind = 13 // unused: the reply to that request is not signed
-	KindLeave      Kind = 14 // a node leaves a contradicted history, or reports a halt
+	KindLeave      Kind = 14 // a node announces that it stops voting, or reports a halt
 	KindProof      Kind = 15 // proof of possession of a new key
 	KindDataset    Kind = 20 // the manifest of a dataset (package dataset)
 )

@@ -122,8 +122,8 @@ func (w *Write) Add(row []Value) error {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
 	}
 	r := writtenRow{into: w.Into, columns: WrittenTables[w.Into]}
-	// If RETURNING names the reference or the date, the front end fills them in where a row has
-	// none. Only a Post has a place for them.
+	// If RETURNING names the reference or the date, the front end may have to fill them in where a
+	// row has none. Only a Post has a place for them.
 	r.journal = slices.ContainsFunc(w.Returning, func(c Returned) bool {
 		return c.Of == "reference" || c.Of == "date" // only a Post can be given them later
 	})

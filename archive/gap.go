@@ -76,8 +76,9 @@ func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno
 // Otherwise chain would choose them, because it prefers entries to a snapshot, and end at the gap.
 func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	rest, end, ok := afterAcceptedGap(all, l)
-	// Keep all parts if the receiver has a history of its own that ends before the gap or in it,
-	// because a snapshot cannot continue that history. Keep them also if the rest leads no further.
+	// Keep all parts if the receiver has a history of its own that ends before the gap's last
+	// entry, because a snapshot cannot continue that history. Keep them also if the rest leads no
+	// further.
 	has := r.after.Index
 	needsMissing := has > 0 && (has <= end || coverage.Accepted(l, has+1))
 	if !ok || needsMissing || endOf(chain(rest)) <= end {

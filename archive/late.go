@@ -24,7 +24,7 @@ func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
 	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok || len(lineage.Read(vfs.OS{}, ledger.Directory().Path)) == 0 {
 		// Without a takeover there is no former primary. The archivers of a cluster write many
-		// overlapping parts, which every round would otherwise read.
+		// overlapping parts, which would otherwise have to be read.
 		return nil
 	}
 	var late []Part

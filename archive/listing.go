@@ -28,7 +28,8 @@ type listing struct {
 	// timeline is the timeline that the last listing showed. New parts go to its folder. It is nil
 	// before the first listing.
 	timeline *archivefile.Timeline
-	// listed is when the whole archive was last listed, or the time given to listingNear.
+	// listed is the time of the last listing that found from at 0, or listed not today. Before such
+	// a listing, it is the time given to listingNear, if any.
 	listed time.Time
 	// The next listing begins with the part that has entry number from. It lists everything if from
 	// is 0, or if listed is not today. It is expected to reach entry number end, as the last one

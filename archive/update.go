@@ -64,8 +64,8 @@ type Options struct {
 	bytesCut, bytesMax int64
 }
 
-// ErrAhead means that an archive has more entries than the ledger. For example, another node
-// archives there too, or the ledger is an old copy.
+// ErrAhead means that an archive has more entries than the ledger has certified. For example,
+// another node archives there too, or the ledger is an old copy.
 var ErrAhead = errors.New("archive is ahead")
 
 // Update archives the ledger's certified entries that the archive lacks, and returns the last entry
@@ -125,9 +125,9 @@ func (o *Options) reader(ctx context.Context) *reader {
 	return &reader{ctx: ctx, from: o.To, ledger: o.ID, read: o.read, listing: &o.listing}
 }
 
-// archived returns the last position of the archive, or zero if it is empty. Only the newest part
-// is read. Damaged parts at the end are left out, so their entries are archived again. If the
-// newest part is cold, the position has no hash.
+// archived returns the last position of the archive, or zero if it is empty. It reads the newest
+// part, and takes the earlier parts of the chain by their names. Damaged parts at the end are left
+// out, so their entries are archived again. If the newest part is cold, the position has no hash.
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
 	r.survey, r.dropped = o.survey, o.Ledger.Dropped()
@@ -167,8 +167,8 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 	case at.Index < o.Ledger.Dropped(): // rule: archive-dropped
 		return o.endsEarly(at.Index)
 	case at.Hash == juno.Hash{}:
-		// The newest part is cold and cannot be compared. Refusing would leave every new entry
-		// without a copy.
+		// The newest part is cold, or is a placeholder across a gap, and cannot be compared.
+		// Refusing would leave every new entry without a copy.
 		return nil
 	}
 	here, err := o.Ledger.Position(at.Index)

@@ -143,8 +143,9 @@ func (o *Options) export(
 }
 
 // write writes the part (after, to], and commits it only if it decodes. If the name exists already,
-// another process has written the part, and write checks that file instead. The part may have
-// partBytesCut bytes, or partBytesMax if long is set; beyond that the error is errLong.
+// for example because another process has written the part, write checks that file instead. The
+// part may have partBytesCut bytes, or partBytesMax if long is set; beyond that the error is
+// errLong.
 func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) error {
 	p := o.newPart(after+1, to+1, after < o.Ledger.Dropped())
 	create, most := o.To.CreateNew, cmp.Or(o.bytesCut, partBytesCut)

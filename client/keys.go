@@ -114,7 +114,7 @@ func (k *Keys) Close() error {
 
 // Register generates a key for a new client, stores it in the directory, and enrols it. Only an
 // operator can do so. If an earlier call for that name had an unknown outcome, this call completes
-// it, and the outcome is Replayed.
+// it. The outcome is Replayed if the earlier change is in the log.
 //
 // For all methods of Keys, a refusal that the log records is reported in the outcome's Result and
 // not as an error. A change that is rejected before it enters the log gives an error.
@@ -152,7 +152,8 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 }
 
 // Enrol registers a client from its key request, so that only the key's owner ever has the private
-// key. Only an operator can do so. If the key is enrolled already, the outcome is Replayed.
+// key. Only an operator can do so. If the key is enrolled already with that name and role, and has
+// not ended, the outcome is Replayed.
 func (k *Keys) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
 	return k.changes().Enrol(ctx, r)
 }

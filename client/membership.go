@@ -116,8 +116,8 @@ func (c *Client) CaughtUp(ctx context.Context, id juno.NodeID) error {
 	return nil
 }
 
-// ErrOvertaken means that another change of the membership or of the mode came first, and that
-// nothing of this change is in force.
+// ErrOvertaken means that another change of the membership or of the mode came first, or has since
+// set another mode, and that nothing of this change is in force.
 var ErrOvertaken = errors.New("another change came first")
 
 // heardWithin is how long the client keeps waiting after voters have refused a change that

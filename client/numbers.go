@@ -94,8 +94,8 @@ func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 }
 
 // takeFar is like take, for an atomic batch that is too long to share the window with other
-// commands. Unless the caller counts (SetNext), its numbers begin far beyond the next unused one;
-// see submit.FarAhead.
+// commands. Unless the caller counts (SetNext), its numbers are not reserved in the directory, and
+// begin far beyond the next unused one; see submit.FarAhead.
 func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	c.mu.Lock()
 	counted := c.callerCounts

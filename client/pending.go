@@ -104,8 +104,8 @@ func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 }
 
 // wants reports whether a voter's sheet can change anything: it has an answer for a command that
-// has no outcome yet, or whose answers do not all agree. Otherwise its signature need not be
-// checked. The caller holds mu.
+// has no outcome yet, that has no answer yet, or whose answers do not all agree. Otherwise its
+// signature need not be checked. The caller holds mu.
 func (c *Client) wants(m *members, voter int, s *juno.AnswerSheet) bool {
 	if voter < 0 {
 		return false

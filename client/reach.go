@@ -33,7 +33,8 @@ type ReachError struct {
 	// KeyRefused is set if f+1 voters, and so at least one correct voter, do not admit the key.
 	KeyRefused bool
 	// MembersChanged is set if f+1 voters, and so at least one correct voter, have other keys than
-	// in Members. The client has then missed a change of the membership.
+	// in Members. The client has then missed a change of the membership, or reaches something else
+	// at their addresses.
 	MembersChanged bool
 	// KeyPending is set if a new key was generated for the client, which may be in force by now.
 	// Keys.Rotate completes that change.
@@ -93,8 +94,8 @@ func (c *Client) Await(ctx context.Context) error {
 	})
 }
 
-// AwaitOne waits until one node has responded, which is enough for Local queries, Status and Admin.
-// It returns the same errors as Await.
+// AwaitOne waits until one node has responded, which is enough for Local queries and Status. Admin
+// does not need Await either. It returns the same errors as Await.
 func (c *Client) AwaitOne(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		return c.await(step, func() bool {

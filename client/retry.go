@@ -214,7 +214,8 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 		// commands have been sent to all voters already.
 		case u.attempts == 0 && c.inQueue(u, now), u.rounds == 0 && asked >= u.askedMost(now):
 			u.next, u.inTransit = now.Add(retryTick), false
-		// Otherwise the outcome is late, so send the unit to all voters.
+		// Otherwise the outcome is late, or a response or a new epoch has made the unit due, so
+		// send it to all voters.
 		default:
 			if u.rounds == 0 {
 				asked += u.left

@@ -15,14 +15,14 @@ import (
 // the statement. If the ledger limits this client itself, the nodes apply that scope unasked.
 
 // errWithheld means that a result lacks the chain hash that a receipt needs. The nodes withhold
-// that hash from a limited client, unless the statement names the client's scope and is read at one
-// of the client's own entries.
+// that hash from a limited client, unless the statement names the client's scope and is read at an
+// entry that the client may see whole, such as one of its own commands.
 var errWithheld = scope.Forbid("a query receipt at an entry of another client (use AS OF)")
 
 // limitedReceipt calls queryReceipt within the scope of ctx. If the nodes withhold the chain hash,
 // this client is limited. limitedReceipt then tries again within the client's own scope too, and
 // with consistency Ordered. The receipt includes the header of the entry at which it was read, so
-// that entry must be the client's own.
+// that entry must not be another client's.
 func (c *Client) limitedReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	if q.At != 0 {
 		if err := c.checkEntry(ctx, q.At); err != nil {

@@ -505,7 +505,8 @@ func (c *Client) askVoters(ctx context.Context, w *waiting, requests []juno.Requ
 }
 
 // unanswered returns the requests that have no outcome yet. said measures progress: it grows with
-// every answer or verdict of a voter. The caller holds mu.
+// every new answer of a voter, and every new verdict that a request is missing. The caller holds
+// mu.
 func (c *Client) unanswered(w *waiting, requests []juno.RequestID) (
 	open []juno.RequestID, said int,
 ) {

@@ -23,8 +23,9 @@ type applier struct {
 	applied func(juno.Pos) // is called with each newly executed position
 	// answer, if not nil, is called with executed entries and their results.
 	answer func(upto juno.Pos, entries []juno.Entry, results []juno.Result)
-	// executed is called with the state root of every checkpoint, once that state is durable. Both
-	// executed and fail may be called by another goroutine.
+	// executed is called with the state root of every checkpoint, once that state is durable,
+	// unless a later state has replaced it by then. Both executed and fail may be called by another
+	// goroutine.
 	executed func(index juno.Index, root juno.Hash)
 	fail     func(error)
 	stopped  <-chan struct{}   // closed when the node has failed

@@ -111,8 +111,9 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 // fetched from the beginning.
 func (f *fetcher) shouldGiveUp(lacking int, silence time.Duration) bool {
 	if lacking > f.wanted.Config.Faulty() {
-		// More than f peers cannot continue, so a correct one is among them. The state may no
-		// longer be held, or the last key received may be a false one, beyond the end of the state.
+		// More than f peers cannot continue, so a correct one is among them, unless observers are
+		// faulty too. The state may no longer be held, or the last key received may be a false one,
+		// beyond the end of the state.
 		f.close()
 	}
 	return f.in == nil || silence > holdTime

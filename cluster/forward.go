@@ -15,8 +15,8 @@ import (
 var ErrNotLeader = errors.New("not the leader")
 
 const (
-	// forwardRoundBytes bounds the payload bytes that are forwarded again in one round. Later
-	// rounds send the rest.
+	// forwardRoundBytes bounds the payload bytes that are forwarded again in one round, except that
+	// its last proposal may exceed it. Later rounds send the rest.
 	forwardRoundBytes = 8 << 20
 	// forwardShiftMax is how often the pause between two copies of a proposal doubles.
 	forwardShiftMax = 2

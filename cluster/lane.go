@@ -50,7 +50,8 @@ type lane struct {
 	quotaPause, rotationPause uint64
 
 	// ageFrom is the earliest tick from which the ages of the client's requests count (P3). served
-	// is the cost of the client's commands that were committed since then.
+	// is the cost of the client's committed commands that restartAgesIfServed has counted since it
+	// last moved ageFrom.
 	ageFrom uint64
 	served  int64
 }

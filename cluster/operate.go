@@ -45,7 +45,8 @@ func (n *Node) call(run func() error) error {
 	}
 }
 
-// executed passes the state root of a checkpoint to the core. Any goroutine may call it.
+// executed passes the state root of a checkpoint to the core. Any goroutine but the loop may call
+// it.
 func (n *Node) executed(index juno.Index, root juno.Hash) {
 	n.request(func() { n.core.Executed(index, root) })
 }
@@ -120,9 +121,9 @@ func (n *Node) stepSigned(m consensus.Message) error {
 	return n.call(func() error { return n.stepCore(checked) })
 }
 
-// stepCore passes a message to the core. If the message is a halt that the core obeys, it also
-// gives the signed order to the log to keep. It verifies the order itself first, because the core
-// does not check who has signed a halt that it already obeys.
+// stepCore passes a message to the core. If the message is a halt that the core obeys, other than
+// the permanent one, it also gives the signed order to the log to keep. It verifies the order
+// itself first, because the core does not check who has signed a halt that it already obeys.
 func (n *Node) stepCore(m consensus.Checked) error {
 	err := n.core.Step(m)
 	h, isHalt := m.Message().(*consensus.Halt)

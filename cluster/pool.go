@@ -30,8 +30,8 @@ const (
 )
 
 // spot is an element of the list of one stage. A proposal that leaves a stage is not removed from
-// the middle of the list. Its spot becomes stale instead, and is discarded when the list is next
-// traversed. See spot.in.
+// the middle of the list. Its spot becomes stale instead, and is discarded later, from an end of
+// the list. See spot.in.
 type spot struct {
 	proposal *Proposal
 	move     uint64 // the value of proposal.move when the spot was created
@@ -128,7 +128,7 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 		q := s.proposal
 		full := len(out)+len(q.entries) > entriesMax || size+q.bytes() > bytesMax
 		// The first proposal is taken even if it exceeds the limits. Noops for deadlines keep their
-		// place in the queue: proposals that were admitted after them wait.
+		// place in the queue: proposals that were admitted in a later tick wait.
 		afterSteps := p.steps > 0 && q.admitted > p.stepsAdded
 		if (full && len(out) > 0) || afterSteps {
 			break
@@ -148,7 +148,7 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 
 // Requeue implements consensus.Pool. The core returns all client entries that were truncated from
 // its log, and entries that it has taken but does not propose yet. Entries that begin no proposal
-// in this pool, such as those from the clients of other nodes, are ignored.
+// in this pool, such as commands that only other nodes have admitted, are ignored.
 func (p *pool) Requeue(entries []juno.Entry) {
 	var back []spot
 	for i := range entries {
@@ -204,8 +204,8 @@ func (p *pool) drop(q *Proposal) {
 }
 
 // OldestTicks implements consensus.Pool. It returns the age of the oldest proposal or missing noop,
-// and whether there is one. The age decides when a follower asks for another leader (P3), so it
-// leaves out two periods for which the leader is not to blame:
+// and whether there is one. A held proposal does not count. The age decides when a follower asks
+// for another leader (P3), so it leaves out two periods for which the leader is not to blame:
 //
 //   - The time that a client's proposal, and the proposals before it, may need to reach the
 //     leader (N17).
@@ -313,7 +313,7 @@ func requestOf(e *juno.Entry) (requestKey, bool) {
 }
 
 // changeNumber derives a request number from the payload of a membership or mode change, which has
-// no number of its own. The result is never 0.
+// no request number of its own. The result is never 0.
 func changeNumber(payload []byte) juno.RequestID {
 	h := sha256.Sum256(payload)
 	return juno.RequestID(binary.BigEndian.Uint64(h[:]) | 1)

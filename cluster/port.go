@@ -87,7 +87,7 @@ type Validator interface {
 	Committed(index juno.Index)
 }
 
-// States keeps copies of the executed state. All nodes sign the hash of their state at every
+// States keeps copies of the executed state. The voters sign the hash of their state at every
 // checkpoint (Y4), and a node that is too far behind to catch up from the log fetches such a copy
 // (Y5).
 type States interface {

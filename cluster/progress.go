@@ -66,8 +66,8 @@ func (p *progress) observe(now time.Time, o observation) {
 	}
 	p.observed = now
 	s := o.core
-	// Every election commits the first entry of its term, even if the term commits nothing else.
-	// That commit alone is therefore no evidence of progress.
+	// An election normally commits the first entry of its term, even if the term commits nothing
+	// else. That commit alone is therefore no evidence of progress.
 	advanced := s.Committed.Index > p.committed
 	// Base is the position after which the entries of the current term begin.
 	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1

@@ -11,13 +11,14 @@ import (
 const (
 	// sweepMax bounds the proposals that sweep looks at.
 	sweepMax = 4096
-	// sweepCommandsMax bounds the commands of those proposals. Each costs a map lookup, twice a
-	// second.
+	// sweepCommandsMax bounds the commands of those proposals, but the last one may exceed it. Each
+	// command costs a map lookup, twice a second.
 	sweepCommandsMax = 1 << 16
 )
 
-// sweep ends the waiting proposals that can no longer get into the log. They would otherwise wait
-// for ever, and make the node ask for one term change after another (C4). That happens if:
+// sweep ends the waiting proposals that can no longer get into the log. They would otherwise keep
+// waiting and, except during a halt, make the node ask for one term change after another (C4). That
+// happens if:
 //
 //   - the log has used the request number, perhaps for another command that the client signed;
 //   - the client's key is no longer valid;
@@ -119,8 +120,8 @@ func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 	return nil
 }
 
-// reject ends a proposal that the Validator refused as the next entry. If the log has used its
-// request number, it is answered as a retry instead.
+// reject ends a proposal that the core or the Validator refused as the next entry. If the log has
+// used its request number, it is answered as a retry instead.
 func (n *Node) reject(p *Proposal, reason error) {
 	if signer, known := n.validator.Keyring().Lookup(p.key); known && !p.byAdmins() {
 		if at, used := n.partInLog(p, signer.Subject); used {

@@ -18,8 +18,8 @@ import (
 // checkpoint instead (Y5). The state is a list of key-value elements, and is transferred in pieces,
 // in the order of the keys. It is the same on all nodes, so one peer can continue where another
 // stopped answering. The hash over all elements, which a quorum has signed, shows whether the state
-// is right. If it is wrong, the state is fetched from one peer at a time, until a correct peer is
-// found.
+// is right. If it is wrong and came from several peers, the state is fetched from one peer at a
+// time, until a correct peer is found.
 //
 // This file has the frames, the loop's part of a transfer, and the serving side. fetch.go has the
 // fetching side. An ask frame requests a piece, and a piece frame answers it. A size frame before
@@ -60,7 +60,7 @@ type piece struct {
 	after    []byte      // the key that the elements follow; empty at the beginning
 	what     byte        // pieceMore, pieceLast or pieceNone
 	elements []Element
-	took     time.Duration // the time from the request to the arrival; not part of the frame
+	took     time.Duration // the time from the newest request to the arrival; not part of the frame
 }
 
 func askFrame(index juno.Index, after []byte) []byte {
@@ -230,7 +230,8 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 }
 
 // fetched handles the end of a fetch in the loop. validator reflects the fetched state. fetched has
-// the core install the state, unless the fetch has failed or the state is no longer needed.
+// the core install the state, unless the fetch has failed, the core has been replaced, or the state
+// is no longer needed.
 func (n *Node) fetched(validator Validator, err error) {
 	// stale says that restartCore has replaced the core that asked for the state.
 	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
@@ -284,7 +285,8 @@ type stateServer struct {
 	node *Node
 	asks chan arrival
 	open map[juno.NodeID]*serving
-	// sizes holds the requested size of the next piece, for each peer that has sent a size frame.
+	// sizes holds the requested size of the next piece, for each peer that has sent a size frame
+	// since its last ask.
 	sizes map[juno.NodeID]int
 }
 

@@ -69,7 +69,7 @@ func (d *Directory) names(suffix string, wanted func(name string) bool) ([]strin
 }
 
 // DefaultClient returns the first client of the genesis whose key is in the directory, or else the
-// first by name of the clients that were enrolled later. It returns [ErrNoClientKey] if the
+// first by file name of the clients that were enrolled later. It returns [ErrNoClientKey] if the
 // directory has no client's key.
 func (d *Directory) DefaultClient() (string, error) {
 	here, err := d.ClientNames()
@@ -283,8 +283,8 @@ func (d *Directory) adopt(name string) error {
 	return d.fsys.SyncDir(folder)
 }
 
-// DropKey removes the next key of a client. The caller must know that this key is not in the log,
-// and can never get there.
+// DropKey removes the next key of a client. The caller must know that this key has ended, or that
+// it is not in the log and can never get there.
 func (d *Directory) DropKey(name string) error {
 	return d.fsys.Remove(keyPath(d.Path, name, nextSuffix+keySuffix))
 }

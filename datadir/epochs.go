@@ -20,8 +20,9 @@ import (
 // log, and it may be missing as long as the log has dropped nothing.
 const epochsBytesMax = 64 << 20
 
-// NoteEpochs writes the proofs of all membership changes into the file of epochs, unless the file
-// already has at least as many. It replaces a file that cannot be read or verified.
+// NoteEpochs writes the proofs of all membership changes into the file of epochs, unless
+// [Directory.Epochs] already returns at least as many. It replaces a file that cannot be read or
+// verified.
 func (d *Directory) NoteEpochs(all []juno.EpochChange) error {
 	if there, err := d.Epochs(); err == nil && len(there) >= len(all) {
 		return nil
@@ -29,8 +30,8 @@ func (d *Directory) NoteEpochs(all []juno.EpochChange) error {
 	return vfs.WriteFile(d.fsys, d.epochsPath(), juno.AppendEpochChanges(nil, all))
 }
 
-// Epochs returns the membership changes in the file of epochs, verified from the genesis on. The
-// log may have newer ones.
+// Epochs returns the membership changes that the genesis inherits and the later ones in the file of
+// epochs, verified from the genesis on. The log may have newer ones.
 func (d *Directory) Epochs() ([]juno.EpochChange, error) {
 	if _, err := d.Memberships(juno.ClusterID{}); err != nil {
 		return nil, err

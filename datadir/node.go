@@ -34,7 +34,8 @@ func writeNodeFile(fsys vfs.FS, path string, id juno.NodeID) error {
 }
 
 // NodeID returns which member of its cluster the directory belongs to. It returns [ErrNoNodeFile]
-// if the file "node" is missing and the id is not certain without it.
+// if the file "node" is missing, the directory has an intact node key, and the id is not certain
+// without that file.
 func (d *Directory) NodeID() (juno.NodeID, error) {
 	file := filepath.Join(d.Path, nodeFileName)
 	b, err := vfs.ReadFile(d.fsys, file, nodeFileBytesMax)

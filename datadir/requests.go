@@ -51,7 +51,8 @@ type Reservations struct {
 	dir  *Directory
 	name string
 
-	// semaphore guards the following fields. Unlike a mutex, it lets a context end the wait.
+	// semaphore guards the following fields, except watch, which has its own mutex. Unlike a mutex,
+	// it lets a context end the wait.
 	semaphore chan struct{}
 	// next is above all numbers that this program has handed out.
 	next juno.RequestID
@@ -77,7 +78,7 @@ func NewReservations() *Reservations { return (*Directory)(nil).Reservations("")
 
 // Take returns the first of count consecutive numbers, at or after from, that no other call gets in
 // any process. With a count of 0 it only makes sure that no number before from is handed out any
-// more.
+// more, except the ones that another program has already taken from the file.
 //
 // If the directory is read-only, the numbers are beyond the ones that other programs have taken so
 // far, but those programs may take them too.

@@ -95,8 +95,8 @@ const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
 // they are allocated in advance.
 const sizeBytesMin, sizeBytesMax = 16 << 20, 1 << 46
 
-// DefaultSettings returns the settings that an empty file gives, except that the cache is smaller
-// in a process with little memory.
+// DefaultSettings returns the settings that an empty file gives, except that such a file gives a
+// smaller cache in a process with little memory.
 func DefaultSettings() Settings {
 	return Settings{
 		SnapshotsKept: 3,

@@ -44,7 +44,8 @@ func (b *bounds) have(kind parquet.Kind, v []byte) bool {
 		(b.greatest == nil || ordered(kind, v, b.greatest))
 }
 
-// ordered reports whether a <= b, for two encoded values of a kind.
+// ordered reports whether a <= b, for two encoded values of a kind. It also returns true if either
+// is NaN.
 func ordered(kind parquet.Kind, a, b []byte) bool {
 	if kind == parquet.ByteArray {
 		return bytes.Compare(a, b) <= 0

@@ -261,7 +261,8 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 // true, it asks for the rows as release 0.3.0 showed them (see compareWithTransit).
 //
 // The ledger computes the rows from its log, and not from the column blocks, its cache for long
-// scans. The file may have been written from those blocks, so this is an independent check.
+// scans. The file may have been written from those blocks, so this is an independent check. A
+// cluster is the exception, because its protocol carries neither this request nor transit.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
 	current, err := f.queryFor(ctx, v.Against)
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 )
 
 // This file has the queries with which files of earlier releases are verified. A dataset keeps such
-// files when it is continued, so these queries compute the same rows from the current tables. Their
-// parameters are the entries [From, To) of the file.
+// files when it is continued, so these queries compute the same rows from the current tables. For a
+// log table, their parameters are the entries [From, To) of the file.
 //
 // The files of release 0.2.0 differ from the current ones mainly in three ways. They lack the
 // columns of journal entries. They show a contract's payment as two transfers through the clearing

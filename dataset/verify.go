@@ -120,8 +120,8 @@ func Verify(ctx context.Context, from objects.Store, c Checks) (*Report, error) 
 		if err == nil && v.report.Verified() || reads == readsMax {
 			return v.report, err
 		}
-		// The failure may come from an update during the check. Try again if the manifest has
-		// changed.
+		// The failure may come from an update during the check. Try again if the manifest's
+		// signature or head has changed.
 		now, again := Read(ctx, from)
 		if again != nil || v.report == nil || now.Signature == v.report.Manifest.Signature &&
 			now.Head == v.report.Manifest.Head {
@@ -293,8 +293,8 @@ func (v *verifier) owner() string {
 	return signed.Signer().Subject
 }
 
-// coverage checks that the files of each table cover every entry exactly once, and that no unlisted
-// file could be mistaken for a part of the dataset. names lists all files in the store.
+// coverage checks that the files of each log table cover every entry exactly once, and that no
+// unlisted file could be mistaken for a part of the dataset. names lists all files in the store.
 func (v *verifier) coverage(names []string) error {
 	m := v.report.Manifest
 	if err := v.unlisted(names); err != nil {

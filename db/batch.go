@@ -15,7 +15,7 @@ const (
 	// batchBytesMax is the size at which a batch is handed over even inside a client's batch.
 	batchBytesMax = 2 << 20
 	// batchArenaMin and batchArenaMax bound the size of the arena that keep allocates, unless a
-	// single key or value is longer. The minimum is enough for one entry, and the maximum for
+	// single key or value is longer. The minimum is enough for one transfer, and the maximum for
 	// batchEntriesMin transfers.
 	batchArenaMin = 1 << 10
 	batchArenaMax = batchEntriesMin * 160

@@ -16,11 +16,13 @@ var (
 	// shorter than the state, or has another hash at the state's position. One of the two may have
 	// been restored from a backup.
 	ErrDiverged = store.ErrDiverged
-	// ErrBehind means that the log no longer has the entries that follow the stored state.
+	// ErrBehind means that the log no longer has the entries that are needed to continue from the
+	// stored state. These are the entries after it, and up to LogBehind earlier ones.
 	ErrBehind = store.ErrBehind
-	// ErrDamaged means that the directory cannot be read. Rebuild creates it again, without the
-	// history of entries that the log no longer has. If only access to a file was denied, the error
-	// is also fs.ErrPermission. A shortage of descriptors, memory or space is never ErrDamaged.
+	// ErrDamaged means that the directory cannot be read, or that its content is wrong. Rebuild
+	// creates it again, without the history of entries that the log no longer has. If only access
+	// to a file was denied, the error is also fs.ErrPermission. A shortage of descriptors, memory
+	// or space is never ErrDamaged.
 	ErrDamaged = store.ErrDamaged
 	// ErrLocked means that another process, or another Ledger in this process, has the directory
 	// open.

@@ -59,8 +59,8 @@ func (l *Ledger) Verify(
 // out.
 //
 // A check of signatures or proofs alone begins at the newest sync point before the range, with the
-// keys and members of that state. A check that needs the balances begins with the oldest stored
-// state that the log still continues.
+// keys and members of that state, or at a later one if the log no longer continues it. A check that
+// needs the balances begins with the oldest stored state that the log still continues.
 func (l *Ledger) Audit(
 	ctx context.Context, r sql.VerifyRequest, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
@@ -172,8 +172,8 @@ func (l *Ledger) members() (*verify.Memberships, error) {
 	return m, nil
 }
 
-// auditFrom makes an audit begin at the sync point start. At the genesis the audit needs nothing
-// from the store.
+// auditFrom makes an audit begin at the sync point start, or at a later one if the log has dropped
+// entries after start. At the genesis the audit needs nothing from the store.
 func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
 	if dropped := l.FirstEntry() - 1; start < dropped {
 		// The log has dropped entries after start. Begin at the oldest sync point that the log

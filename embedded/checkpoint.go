@@ -97,7 +97,8 @@ func (l *Ledger) beginCheckpoint(pos juno.Pos) (k *begunCheckpoint, err error) {
 		if progress, err := progressOf(v.state); err != nil || progress.BatchLeft > 0 {
 			return err
 		}
-		// From here on, any state that replaces this one gets a sync point at pos too.
+		// From here on, a state that replaces this one gets a sync point at pos too, unless it
+		// begins after pos.
 		l.backfill.noteCheckpoint(pos.Index)
 		k = &begunCheckpoint{pos, v, v.state.InternalBeginCheckpoint(inside.Key{})}
 		return nil

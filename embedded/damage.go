@@ -36,8 +36,8 @@ func (r *damageRecord) prepare(o *Options) {
 	}
 }
 
-// note records and reports damage at a path, unless that path is already known to be damaged.
-// Damage that the log lists itself has the path "", and is reported at every call.
+// note records damage at a path. It also counts and reports it, unless that path is already known
+// to be damaged. Damage that the log lists itself has the path "", and is reported at every call.
 func (r *damageRecord) note(path, text string) {
 	r.mu.Lock()
 	_, known := r.open[path]

@@ -38,7 +38,7 @@ func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, err
 // reference. For a cosigner it uses up the deal's payment id, which the deal must therefore have.
 //
 // The error is nil only if this file was not executed, and never will be. If another proposal with
-// the same payment id has executed or still can, it warns through log/slog.
+// the same payment id has executed or still can, it warns the deal's sender through log/slog.
 func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service().WithdrawDeal(ctx, file, false)
 }

@@ -13,14 +13,16 @@ import (
 )
 
 // provenSnapshot opens the snapshot with which an export begins: the newest one whose state a third
-// party can verify. The only voter takes a new one first, if it can sign it.
+// party can verify. The only voter takes a new one first, if it can sign it and the head is not
+// after provable.
 //
 // It skips a snapshot if today's reports need entries before it. If no suitable snapshot is left
 // and the log begins with entry 1, it returns nil, and the export has the entire history. With a
 // shortened log it then uses the newest proven snapshot anyway, or fails if there is none.
 func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot.Snapshot, error) {
 	var all []snapshot.Listed
-	// The only voter takes a new snapshot if it has its key, and the head is or can be certified.
+	// The only voter takes a new snapshot if it has its key, and the log has a certificate for the
+	// head or a running node can write one.
 	if len(l.Membership().Voters) == 1 && l.signs() && l.Head().Index <= l.provable() {
 		taken, err := l.takeSnapshotToExport(ctx, o)
 		if err == nil {

@@ -38,8 +38,9 @@ func (l *Ledger) markerPath() string { return filepath.Join(l.dir.Path, interim.
 func (l *Ledger) markInterim() error { return vfs.WriteFile(l.fsys, l.markerPath(), nil) }
 
 // setAside moves a state that has just been opened to the interim folder, if it lacks history that
-// the archive has, and returns it reopened. Otherwise it returns the state unchanged. After a crash
-// between the marker and the move, the next start makes an interim state from a snapshot.
+// the archive has, and returns it reopened. Otherwise it returns the state unchanged, as it does
+// for a reader or if the state is already there. After a crash between the marker and the move, the
+// next start makes an interim state from a snapshot.
 func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
 	if l.reader != nil || l.statePath() == l.interimPath() {
 		return opened, nil

@@ -66,9 +66,10 @@ func (c *Client) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, er
 	})
 }
 
-// changeKeys calls change to make one key change. If an earlier change for the client called name
-// has an unknown outcome, it first waits for that outcome. c cannot get its key to sign commands
-// meanwhile, because the ledger would refuse a command with the old key after the change.
+// changeKeys calls change to make one key change. If an earlier change for the client called name,
+// other than a revocation, has an unknown outcome, it first waits for that outcome. c cannot get
+// its key to sign commands meanwhile, because the ledger would refuse a command with the old key
+// after the change.
 func (c *Client) changeKeys(
 	ctx context.Context, name string, change func(*submit.Keys) (juno.Outcome, error),
 ) (juno.Outcome, error) {

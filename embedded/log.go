@@ -30,8 +30,8 @@ type clusterLog struct {
 	// ownEngine is true if Juno's own consensus engine runs on the log. Unlike other engines, it
 	// survives a failed read.
 	ownEngine bool
-	// certified is the index of a certified checkpoint up to which the node no longer needs the
-	// entries. Certified sets it.
+	// certified is the index up to which the node no longer needs the entries, normally a certified
+	// checkpoint. Certified sets it.
 	certified atomic.Uint64
 	// dropped is the index for which drop last dropped segments. Only the goroutine that writes the
 	// log uses it.

@@ -137,8 +137,8 @@ func (l *clusterLog) watchArchive(ctx context.Context) {
 		if !l.consultsArchive() {
 			continue
 		}
-		// needless is the newest checkpoint up to which the node could drop entries, and seen is
-		// its value in the previous iteration.
+		// needless is the index up to which the node could drop entries, and seen is its value in
+		// the previous iteration.
 		needless := juno.Index(l.certified.Load())
 		wanted := needless != seen && needless > l.archived()
 		if wanted || time.Now().After(next) && !l.hasArchiver() {

@@ -18,7 +18,8 @@ func (l *clusterLog) Certified(index juno.Index) error {
 }
 
 // openStateFreeingSpace calls openState. If that fails because the disk is full, it drops the
-// entries that log_kept allows it to drop, and tries once more.
+// entries that log_kept allows it to drop, and tries once more, unless the ledger is read-only or
+// log_kept is "all".
 func (l *Ledger) openStateFreeingSpace() error {
 	err := l.openState()
 	if !errors.Is(err, db.ErrFull) || l.readOnly || l.settings.LogKept == datadir.KeepAll {

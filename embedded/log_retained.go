@@ -104,8 +104,8 @@ func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Di
 }
 
 // retainSegments hard-links the sealed segments where it can, so that a large log needs no more
-// space. It copies the other files, because the node writes to them again if it crashes before the
-// log is replaced.
+// space. It copies the last segment and the side files, because the node writes to them again if it
+// crashes before the log is replaced.
 func retainSegments(from, to string) error {
 	segments, _ := fs.Glob(os.DirFS(from), "*.wal") // the pattern is valid
 	sealed := segments[:max(0, len(segments)-1)]

@@ -75,7 +75,8 @@ func (l *Ledger) submitAdmin(kind juno.EntryType, payload []byte) (*cluster.Tick
 	return l.node.Submit(p)
 }
 
-// Halt stops all writes at once, without a vote, on every node that can be reached.
+// Halt stops all writes at once, without a vote, on every node that can be reached. With another
+// engine than Juno's own, the halt is ordered like a command instead.
 func (l *Ledger) Halt(change *juno.ModeChange) error {
 	if l.node == nil {
 		return l.notWritable()

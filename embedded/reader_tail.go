@@ -28,8 +28,8 @@ func (i internals) Acknowledged() juno.Index {
 // could. Certified, Proof and ExportPart then use it. An encrypted key without its passphrase is an
 // error.
 //
-// The certificate is not stored, because a reader writes nothing to its directory. The node keeps
-// the same entries when it starts again, and then certifies them itself.
+// The certificate is not stored, because a reader writes nothing to the log. The node keeps the
+// same entries when it starts again, and then certifies them itself.
 func (i internals) CertifyTail() (signed bool, _ error) {
 	l := i.l
 	c, err := salvage.CertifyTail(l.dir, l.log.wal(), l.proven(), i.Acknowledged())

@@ -136,8 +136,8 @@ func (l *Ledger) overdueHint(index juno.Index) string {
 // request number of such an answer is the entry's index.
 const stepClient = "~ledger"
 
-// hasAnswer reports whether the receipt of an entry states a result. It does for a command. It also
-// does for an entry that ended pending entries, unless the reader is limited.
+// hasAnswer reports whether the receipt of an entry may state a result. It may for a command. It
+// also may for an entry that ended pending entries, unless the reader is limited.
 func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 	// A step is a no-op entry or a term start, in which the ledger may end pending entries.
 	if !cost.IsStep(e.Type) {

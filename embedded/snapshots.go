@@ -274,9 +274,9 @@ func (l *Ledger) verifySnapshot(ctx context.Context, index juno.Index) (db.Snaps
 
 // oldestBase returns the snapshot with which a new state begins, or nil if there is none. That is
 // the oldest proven snapshot that the log continues, because the most history can be computed from
-// there. A snapshot that only one node has signed is the last choice, and causes a warning.
-// Snapshots before the start of the log are ignored. Others that are damaged, or that the log does
-// not continue, are skipped with a warning.
+// there. A snapshot that is not proven is the last choice, and causes a warning. Snapshots before
+// the start of the log are ignored. Others that are damaged, or that the log does not continue, are
+// skipped with a warning.
 func (l *Ledger) oldestBase() (*db.Base, error) {
 	all, err := l.bases(l.dir.SnapshotsPath())
 	if err != nil {

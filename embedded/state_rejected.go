@@ -68,8 +68,8 @@ func (l *Ledger) recordRejection(index juno.Index, agreed juno.Hash) {
 func (l *Ledger) recordEngineRejection(failure error) {
 	if errors.Is(failure, statecheck.ErrDiffers) && l.check.refusal() == nil {
 		l.check.setQuarantine(&failure)
-		// The engine's error gives neither the entry nor the right hash, so both are recorded as
-		// zero.
+		// The engine's error has no fields for the entry and the right hash, so both are recorded
+		// as zero.
 		l.recordRejection(0, juno.Hash{})
 		l.storeOutcomes(l.newQuarantineFolder())
 	}

@@ -119,7 +119,7 @@ func (l *Ledger) repairState(v *view) error {
 	select {
 	case <-l.started:
 		l.startBackfill()
-	default: // Open has yet to start the node, and starts the backfill itself.
+	default: // The ledger is read-only, or Open has yet to start the node and the backfill.
 	}
 	return nil
 }

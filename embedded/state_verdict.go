@@ -22,8 +22,8 @@ type readiness struct {
 	keyRefused atomic.Bool
 }
 
-// Verdict implements health.Source. A ledger without a node refuses nothing: it is a copy that its
-// user has chosen to read.
+// Verdict implements health.Source. The verdict on a ledger without a node refuses nothing, because
+// that ledger is a copy that its user has chosen to read.
 func (i internals) Verdict() health.Verdict {
 	l := i.l
 	if l.node == nil {
@@ -72,7 +72,7 @@ func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
 	r.Quarantine, r.Stalled = s.Quarantine, s.Stalled
 	r.Voters, r.Quorum = len(s.Config.Voters), s.Config.Quorum()
 	_, r.Voter = s.Config.Voter(s.ID)
-	// Each of these causes explains the ones after it, so the first is reported.
+	// If several of these causes hold, the first is reported.
 	switch err := l.Err(); {
 	case err != nil:
 		r.Stalled = "the node has stopped: " + err.Error()

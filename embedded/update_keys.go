@@ -12,8 +12,8 @@ import (
 )
 
 // refreshKeys copies the keys of another directory into an updated copy, because the new entries
-// may have replaced some keys. It refuses to overwrite a valid key with another one, because the
-// copy may have the last file of that key.
+// may have replaced some keys. It refuses to overwrite a valid key of a client or a voter with
+// another one, because the copy may have the last file of that key.
 func (l *Ledger) refreshKeys(from *datadir.Directory) error {
 	valid, err := l.validKeys()
 	if err != nil {

@@ -89,7 +89,8 @@ type feed struct {
 	others []Source
 }
 
-// Run delivers entries until ctx ends, which is no error, or until a failure is permanent.
+// Run delivers entries until ctx ends, which is no error, or until a failure is permanent. With
+// Options.Once it also ends when it has delivered the entries.
 func Run(ctx context.Context, o Options) error { return InternalRun(ctx, inside.Key{}, o, nil) }
 
 // InternalRun is Run with further gateways of the same ledger, which are tried in turn when one

@@ -30,8 +30,8 @@ type natsStream struct {
 	closed bool
 }
 
-// natsReconnect is the pause between two attempts to connect. natsTimeout is how long the server
-// may take to confirm a message.
+// natsReconnect is the pause between two attempts to restore a lost connection. natsTimeout is how
+// long the server may take to confirm a message.
 const (
 	natsReconnect = time.Second
 	natsTimeout   = 10 * time.Second

@@ -50,7 +50,8 @@ func (g *Gateway) signEach(
 	if err != nil {
 		return err
 	}
-	// RequireWords refuses the batch if the ledger's rules lack one of its verbs or clauses.
+	// RequireWords refuses the batch if the ledger's rules lack one of its verbs or clauses, except
+	// the ones that command.Parsed.Needs overlooks.
 	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
 		return err
 	}

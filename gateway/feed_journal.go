@@ -166,7 +166,8 @@ func (j *journalReader) appendJournal(
 	// before is the text that opens the next journal entry, and after closes the list if there is
 	// one.
 	before, after := `,"journal":[{`, ""
-	// The form without journal=all lists the postings of a refund as written; see appendWritten.
+	// The form without journal=all lists the postings of a refund as written, unless the reader is
+	// limited; see appendWritten.
 	var written []journal.Statement
 	if !j.allJournal && !s.limited {
 		written = s.reversals()

@@ -286,7 +286,8 @@ func (g *Gateway) route(r route) http.Handler {
 }
 
 // receive sets the headers that the responses of all routes have, and limits the body. It returns
-// an error if the request comes from another site or lacks the route's role.
+// an error if checkSite refuses the request as coming from another site, or if it lacks the route's
+// role.
 func (g *Gateway) receive(w http.ResponseWriter, request *http.Request, r *route) error {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")

@@ -334,9 +334,9 @@ func keyReused(key scopedKey) error {
 	}
 }
 
-// completeReplay adds to a replayed outcome the details that only the original log entry has: its
-// request number, its gas, and its value or message. The outcome is correct without them, so it is
-// left unchanged if that entry cannot be read, as on a node that began from a later snapshot.
+// completeReplay adds to a replayed outcome the details of the original log entry: its request
+// number, its gas, and its value or message. The outcome is correct without them, so it is left
+// unchanged if that entry cannot be read, as on a node that began from a later snapshot.
 func (g *Gateway) completeReplay(r *http.Request, o *juno.Outcome) {
 	if !o.Replayed || g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
 		return

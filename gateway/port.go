@@ -51,7 +51,8 @@ const (
 	// ReadLocal trusts the result of one node.
 	ReadLocal Reading = "local"
 	// ReadQuorum requires a result that f+1 nodes have signed, where f nodes may be faulty. The
-	// result includes every write that was acknowledged before.
+	// result includes every write that was acknowledged before. Data that differs from node to node
+	// is read from one node. A gateway on a single node only waits until that node is up to date.
 	ReadQuorum Reading = "quorum"
 	// ReadOrdered is ReadQuorum, and also records the query in the log.
 	ReadOrdered Reading = "ordered"
@@ -74,8 +75,8 @@ type Vouched interface {
 // Partial is a query result from a ledger that may not retain its whole history.
 type Partial interface {
 	juno.Rows
-	// Lacks returns the last log entry whose rows are missing from the result, or 0 if the result
-	// is complete. It is called after the last row.
+	// Lacks returns the last log entry that is not retained if the query needed such entries, or 0
+	// if the result is complete. It is called after the last row.
 	Lacks() juno.Index
 }
 
@@ -91,7 +92,7 @@ type Signer interface {
 		[]juno.Outcome, error)
 	// SubmitAt is Submit with consecutive request numbers that begin at first. A command that the
 	// log holds under its number is not executed again. If the log holds another command under that
-	// number, the error is juno.ErrReused.
+	// number, the outcome has the error juno.ErrReused.
 	SubmitAt(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 		progress juno.Progress) ([]juno.Outcome, error)
 }

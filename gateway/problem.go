@@ -175,7 +175,8 @@ func problemOfLimit(r *budget.Refusal) *problem {
 		Status: http.StatusTooManyRequests, Title: r.Message, Hint: r.Hint, after: time.Second,
 	}
 	// The book has reached its size limit, which a retry will not fix soon. Client libraries do not
-	// wait for a Retry-After of an hour, so they report the error at once.
+	// wait for a Retry-After of an hour, unless the call's deadline is further away, so they report
+	// the error at once.
 	if r.Limit == budget.Size {
 		p.Code, p.after = budget.CodeFull, time.Hour
 	}

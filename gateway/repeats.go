@@ -12,7 +12,7 @@ import (
 	"juno"
 )
 
-// repeatsMax is how many of the newest idempotency keys are remembered, in about 10 MB.
+// repeatsMax is how many of the newest idempotency keys are remembered, in about 17 MB.
 const repeatsMax = 1 << 16
 
 // warningKeyInMemory accompanies an outcome whose key is not in the ledger.
@@ -95,7 +95,7 @@ func (g *Gateway) signRemembered(
 }
 
 // take locks and returns the state of a key, which the caller must release. text is the
-// submission's identity. take returns nil if the ledger is to store the key.
+// submission's identity. take returns nil if the key is not in memory and the ledger stores keys.
 func (r *repeats) take(ctx context.Context, key scopedKey, text string) (*repeat, error) {
 	same, err := r.find(key, text)
 	if same == nil {

@@ -41,8 +41,8 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
-	// A command with verbs or clauses that the ledger's rules lack is refused here, because the
-	// ledger would log it as a syntax error.
+	// A command with verbs or clauses of rules version 4 or later that the ledger's rules lack is
+	// refused here, because the ledger would log it as a syntax error.
 	if err := g.rules.RequireWords(r.Context(), g.ledger.Query, s.parsed); err != nil {
 		return err
 	}

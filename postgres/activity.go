@@ -48,8 +48,9 @@ func (s *session) cancelStatement() {
 	}
 }
 
-// monitors reports whether the session may see and end the sessions of all users. A login that is
-// limited to some accounts may not, since the statements of others name accounts.
+// monitors reports whether the session's login gives it the right to see and end the sessions of
+// all users. A login that is limited to some accounts may not, since the statements of others name
+// accounts.
 func (s *session) monitors() bool { return s.login.Monitor && !s.scope.Limited() }
 
 var idleStates = [...]activity.State{

@@ -44,7 +44,8 @@ func (a *answer) context(session context.Context) (context.Context, context.Canc
 	return a.ctx, a.cancel
 }
 
-// resume runs the query if it is not open, and skips the rows that next has already returned.
+// resume runs the query unless it is open or the answer is over, and skips the rows that next has
+// already returned.
 func (a *answer) resume(ctx context.Context) error {
 	if a.rows != nil || a.over {
 		return nil

@@ -230,7 +230,8 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 	return s.setting(strings.ToLower(name)), err
 }
 
-// change validates a new value of one setting, and returns the settings with that value.
+// change validates a new value of one setting, and returns the settings with that value. A fixed
+// setting normally keeps its value; see setting.fixed.
 func (s *session) change(to settings, name, value string) (settings, error) {
 	if len(name)+len(value) > settingBytesMax || !to.isWithinLimit(name) {
 		return to, fail("54000", "at most %d settings of %d bytes can be changed", settingsMax,
@@ -279,8 +280,8 @@ func unknownSetting(name string) error {
 	return fail("42704", "unrecognized configuration parameter %.80q", name).advise(hint)
 }
 
-// means reports whether the value that a client wants is a prefix of a setting's value, ignoring
-// case. For example, ISO matches "ISO, MDY".
+// means reports whether the value that a client wants is a non-empty prefix of a setting's value,
+// ignoring case and surrounding single quotes or spaces. For example, ISO matches "ISO, MDY".
 func means(wanted, now string) bool {
 	wanted = strings.ToLower(strings.Trim(wanted, "' "))
 	return wanted != "" && strings.HasPrefix(strings.ToLower(now), wanted)

@@ -17,8 +17,8 @@ import (
 	"juno/postgres/dialect"
 )
 
-// copyBytesMax limits the data of one COPY. The rows are signed together at its end, so that a
-// client that disconnects earlier has written nothing.
+// copyBytesMax limits the data of one COPY. No row is signed before its end, so that a client that
+// disconnects earlier has written nothing.
 const copyBytesMax = 32 << 20
 
 const nothingWritten = "Nothing was written."

@@ -65,8 +65,8 @@
 //
 // A result that is fetched in parts continues where it stopped, however long the client takes. If
 // the client pauses for long, the query is closed, and later run again at the same entry
-// (answer.go). A query of the catalog is not tied to an entry, so its rows may have changed by
-// then.
+// (answer.go). A query of the catalog is not tied to an entry, so its portal keeps the rows instead
+// (kept_rows.go).
 //
 // # What is written
 //

@@ -28,9 +28,9 @@ type implicit struct {
 	open bool
 	// committed describes the writes that have committed early, for the message of a later error.
 	committed []string
-	// resent is set if an earlier transaction of the same message was a retry: its request number
-	// was in the log already, at this index. The later writes of the message may then be retries
-	// too. Otherwise it is 0.
+	// resent is set if an earlier transaction of the same message ended with COMMIT and was a
+	// retry: its request number was in the log already, at this index. The later writes of the
+	// message may then be retries too. Otherwise it is 0.
 	resent juno.Index
 }
 

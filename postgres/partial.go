@@ -7,8 +7,9 @@ import (
 
 // A ledger that begins with a snapshot lacks the log entries before it. A result in PostgreSQL's
 // protocol has no field to say so, and drivers hide warnings. So a query whose rows need those
-// entries is an error, unless the session has set juno.partial. A query that lacks only some cells
-// gets a warning. The ledger describes what a result lacks in notes (query.Note).
+// entries is an error, unless the session has set juno.partial. That setting has no effect on
+// INSERT … SELECT, or on a gateway with --connect. A query that lacks only some cells gets a
+// warning. The ledger describes what a result lacks in notes (query.Note).
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 

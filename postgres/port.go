@@ -59,7 +59,8 @@ const (
 	// ReadLocal trusts the result of one node.
 	ReadLocal Reading = "local"
 	// ReadQuorum gives a result that includes every write that was acknowledged before. A Cluster
-	// also requires that f+1 nodes have signed it, where f nodes may be faulty.
+	// also requires that f+1 nodes have signed it, where f nodes may be faulty, but it reads
+	// node-local data, such as the table nodes, as ReadLocal does.
 	ReadQuorum Reading = "quorum"
 	// ReadOrdered is ReadQuorum, and a Cluster also records the query's hash in the log, unless the
 	// query sets At.

@@ -42,8 +42,8 @@ type portal struct {
 	// inParts is true for a cursor, and once the portal is executed with a row limit.
 	inParts bool
 
-	// attached is an estimate of the memory of the uncommitted writes in its query, or of the rows
-	// of the catalog that it keeps.
+	// attached is an estimate of the memory of its query's arguments, which also carry the
+	// uncommitted writes, or of the rows of the catalog that it keeps.
 	attached int
 	// writes is how many uncommitted writes the transaction had when the query began. The rows may
 	// show them, so the portal must be closed if one of them is rolled back.

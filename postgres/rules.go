@@ -5,8 +5,8 @@ import (
 	"juno/db/sql"
 )
 
-// rules returns the rules version at the entry that the session reads. If the ledger cannot be
-// read, it returns the newest version; the query itself then reports the error.
+// rules returns the rules version at the entry of juno.as_of, or else at the newest entry. If the
+// ledger cannot be read, it returns the newest version; the query itself then reports the error.
 func (s *session) rules() uint8 {
 	version, err := s.server.rules.At(s.context(), s.ledger().Query, s.settings.asOf)
 	if err != nil {

@@ -254,7 +254,8 @@ func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	return rows.Head(), rows.Err()
 }
 
-// Query implements transaction.Ledger. On a cluster it is a quorum read, whatever juno.read says.
+// Query implements transaction.Ledger. On a cluster it is a quorum read, whatever juno.read says,
+// unless a nearby.Hint lets one node answer.
 func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if cluster, several := l.server.ledger.(Cluster); several {
 		return cluster.Reading(ReadQuorum).Query(ctx, q)

@@ -154,7 +154,7 @@ func (r *reader) await() error {
 	return err
 }
 
-// peek returns the next n bytes, and waits at most stuckAfter for them.
+// peek returns the next n bytes. After authentication, it waits at most stuckAfter for them.
 func (r *reader) peek(n int) ([]byte, error) {
 	if r.in.Buffered() < n {
 		if err := r.hurry(true); err != nil {

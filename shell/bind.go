@@ -19,7 +19,8 @@ import (
 type bindings struct {
 	positions []juno.Value
 	named     map[string]juno.Value
-	// unused has the names from --arg that no statement has used so far.
+	// unused has the names from --arg that no statement has used so far, and that \bind has not
+	// replaced or cleared.
 	unused map[string]bool
 }
 
@@ -247,7 +248,8 @@ func cutValue(text string) (value, rest string, err error) {
 	return "", "", fmt.Errorf("the quote in %s is not closed", clip(text))
 }
 
-// warnUnused warns of each named --arg that no statement has used, since it may be misspelled.
+// warnUnused warns of each named --arg that is still bound and that no statement has used, since it
+// may be misspelled.
 func (s *session) warnUnused() {
 	for _, name := range slices.Sorted(maps.Keys(s.bindings.unused)) {
 		s.note("--arg " + name + ": no statement had a parameter :" + name)

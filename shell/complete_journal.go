@@ -31,7 +31,8 @@ var journalClauses = map[string][]string{
 // pendingClauses are the keywords of a Post after the word pending.
 var pendingClauses = []string{"until", "for", "then", "holder", "debit", "credit"}
 
-// journalStatements are the commands that can begin a statement, alone or in a group.
+// journalStatements are the commands that can begin a statement of a group. All but Do can also be
+// used alone.
 var journalStatements = []string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
 	"Capture", "Adjust", "Void", "Tag", "Price", "Assert",

@@ -39,7 +39,9 @@
 //     semicolon at its end is dropped, since people type it out of habit. A semicolon in the middle
 //     of a one-line command is refused, so that it does not become part of a name, unless the line
 //     has a ( or a #, and so may hold a program. In journal and one-line commands, keywords in any
-//     case, single quotes and bare names are respelled before the command is signed.
+//     case, single quotes and bare names are respelled before the command is signed. A text that
+//     the ledger can read is signed unchanged, so CreateAccount 'bob' makes the quotes part of the
+//     name.
 //   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
 //     for each command. They send the prototype's one-dollar transfer, or the command that follows
 //     N.

@@ -30,8 +30,8 @@ type Ledger interface {
 
 	// Submit signs and sends commands, and waits for their outcomes. It returns one outcome for
 	// each text, in the same order, even if the context ends halfway. The error is for a failure of
-	// all commands before any was sent: no key, no leader, or a text that is too long. progress may
-	// be nil.
+	// all commands before any was sent, such as a missing key or a text that is too long. progress
+	// may be nil.
 	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 

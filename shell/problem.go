@@ -78,7 +78,7 @@ func cutFront(s string, width int) string {
 	return ""
 }
 
-// failedStatement is an error together with the SQL text to which its offset refers. That text may
+// failedStatement is an error together with the text to which its offset refers. That text may
 // differ from what the user typed.
 type failedStatement struct {
 	text string

@@ -284,8 +284,8 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	}
 	// Whatever the outcome, reset the access mode and the clock for the next transaction.
 	defer s.txn.Start(false)
-	// Restore the settings from before the block. Its changes, except the ones made by SET LOCAL,
-	// are applied again if it commits.
+	// Restore the settings from before the block. Its changes are applied again if it commits,
+	// except a mode that SET LOCAL has set.
 	settings := s.save()
 	settings.mode, s.block = ended.lastingMode, block{}
 	s.restore(ended.saved[0])
@@ -303,7 +303,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	switch {
 	case err != nil:
 		return resendHint(err, "transaction")
-	// The transaction wrote nothing to the log.
+	// COMMIT itself wrote nothing to the log.
 	case o.Index == 0:
 		return s.tag("COMMIT")
 	}

@@ -14,8 +14,9 @@ import (
 // refusalsShown is how many refused rows of one statement are explained.
 const refusalsShown = 10
 
-// insert runs an INSERT or a CALL, which has been translated into the ledger commands w.Texts. An
-// INSERT has a command for each row. A CALL has one command, and its w.Into is empty.
+// insert runs an INSERT or a CALL, which has been translated into w. An INSERT has a command for
+// each row in w.Texts, unless the query w.Rows must compute the rows first. A CALL has one command,
+// and its w.Into is empty.
 func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	if w.Into == "" {
 		u.text = w.Texts[0]
@@ -37,8 +38,8 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	return s.inserted(ctx, w, r)
 }
 
-// inserted prints the outcomes of the rows of an INSERT. It returns an error unless all are applied
-// or buffered, so a script ends at any refused row.
+// inserted prints the outcomes of the rows of an INSERT. It returns an error unless all are
+// applied, buffered or skipped by ON CONFLICT, so a script ends at any refused row.
 func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Result) error {
 	for _, warning := range r.Warnings {
 		s.say(s.screen.errStyle.bad("warning:"), warning)

@@ -18,10 +18,10 @@
 // incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
 // The format's magic string calls an export file a "carrier".
 //
-// The genesis is the document with which a ledger begins, and its hash is the ledger's id, which
-// the source calls the cluster. An epoch is a range of entries with one set of voters; the proof of
-// its end introduces the next set. A record is a proof that the log stores beside its entries, such
-// as a commit certificate.
+// The genesis is the document with which a ledger begins. Unless the ledger has been recovered, its
+// hash is the ledger's id, which the source calls the cluster. An epoch is a range of entries with
+// one set of voters; the proof of its end introduces the next set. A record is a proof that the log
+// stores beside its entries, such as a commit certificate.
 //
 // In the source, read manifest.go and create.go first for snapshots, and export.go for export
 // files. A comment that begins with "rule:" names a check for mutation tests; see package verify.

@@ -95,8 +95,9 @@ func (m *ProvenMembership) next(e *juno.EpochChange) (*ProvenMembership, error) 
 // Limits of the memberships of one ledger that are kept in memory.
 const (
 	epochsMax = 1 << 16
-	// membersMax limits the voters, observers and administrators of all epochs together. Each takes
-	// half a KiB, and the creator of a genesis can produce any number of valid epochs.
+	// membersMax limits the voters, observers and administrators of all epochs after epoch 0
+	// together. Each takes half a KiB, and the creator of a genesis can produce any number of valid
+	// epochs.
 	membersMax = 1 << 19
 )
 

@@ -181,7 +181,7 @@ func (h TreeHead) String() string {
 const treeSizeMax = 1<<63 - 1
 
 // ParseTreeHead reads the text of a checkpoint. It ignores the lines after the third, whose meaning
-// each log defines for itself.
+// each log defines for itself, but refuses an empty one.
 func ParseTreeHead(text string) (h TreeHead, err error) {
 	lines := strings.Split(text, "\n")
 	if len(lines) < 4 || lines[len(lines)-1] != "" {

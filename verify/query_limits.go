@@ -88,7 +88,8 @@ func outline(words []string) (own []string, used map[string]bool) {
 		top, before := &levels[len(levels)-1], at(i-1)
 		switch {
 		case slices.Contains([]string{".", ":", "@", "#"}, before) && word != "(" && word != ")":
-			// A word after one of these signs is a column or a parameter, and not a keyword.
+			// A word after one of these signs is a name, such as a column or a parameter, and not a
+			// keyword.
 		case word == "as" && before == ")":
 			// In name(columns) AS (…), the name precedes the parenthesis.
 			defined = opened - 1

@@ -10,7 +10,7 @@ import (
 )
 
 // Report holds what a receipt proves, and nothing more. Verified says whether that covers
-// everything that the receipt states.
+// everything that the receipt states, apart from which witnesses have seen the entry.
 type Report struct {
 	Cluster juno.ClusterID
 	// Pinned says that the ledger is the one that the caller expected. If not, the receipt is only
@@ -98,8 +98,9 @@ func (r *Report) Problem() string {
 // Known and Witness.
 var ErrReceipt = errors.New("receipt")
 
-// Receipt checks everything in a receipt, offline, and reports what it proves. pinned is the ledger
-// that the caller expects. If it is zero, any ledger is accepted, and the report says so.
+// Receipt checks a receipt, offline, and reports what it proves. It leaves the signatures on the
+// witness checkpoint unchecked; Report.Witness checks the witnesses' cosignatures. pinned is the
+// ledger that the caller expects. If it is zero, any ledger is accepted, and the report says so.
 //
 // A nil error means that the report is true, not that all of r is: r.Result may lack signatures,
 // and then Report.Result is nil and Report.Verified is false. Read the result from the report.

@@ -59,8 +59,9 @@ func (e *ClaimError) Error() string {
 }
 
 // State proves a state by its checkpoint certificate, or, if the entry's epoch has a single voter,
-// by that voter's signature. The error is a *ClaimError if the evidence is only insufficient, and
-// another one if it is wrong.
+// by that voter's signature. If a sandbox has copied the entry, the signature must instead be by
+// the only voter with which the sandbox began. The error is a *ClaimError if the evidence is only
+// insufficient, and another one if it is wrong.
 func (m *Memberships) State(s *StateClaim) (*ProvenState, error) {
 	if s.Checkpoint == nil {
 		return m.bySingleVoter(s)
@@ -105,8 +106,9 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 }
 
 // bySingleVoter proves a state by the signature of the only voter. It returns a *ClaimError if the
-// epoch has several voters or is not proven. It also does so if the signer may be another node that
-// has legitimately taken a snapshot of that state.
+// epoch has several voters or is not proven; for a state that a sandbox has copied, the sandbox's
+// first epoch counts. It also does so if the signer may be another node that has legitimately taken
+// a snapshot of that state.
 func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
 	// A sandbox's own voters vouch for the states that it has copied. That proves nothing about its

@@ -14,7 +14,7 @@ const (
 	// plainCharacters are ASCII, signs, accented Latin letters, kana, ideographs and Hangul.
 	plainCharacters = `\n -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣`
 	// twinLetters are the Greek and Cyrillic letters, many of which look like Latin ones.
-	// distinctLetters are those among them that do not.
+	// distinctLetters is a subset in which none does.
 	twinLetters     = `ΆΈ-ΊΌΎ-ΡΣ-ώЀ-џҐґ`
 	distinctLetters = "ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя"
 )

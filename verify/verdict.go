@@ -30,7 +30,7 @@ type Verdict struct {
 	Base *ProvenState
 	// Missing says why something on which everything else depends, such as the base state, is not
 	// proven, or why a requested check could not be carried out; nil if nothing is missing. It is a
-	// *ClaimError if the base state is only one node's claim.
+	// *ClaimError if the reason is that the base state is only one node's claim.
 	Missing error
 	// Findings has one record for each check.
 	Findings []juno.Finding

@@ -56,7 +56,7 @@ func openAIO() (syncQueue, error) { return newAIOQueue(1) }
 
 // newAIOQueue returns a queue whose kernel context has capacity for the given number of requests.
 func newAIOQueue(requests uint32) (syncQueue, error) {
-	// aioRequest has the right layout only on little-endian machines of 64 bits.
+	// aioRequest is written for little-endian machines of 64 bits.
 	if runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return nil, errors.ErrUnsupported
 	}

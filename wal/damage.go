@@ -216,8 +216,9 @@ func (l *Log) ScrubBytes(from uint64) (bytes int64) {
 
 // TailLost reports whether the log may lack entries and state records that were synced, without
 // knowing which. If it is false, Tip and Newest are what they were at the last sync, whatever is
-// damaged. If it is true, they are only the newest that could be found, and a voter must assume
-// that it may have promised more. It stays true, across restarts and repairs, until AcceptTailLoss.
+// damaged, except in the first undecidable case of the package doc. If it is true, they are only
+// the newest that could be found, and a voter must assume that it may have promised more. It stays
+// true, across restarts and repairs, until AcceptTailLoss.
 func (l *Log) TailLost() bool { return l.tailLost.Load() }
 
 // AcceptTailLoss durably resets TailLost. Call it after compensating for what may be lost, and

@@ -38,7 +38,8 @@ var (
 	// ErrFloor means that a batch would truncate committed entries, or that Drop was asked to
 	// remove uncommitted ones. Nothing was written.
 	ErrFloor = errors.New("wal: cut below the committed floor refused")
-	// ErrOutOfRange means that an index is before the log's first entry or after its tip.
+	// ErrOutOfRange means that an index is before the log's first entry or after its tip. A read
+	// can also return it for a reversed range, or if the log is truncated meanwhile.
 	ErrOutOfRange = errors.New("wal: index out of range")
 	// ErrNoRecord is returned where there is no record of the kind at or above an index.
 	ErrNoRecord = errors.New("wal: no such record")

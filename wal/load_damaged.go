@@ -13,8 +13,8 @@ import (
 	"juno"
 )
 
-// segmentsMissingMax is how many files of a log may be missing. If more seem to be, a stray file
-// with a high number is the likelier explanation.
+// segmentsMissingMax is about how many files of a log may be missing. If more seem to be, a stray
+// file with a high number is the likelier explanation.
 const segmentsMissingMax = 1 << 16
 
 // loadTolerant loads a Tolerant log. It tries the ordinary load first. If that fails or TIP

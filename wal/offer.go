@@ -20,7 +20,7 @@ type offer struct {
 	source   string
 	entries  map[juno.Index]candidate
 	before   map[juno.Index]juno.Hash // the source's claims of the chain hash at an index
-	reported bool                     // it was reported as wrong since it last sent an entry
+	reported bool                     // it was reported as wrong since it last sent a new entry
 }
 
 // candidate is an entry that may belong in a slot, but is not proven.
@@ -155,9 +155,9 @@ func (r *region) offerOf(source string) *offer {
 	}
 }
 
-// lacks reports whether a record falls in one of the region's gaps, and is not yet in notes. It
-// also returns the record's position in the list of its kind, and the segment that it belongs to,
-// as an index into r.segments.
+// lacks reports whether a record falls in one of the region's gaps, is within RecordBytesMax, and
+// is not yet in notes. It also returns the record's position in the list of its kind, and the
+// segment that it belongs to, as an index into r.segments.
 func (r *region) lacks(notes *[historyKinds][]recordRef, record juno.Record) (int, int32, bool) {
 	g := slices.IndexFunc(r.gaps, func(g gap) bool {
 		return g.Kind == record.Kind && g.First <= record.Index && record.Index <= g.Last

@@ -37,7 +37,7 @@ func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 
 // placeByOffset finds the index before items from an item whose index is recorded elsewhere: a
 // checkpoint in the segment's index, the first or last entry of a run in its summary, or a trailer
-// with the hash at which the next segment begins.
+// with the hash at which the segment after the region begins.
 func (s *survey) placeByOffset(items []item) (juno.Index, bool) {
 	entries := juno.Index(0)
 	for _, it := range items {

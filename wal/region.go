@@ -91,9 +91,9 @@ type knownError struct{ *CorruptError }
 // Unwrap returns the CorruptError.
 func (e knownError) Unwrap() error { return e.CorruptError }
 
-// errReplaced is the error of a read through an outdated view, whose segment has since been
-// surveyed or rewritten. tolerate then retries with the current view. A read of a region also gets
-// it after Drop or Close has retired that region.
+// errReplaced is the error of a read or a repair through an outdated view, whose segment has since
+// been surveyed or rewritten. tolerate then retries with the current view. A read of a region also
+// gets it after Drop or Close has retired that region.
 var errReplaced = errors.New("wal: the segment was replaced while it was read")
 
 func (r *region) first() uint64 { return r.segments[0].number() }
@@ -312,7 +312,7 @@ func (v *view) regionOf(i juno.Index) *region { return v.segment(v.spanOf(i).seg
 func (v *view) segment(number uint64) *segment { return v.segments[number-v.segments[0].number()] }
 
 // liveBefore returns the last live entry in the segments below a number, or the log's start if they
-// have none.
+// have none. It ignores v.growing.
 func (v *view) liveBefore(number uint64) juno.Index {
 	last := v.start.Index
 	for _, s := range v.spans {

@@ -53,8 +53,8 @@ func (v *view) repairable(segmentBytes int64) []share {
 }
 
 // shares divides a region's live entries and records among its segments. It returns nil if an entry
-// or a hash is still missing. An entry that is intact in a segment stays in that segment, so that a
-// crash between two renames loses nothing.
+// or a hash is still missing. An entry that was not taken from an offer stays in its segment, so
+// that a crash between two renames loses nothing.
 func (r *region) shares(v *view, segmentBytes int64) []share {
 	r.mu.RLock()
 	defer r.mu.RUnlock()

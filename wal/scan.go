@@ -102,7 +102,7 @@ const resumeRecordBytesMax = 64 << 10
 
 // resumesAt reports whether intact data resumes at an offset, so that a hole ends there. Among
 // millions of attempts one checksum may be right by chance, so a record counts only if an intact
-// item follows it.
+// item follows it. A state or history record longer than resumeRecordBytesMax never counts.
 func resumesAt(b []byte, s seed, at int64) bool {
 	mark := b[at]
 	if !isRecord(mark) {

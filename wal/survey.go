@@ -180,7 +180,7 @@ func (s *survey) lastCause() int32 {
 }
 
 // hole records a range of bytes that cannot be read, and what it may hide. index is the segment's
-// index, or nil if that is lost.
+// index, or nil if that is lost or the hole is an item that take has refused.
 func (s *survey) hole(h item, index *segmentIndex) {
 	s.follow(h.offset)
 	size := int64(len(s.b))
@@ -228,8 +228,8 @@ func (s *survey) hole(h item, index *segmentIndex) {
 }
 
 // assumeTruncateLost records that a hole may hide a truncate, and works out how far back that could
-// go. Committed entries are never truncated, so no truncate goes below the entry of a proof record,
-// or below Options.Held.
+// go. Committed entries are never truncated, so it cannot go below the entry of an earlier proof
+// record, or below Options.Held if the region already passes through that position.
 func (s *survey) assumeTruncateLost() {
 	s.placed = false
 	if s.truncateLost {

@@ -98,7 +98,8 @@ func (t *tipCopy) fresh(o *Options, m *marker) bool {
 	return !behind && (t.closed || sameBoot)
 }
 
-// bootID returns the identifier of this run of the operating system, or "" if there is none.
+// bootID returns the identifier of this run of the operating system, or "" if there is none or fsys
+// is not vfs.OS.
 func bootID(fsys vfs.FS) string {
 	if _, machine := fsys.(vfs.OS); !machine {
 		return ""

@@ -271,8 +271,9 @@ func (v *segmentVerifier) record(r juno.Record) error {
 	return v.verifier.record(r)
 }
 
-// crossCheck compares the parsed segment with what the view took from its header and summary. It
-// also checks the truncates to positions before the segment, which need the earlier segments.
+// crossCheck compares the parsed segment with the view: the size and the summary, or the end and
+// the tip if it is the last segment. It also checks the truncates to positions before the segment,
+// which need the earlier segments.
 func (v *segmentVerifier) crossCheck() error {
 	p, s := v.parser, v.segment
 	if s == v.view.last() {

@@ -7,11 +7,11 @@
 // # Concepts
 //
 // A witness is a process that somebody else runs. A node of the ledger signs the ledger's head,
-// which is the end of its log, and sends it to the witness. The witness cosigns it, which means
-// that it adds its own signature, if that head continues the one that it cosigned before. It stores
-// the new head durably before it answers. So a reader who requires the cosignatures of enough
-// witnesses sees the same history as every other such reader, even if all keys of the ledger's
-// nodes were stolen. Package verify says what cosignatures prove.
+// which is the position of its last committed entry, and sends it to the witness. The witness
+// cosigns it, which means that it adds its own signature, if that head continues the one that it
+// cosigned before. It stores the new head durably before it answers. So a reader who requires the
+// cosignatures of enough witnesses sees the same history as every other such reader, even if all
+// keys of the ledger's nodes were stolen. Package verify says what cosignatures prove.
 //
 // The head is sent as a checkpoint: the number of entries, and the root of the Merkle tree over
 // their chain hashes ([Tree]). The chain hash of an entry covers that entry and all earlier ones.

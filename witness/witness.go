@@ -15,8 +15,8 @@ import (
 // Witness.Add refuses a request with one of these errors, or with a ConflictError. Any other error,
 // such as ErrHead, is a failure of the witness.
 var (
-	// ErrRequest means that the request is malformed, or that its checkpoint would be too long with
-	// the witness's signature.
+	// ErrRequest means that the request is malformed, that its old size exceeds its checkpoint's
+	// size, or that its checkpoint would be too long with the witness's signature.
 	ErrRequest = errors.New("bad request")
 	// ErrLog means that the witness does not know the log.
 	ErrLog = errors.New("unknown log")

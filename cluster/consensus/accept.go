@@ -386,8 +386,8 @@ func (c *Core) wholeTo(index juno.Index) juno.Index {
 }
 
 // isWhole reports whether a position splits no client batch. The position is looked up in the
-// fragment f, or in the log if f is nil or begins later. For a position that the log lacks, it
-// returns true.
+// fragment f, or in the log if f is nil or begins later. It returns true for a position that it
+// looks up in the log and does not find.
 func (c *Core) isWhole(p juno.Pos, f *fragment) bool {
 	if f == nil || p.Index <= f.start.Index {
 		return !c.log.has(p) || c.wholeTo(p.Index) == p.Index

@@ -49,7 +49,7 @@ type checkpointState struct {
 	// answer. See answerLate.
 	late []juno.NodeID
 	// disputed is the newest checkpoint at which another voter's state differed, with too few
-	// voters to decide. It keeps the alarm from being repeated.
+	// voters to decide. It is set only where f = 0, and keeps the alarm from being repeated.
 	disputed juno.Index
 }
 
@@ -58,8 +58,8 @@ type checkpointState struct {
 const checkpointsKept = 2
 
 // Executed reports the state root after the execution of the entry at index. The host calls it at
-// every checkpoint, in order. A checkpoint is the first entry, at or after each multiple of the
-// epoch's CheckpointEvery, that does not split a client batch.
+// every checkpoint that it takes, in order. A checkpoint is the first entry, at or after each
+// multiple of the epoch's CheckpointEvery, that does not split a client batch.
 func (c *Core) Executed(index juno.Index, stateRoot juno.Hash) {
 	e, ok := c.log.entry(index)
 	if !ok || index > c.commit.Index || e.Term.Epoch() != c.epoch.config.Epoch ||

@@ -7,7 +7,8 @@ import (
 )
 
 // Config is the host's configuration of a core. Durations are in ticks, which the host makes every
-// 10 ms. Tests may use smaller numbers for all limits.
+// 10 ms, except for Limits.ClockAheadMax and Limits.SearchTimeouts. Tests may use smaller numbers
+// for all limits.
 type Config struct {
 	ID      juno.NodeID
 	Cluster juno.ClusterID
@@ -179,7 +180,7 @@ type Pool interface {
 }
 
 // Log reads entries that earlier Readies made durable and that the core no longer keeps in memory.
-// The core asks only for indices that Persisted has covered. The answers must be exactly the
+// The core asks only for entries that Persisted has covered. The answers must be exactly the
 // entries that were appended, because the core's determinism depends on them. Damaged entries are
 // left out (X1).
 type Log interface {

@@ -317,7 +317,7 @@ func (c *Core) endsTerm(e *Evidence) bool {
 // keepEvidence adds evidence to the log.
 func (c *Core) keepEvidence(e *Evidence) {
 	// Write the commit index in the same group, so that after a restart it is not below the index
-	// of this record. The indices of records must never decrease.
+	// of this record. The indices of the records of one kind must never decrease.
 	c.out.lazyHard = true
 	c.writeLazily(juno.Record{
 		Kind: juno.RecordEvidence, Index: min(c.commit.Index, c.out.durable),

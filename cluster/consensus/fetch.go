@@ -35,7 +35,7 @@ type syncing struct {
 	// appendDue is the tick until which a long message of the leader is assumed to be still
 	// arriving; see Core.Arriving.
 	appendDue    uint64
-	othersCommit juno.Index // the other voters' commit index at the previous reply
+	othersCommit juno.Index // the other voters' commit index when gap was last set
 	handover     handover
 	// served holds, for each peer, the nonce of the newest large reply that was sent to it; see
 	// answerRepetition. It is never iterated, because the order of a map would break determinism.
@@ -46,7 +46,7 @@ type syncing struct {
 	// paused says that the host is behind with execution, and wants no more entries fetched.
 	paused      bool
 	rest        uint64     // the tick before which tickSync sends no request
-	gap         juno.Index // how many committed entries were missing after the previous reply
+	gap         juno.Index // committed entries missing after the last reply that left any missing
 	answered    throttle   // limits the answers to a node's sync requests
 	epochHinted throttle   // limits sending a node the end of its epoch, or the permanent halt
 	leaveNoted  throttle   // limits the alarms that a node has left
@@ -87,7 +87,8 @@ type peerRequest struct {
 	// began and heard are the first and the last tick at which bytes of the reply were arriving;
 	// see Core.Arriving. They are 0 if none were.
 	began, heard uint64
-	// quiet is the tick before which the peer is not asked, because it can only offer a snapshot.
+	// quiet is the tick before which ask sends the peer no request, because the peer can only offer
+	// a snapshot.
 	quiet uint64
 	// lacks is the index of the entry that the peer was asked for when it last offered a snapshot
 	// instead. The peer no longer has that entry (Y6).
@@ -131,7 +132,8 @@ type fragment struct {
 	entries []juno.Entry
 	hashes  []juno.Hash // the chain hash at each of entries
 	bytes   int         // the total size of entries
-	// ahead is a valid commit certificate that the entries had not reached when it arrived, or nil.
+	// ahead is a valid commit certificate that the entries had not reached when it arrived, or that
+	// a damaged tail has delayed (X4). It is nil if there is none.
 	ahead *juno.QuorumCertificate
 	// copiedFrom is the peer whose fragment was copied to begin this one. It is 0 if all entries
 	// came from peer.

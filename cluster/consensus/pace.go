@@ -9,7 +9,8 @@ import "juno"
 
 const (
 	// replyBytesFirst is how many bytes the first request asks for, and replyBytesMin is the
-	// minimum for later ones. They take 8 Te at 128 kbit/s and at 32 kbit/s respectively.
+	// minimum for later ones, except for a repetition to the source. The two sizes take 8 Te at 128
+	// kbit/s and at 32 kbit/s respectively.
 	replyBytesFirst = 128 << 10
 	replyBytesMin   = 32 << 10
 	// repeatedBytesMax bounds the entries of a reply that is sent again for a repeated request.
@@ -111,7 +112,7 @@ func (c *Core) resize(a *peerRequest, m *SyncReply) {
 func (c *Core) restAfter(a *peerRequest) {
 	s := &c.sync
 	// commits is the commit index that f+1 other voters have reached. s.gap and s.othersCommit are
-	// the distance and that index at the previous reply.
+	// the distance and that index at the last earlier reply that left this node behind.
 	_, commits := c.othersReach()
 	if commits <= c.commit.Index {
 		return

@@ -272,7 +272,7 @@ func NewDurable(id juno.NodeID, st *Stored) (*Durable, error) {
 			return nil, err
 		}
 	}
-	// An imported or seeded log has no hard state. Its epoch records determine the term.
+	// An imported or seeded log may have no hard state. Its epoch records then determine the term.
 	if d.hard == (HardState{}) {
 		d.hard.Term = juno.TermOf(d.epoch, 0)
 	}

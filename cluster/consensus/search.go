@@ -43,9 +43,9 @@ func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits 
 	if s.rounds > c.limits.SearchTimeouts || c.ticks-s.began >= searchTimeoutsMax*timeout {
 		return false
 	}
-	// The offer shows only that the peer lacks the entry that was requested. That is the entry
-	// after request.at.commit, the commit index at the time of the request, which may have advanced
-	// since.
+	// The offer shows only that the peer lacks the entries up to the one that was requested. They
+	// include the entry after request.at.commit, the commit index at the time of the request, which
+	// may have advanced since.
 	request := &c.sync.peers[c.peer(offerer)]
 	request.lacks = request.at.commit + 1
 	for i, peer := range c.epoch.peers {

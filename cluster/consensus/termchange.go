@@ -16,7 +16,7 @@ const (
 	CauseEvidence   Cause = 2 // the leader contradicted itself, or proposed what is not valid
 	CauseRevolution Cause = 3 // administrators asked for it
 	CauseResign     Cause = 4 // the leader has restarted (F8), or its turn is over (E7)
-	CauseJoin       Cause = 5 // f+1 other voters, or a leader that stops, ask for the term
+	CauseJoin       Cause = 5 // f+1 other voters ask for the term, or the leader does with CauseEnd
 	CauseHalt       Cause = 6 // the ledger is halted, and the leader proposes commands
 	CauseEnd        Cause = 7 // the leader's host called Resign, or the candidate is far behind
 )
@@ -265,8 +265,8 @@ func (t *timers) start(c *Core) {
 
 // committed restarts the timer P2 after a commit. inTerm says that the committed entry is of the
 // current term. Such a commit also resets the backoff, except for the part that timeouts have
-// caused. The commit does not show that the timeouts are long enough: a new leader commits its
-// term-start first, and only then proposes the batch on which the previous leader timed out.
+// caused. The commit does not show that the timeouts are long enough: a new leader proposes its
+// term-start alone, so that it can commit before the batch on which the previous leader timed out.
 func (t *timers) committed(c *Core, inTerm bool) {
 	t.commit = c.ticks
 	if inTerm {

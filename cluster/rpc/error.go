@@ -18,7 +18,7 @@ type Code uint8
 
 // The codes. The numbers are part of the protocol.
 const (
-	CodeBusy        Code = 1  // too much is waiting; nothing was accepted; retry in a moment
+	CodeBusy        Code = 1  // not served now, as under load; nothing was accepted; retry soon
 	CodeNoLeader    Code = 2  // node stopping, removed or between epochs; nothing accepted; retry
 	CodeUnknown     Code = 3  // the command may or may not be in the log; ask again
 	CodeRefused     Code = 4  // such as a bad signature, key or approval; see also stateReplaced

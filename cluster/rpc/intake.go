@@ -16,8 +16,8 @@ const (
 	keyFramesBytesMax = sessionBytesMax
 )
 
-// intake moves the parsing of large client frames off the transport's goroutine, and keeps the
-// frames of each key in order. That goroutine also delivers the votes of peers, which must not wait
+// intake moves the parsing of large client frames off the transport's executor, and keeps the
+// frames of each key in order. The executor also delivers the votes of peers, which must not wait
 // while megabytes of commands are parsed and hashed.
 type intake struct {
 	handle func(*frameIn)

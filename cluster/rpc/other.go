@@ -27,8 +27,8 @@ func (p *Position) appendTo(b []byte) []byte { return append(b, p.Nonce[:]...) }
 // Body: reading (juno.AppendReading), certificate (0, or 1 and juno.AppendCertificate).
 type Positioned struct {
 	Reading juno.Reading
-	// Certificate is the highest prepare or commit certificate that the node holds, in detached
-	// form. The client ignores a position that the certificate does not prove.
+	// Certificate is the node's highest prepare certificate, or else a commit certificate, in
+	// detached form. The client ignores a position that the certificate does not prove.
 	Certificate *juno.QuorumCertificate
 }
 

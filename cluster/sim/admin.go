@@ -9,7 +9,7 @@ import (
 // admin is the state of the administrators, who occasionally change the membership or halt the
 // ledger. They are honest.
 type admin struct {
-	nonce  uint64              // the number of the newest mode change
+	nonce  uint64              // the number of the newest temporary halt or resume
 	change *request            // the newest change of the membership
 	asked  []*juno.EpochConfig // all memberships that were proposed
 }

@@ -23,7 +23,7 @@ type adversary struct {
 	newTerms  []*consensus.NewTerm // the newest new-term messages, at most newTermsSeen
 	certs     []*juno.QuorumCertificate
 	elections []*consensus.ElectionCertificate
-	packets   []*packet // a sample of the packets of correct nodes, for replays
+	packets   []*packet // sampled packets of correct nodes, and inherited ones, for replays
 	requests  []*request
 	forks     []*fork
 	asks      []*ask

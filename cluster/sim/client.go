@@ -64,8 +64,8 @@ type answerFrom struct {
 const (
 	clientTimeout = 150 * millisecond // after this time a client sends its request to all nodes
 	clientRepeat  = 400 * millisecond // the interval of the further retries
-	// Accounts is how many accounts the clients use. There are few, so that their operations
-	// conflict.
+	// Accounts is how many accounts the clients use, apart from the ones that only fill batches.
+	// There are few, so that their operations conflict.
 	Accounts = 3
 )
 

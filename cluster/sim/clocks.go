@@ -24,8 +24,8 @@ func (w *World) leapClocks() {
 	w.note(nil, "leap", "all clocks by %s", leap)
 }
 
-// setClocks sets all clocks right. In half of the runs with leaping clocks it also stops all nodes,
-// as operators might, and heal then starts them again.
+// setClocks undoes the leaps of all clocks. In half of the runs with leaping clocks it also stops
+// all nodes, as operators might, and heal then starts them again.
 func (w *World) setClocks() {
 	if w.plan.Faults.LeapEvery == 0 {
 		return

@@ -111,8 +111,8 @@ func (w *World) recover() *World {
 // backups, or any certificate that it has.
 func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 	config := w.oracle.configs[len(w.oracle.configs)-1]
-	// left is how many voters keep their disks, which is always less than a quorum. Observers keep
-	// theirs, unless all disks are lost.
+	// left is how many voters may keep their disks, which is always less than a quorum. Observers
+	// keep theirs, unless all disks are lost.
 	left := config.Quorum() - 1 - w.rng.IntN(2)*w.rng.IntN(config.Quorum())
 	for _, i := range w.rng.Perm(len(w.nodes)) {
 		n := w.nodes[i]

@@ -87,7 +87,7 @@ func (a *adversary) serveArchived(reply *consensus.SyncReply, from *block) {
 
 // offerArchived offers a state that was certified, whether the recovery kept it or not, with the
 // true ends of the epochs. epoch is the requester's. It returns nil if the drawn checkpoint is
-// before that epoch, or not inherited.
+// before that epoch, or in an epoch that is not inherited.
 func (a *adversary) offerArchived(epoch uint32) *consensus.SnapshotOffer {
 	k, ok := pick(a.rng, a.w.archive.checkpoints)
 	ends := a.w.genesis.Epochs(nil)

@@ -115,7 +115,8 @@ func (n *node) handleRest(rd *consensus.Ready) {
 }
 
 // startSync begins to make the written groups durable, if a pending Ready asks for a sync and none
-// is running. A group is the data of one write. The sync covers only the groups that exist now.
+// is running. A group is the data of one write. The node relies on the sync only for the groups
+// that exist now.
 func (n *node) startSync() {
 	wanted := false
 	for i := range n.pending {

@@ -39,7 +39,7 @@ var moves = []move{
 }
 
 // confess is the name of a move that is drawn separately, after the others, so that it does not
-// change the rest of the plan of a seed.
+// change which other moves a seed draws.
 const confess = "confess"
 
 // moveNames returns the names of the moves that plans draw from, which are all but confess.
@@ -113,7 +113,8 @@ func (a *adversary) usurpAgain() {
 const forksMax = 3
 
 // usurpTerm begins a fork in term t, if one of the adversary's nodes is its leader and can be
-// elected. It shows the fork to a random set of parties.
+// elected, and the term has fewer than forksMax forks. It shows the fork to a random set of
+// parties.
 func (a *adversary) usurpTerm(t juno.Term) {
 	config := a.w.oracle.config(t)
 	if config == nil || !a.w.isByzantine(config.Leader(t)) {

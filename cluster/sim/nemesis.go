@@ -326,8 +326,8 @@ func (w *World) toggleHalt() {
 
 // unprotect sends a mode change that turns client protection off. It is off already, as the clients
 // need it to be in order to upgrade modules. Such a change has its own sequence of numbers, and
-// neither halts nor resumes. This one's number is above the number of every halt and resume, so a
-// node that mistook it for one of those would obey no later one.
+// neither halts nor resumes. This one's number is above the number of every temporary halt and
+// resume, so a node that mistook it for one of those would obey no later one.
 func (w *World) unprotect() {
 	change := &juno.ModeChange{ProtectClients: new(false), Nonce: 1<<32 + w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)

@@ -276,7 +276,7 @@ func (n *node) guard(run func()) {
 // after a second.
 func (n *node) broke(why any) {
 	if v, ok := why.(*Violation); ok {
-		panic(v) // the violation is a correct node's, so the run must fail
+		panic(v) // a violation that the oracle has found must still fail the run
 	}
 	n.w.note(n, "broke", "%v", why)
 	n.up, n.life, n.advancing = false, n.life+1, false

@@ -15,9 +15,9 @@ type Plan struct {
 	Seed   uint64
 	Mutant Mutant // the rule that every correct node breaks; usually NoMutant
 
-	Voters    int // the number of voters in epoch 0
-	Spares    int // the number of observers in epoch 0, which may become voters
-	Byzantine int // the number of the adversary's nodes, all voters of epoch 0
+	Voters    int // the initial number of voters
+	Spares    int // the initial number of observers, which may become voters
+	Byzantine int // the number of the adversary's nodes, all of which begin as voters
 	Clients   int
 
 	Chaos Micros // the time of the healing, at which the faults end
@@ -81,7 +81,7 @@ type Faults struct {
 	EpochEvery  Micros // changes of the membership
 	HaltEvery   Micros // halts, and resumes
 	FreezeEvery Micros // processes that get no CPU time for a while
-	ClockSkew   Micros // the largest difference between the clocks of two nodes
+	ClockSkew   Micros // the largest difference between the clocks of two nodes, without leaps
 	LeapEvery   Micros // clocks that leap; all are right after healing
 	Late        Micros // if not 0, one node starts only at this time
 	// LoseDisk lets one correct node lose its disk. Corrupt lets one compute wrong states from some

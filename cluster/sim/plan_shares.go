@@ -24,7 +24,7 @@ var nodeFaults = []func(*Plan){
 }
 
 // nodeFaultShares is the number of shares, most of which leave the plan as it was drawn. It is a
-// prime, so that every kind occurs with every cluster size.
+// prime, so that every kind occurs with every cluster size that tolerates a faulty node.
 const nodeFaultShares = 19
 
 // fillNodeFault gives a plan the fault of its share, if any, in place of a Byzantine node.

@@ -149,7 +149,7 @@ func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 }
 
 // enteredTerm checks E2: a correct node enters a term only after a quorum, including the adversary,
-// has asked for it.
+// has asked for it. The first term of an epoch and the terms of inherited epochs are exempt.
 func (o *oracle) enteredTerm(n *node, st *consensus.Status) {
 	p := &o.promises[n.id-1]
 	p.requested = max(p.requested, st.RequestedTerm)

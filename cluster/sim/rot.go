@@ -15,9 +15,9 @@ import (
 )
 
 // This file damages the log files of all correct nodes, whether they are running or not (X1 to X5).
-// The code calls such damage rot, and one instance of it a blow. Each blow is first tried on a copy
-// of the disk, and is skipped if it would destroy the last intact copy of an entry or of an epoch
-// record. bearableGaps makes an exception for some uncommitted entries.
+// The code calls such damage rot, and one instance of it a blow. Except in loseTail, each blow is
+// first tried on a copy of the disk, and is skipped if it would destroy the last intact copy of an
+// entry or of an epoch record. bearableGaps makes an exception for some uncommitted entries.
 
 // fillRot draws whether logs are damaged. A test sets always to force the damage. It has its own
 // random generator, so that it does not change the rest of the plan of a seed. Runs on the real log

@@ -12,7 +12,7 @@ type Result struct {
 	Plan      Plan
 	Violation *Violation  // nil if every invariant held and the cluster made progress
 	Digest    uint64      // a hash of the nodes' messages; equal plans have equal digests
-	History   []Operation // the operations of the clients
+	History   []Operation // client operations, except answered atomic batches and lost operations
 	Trace     []string    // nil unless it was requested
 	Stats     Stats
 }
@@ -115,7 +115,8 @@ func (w *World) heal() {
 
 // isWell reports whether every correct node has executed enough entries, every command from before
 // the healing was answered, and all damage is repaired. A node that computes wrong states is
-// exempt, because it is quarantined. isWell checks at most once in 5 ms.
+// exempt, because it is quarantined. It also waits for the detection of a wrong state and for the
+// use of a copied disk, if the plan has them. isWell checks at most once in 5 ms.
 func (w *World) isWell() bool {
 	if w.now-w.checkedAt < 5*millisecond {
 		return false

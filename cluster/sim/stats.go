@@ -10,7 +10,7 @@ import (
 // it has covered.
 type Count int
 
-// These are the events that are counted.
+// These are the events that are counted in Stats.Counts.
 const (
 	Events Count = iota
 	Messages

@@ -40,7 +40,8 @@ type World struct {
 	admin     admin
 
 	latest juno.Millis // the latest time that the clock of any correct node has shown
-	// inFlight is the number of packets on their way.
+	// inFlight is the number of packets on their way, except for the ones that the adversary
+	// launches or delays itself.
 	inFlight  int
 	healed    bool
 	copied    bool       // the fault PutBack or Twin has happened, or was given up
@@ -50,8 +51,8 @@ type World struct {
 	// history holds the answered operations of the clients, except for atomic batches.
 	history []Operation
 	holds   int        // the number of hold names that were used
-	payees  [Holds]int // the payee account of each hold
-	digest  uint64     // a hash of everything that has happened
+	payees  [Holds]int // the payee account in the newest Place of each hold name
+	digest  uint64     // a hash of the messages that nodes have sent and received
 	log     []string   // the trace; nil unless logging is set
 	logging bool
 	Stats   Stats

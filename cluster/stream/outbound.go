@@ -38,8 +38,8 @@ func (c *outbound) Schedule() { c.wake.Signal() }
 
 // RetryNow implements wire.Outbound. It is called when the peer has connected to this node, and so
 // is known to be up. It ends a pause between two attempts. It also abandons a dial in progress,
-// because one that began before the peer was up may hang or fail. If PeerUp is already set, an
-// earlier call has done that, and the dial is allowed to finish.
+// because one that began before the peer was up may hang or fail. A dial that began while PeerUp
+// was set is allowed to finish.
 func (c *outbound) RetryNow() {
 	if c.hurry != nil && (c.paused || !c.PeerUp) {
 		c.Pause = 0

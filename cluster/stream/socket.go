@@ -59,7 +59,8 @@ func (m measured) Read(most int) ([]byte, error) {
 
 // pulse is the clock on which all connections of a transport send their heartbeats. They send them
 // at the same moments, so that a node with many connections wakes up once for all of them, and so
-// does its peer.
+// does its peer. Over ZeroMQ, the listening end usually answers heartbeats instead, and libzmq has
+// its own clock.
 type pulse struct{ began time.Time }
 
 // next returns the time until the next heartbeat.

@@ -9,10 +9,10 @@
 // # Keys
 //
 // Each side presents a self-signed certificate whose key is the ed25519 key of the node or client
-// itself. The other side pins that key, like a raw public key of RFC 7250 but without its
-// extension, and ignores names, dates and authorities. The certificate is created in memory, and
-// proves nothing. The proof is the handshake's signature with the key (CertificateVerify, RFC 8446
-// §4.4.3).
+// itself, or a guest key if the client has an external signer (see package wire). The other side
+// pins that key, like a raw public key of RFC 7250 but without its extension, and ignores names,
+// dates and authorities. The certificate is created in memory, and proves nothing. The proof is the
+// handshake's signature with the key (CertificateVerify, RFC 8446 §4.4.3).
 //
 // The bytes that TLS signs begin with 64 spaces and a context string, and everything that Juno
 // signs begins with a domain tag of its own. So neither kind of signature can be mistaken for the

@@ -10,7 +10,8 @@ import (
 
 // HandshakeKey is the public key that a transport's handshake authenticates. It is derived from the
 // ed25519 key of a node or a client. With TLS it is that key itself, and with ZeroMQ it is the
-// corresponding X25519 key.
+// corresponding X25519 key. For a client with an external signer, its guest key takes the place of
+// its own.
 type HandshakeKey [32]byte
 
 // Identify returns the HandshakeKey for an ed25519 key. It returns an error if the key is unusable,

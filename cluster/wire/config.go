@@ -119,7 +119,7 @@ func withDefaults(frame int, lanes [LaneCount]int) (int, [LaneCount]int) {
 	if frame == 0 {
 		frame = FrameBytesDefault
 	}
-	// A hello must fit under the limit for a frame.
+	// The limit for a frame is never below the limit for a hello.
 	frame = max(frame, HelloBytesMax)
 	for i := range lanes {
 		if lanes[i] == 0 {

@@ -25,7 +25,8 @@ type Outbound interface {
 }
 
 // Link is the state of an outbound connection that does not depend on the transport. The executor
-// owns all fields except for the outbox and the counters.
+// owns all fields except for the outbox, the counters, and the fields that do not change after
+// Outbound.Start.
 type Link struct {
 	Address string
 	Server  HandshakeKey       // the key that the remote end must prove

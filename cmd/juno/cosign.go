@@ -64,7 +64,7 @@ func (t *terms) write(
 	}
 	text := texts[0]
 	// The ledger signs commands, not SQL. If the text is an INSERT or a CALL, w has the commands
-	// that it stands for, one for each row.
+	// that it stands for, one for each row, or none if a query has to compute the rows.
 	w, err := backend.Languages{}.ParseWrite(text, nil)
 	switch {
 	case err != nil:

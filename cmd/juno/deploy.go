@@ -199,9 +199,9 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 			"any name as the payer: run juno upgrade, then deploy it again\n", m.name)
 	}
 	// The form (use NAME :hash H) pins the command to the module's current version. From
-	// juno.RulesJournal on, the ledger refuses to upgrade another client's version unless the
-	// command pins it, so a pin would weaken the check, and is sent only with --adopt. Under
-	// earlier rules the pin is the only check.
+	// juno.RulesJournal on, the ledger refuses to upgrade the version of another client who is no
+	// operator, unless the command pins it, so a pin would weaken the check, and is sent only with
+	// --adopt. Under earlier rules the pin is the only check.
 	text := m.text
 	if len(before) > 0 && (m.adopt || !journal) {
 		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)

@@ -137,7 +137,8 @@ func showKeys(c cli.Console, path string) error {
 	return nil
 }
 
-// keyClient changes the keys of clients, either in a ledger in this process or in a cluster.
+// keyClient changes the keys of clients, either in a ledger that this or another process has open,
+// or in a cluster.
 type keyClient interface {
 	Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error)
 	Rotate(ctx context.Context) (juno.Outcome, error)

@@ -165,8 +165,8 @@ func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrint
 		Visit: func(entries []juno.Chained) error {
 			if !begun && len(entries) > 0 {
 				begun = true
-				// The end of the log is not known yet, so only the beginning of the range is
-				// checked here.
+				// The end of the log is not known yet, so the range is checked here only against
+				// the beginning of the log.
 				if err := r.check(entries[0].Index-1, math.MaxInt64); err != nil {
 					return err
 				}

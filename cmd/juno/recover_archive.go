@@ -13,9 +13,9 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
-// warnOfArchived warns of entries after head that a recovery would lose. It looks for them in the
-// archive that each source's settings name, unless that archive is itself among paths. It reports
-// whether it has found any.
+// warnOfArchived warns of entries after head that a recovery would lose. It looks for them in each
+// source's archive (see lineage.HistoryArchive), unless that archive is itself among paths. It
+// reports whether it has found any.
 func warnOfArchived(
 	ctx context.Context, c cli.Console, head juno.Index, all []*successor.Source, paths []string,
 ) (found bool) {

@@ -41,9 +41,9 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
 		"administrators.")
 	// held is the last entry that any source has, with or without a certificate. damaged is the
-	// last entry after the head that a source has lost to damage. backups names the sources that
-	// may have lost the end of their log, and so say as little about the newest entries as a backup
-	// does.
+	// last entry that a source has lost to damage after its own head. backups names the sources
+	// that may have lost the end of their log, and so say as little about the newest entries as a
+	// backup does.
 	var damaged, held juno.Index
 	backups, otherEngine := "", false
 	for _, s := range all {

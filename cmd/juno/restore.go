@@ -136,7 +136,8 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 			return fmt.Errorf("%w\nto book a bank statement or a journal: juno import DIR %s", err,
 				shellWord(words[0]))
 		}
-		// ErrCorrupt covers a gap, conflicting histories and any damaged file.
+		// ErrCorrupt covers a gap, conflicting histories, a damaged export and a damaged file of an
+		// archive.
 		if errors.Is(err, snapshot.ErrCorrupt) {
 			return refuseSource(c, words[0], err)
 		}

@@ -166,8 +166,8 @@ func (f *follower) step(ctx context.Context) error {
 }
 
 // isTransient reports whether an update has failed for a reason that can end by itself: the archive
-// is unreachable, empty or older than the standby, or lacks files that the primary may archive
-// again. Another process may also hold the standby's lock for a moment.
+// is unreachable, empty or older than the standby, has damaged files, or lacks files that the
+// primary may archive again. Another process may also hold the standby's lock for a moment.
 func (f *follower) isTransient(err error) bool {
 	if errors.Is(err, known.ErrContradicted) {
 		// A history that contradicts a known entry will go on doing so.

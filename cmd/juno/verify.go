@@ -411,7 +411,7 @@ func report(
 		}
 	default:
 		wrong := printFindings(c.Out, v.Findings)
-		// v.Missing names something that is not proven, although nothing wrong was found in it. For
+		// v.Missing names something that is not proven, even if nothing wrong was found in it. For
 		// example, state/ could not be compared, or the history begins with a state that only one
 		// node claims.
 		if errors.Is(v.Missing, files.ErrNotCompared) {

@@ -23,7 +23,7 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 		// The advice applies only to an argument that must not be such a file:
 		//
 		//   - any argument of juno import and juno reconcile, which read statements and journals;
-		//   - a first argument that must be a ledger's directory;
+		//   - a first argument that must be a directory, such as a ledger's;
 		//   - the source of a restore, if it is a snapshot and not an archive or an export.
 		restores := command == "juno restore" || command == "juno snapshot import"
 		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&

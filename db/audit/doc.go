@@ -31,9 +31,10 @@
 //     signature verifies, for a batch over all its commands. Signatures are verified by the
 //     thousand, on all cores. A key counts for the entries at which it was valid. The signatures of
 //     cosigners are left to execution, which refuses a command with a wrong one.
-//   - proofs: every commit certificate holds votes of a quorum of its epoch for its position, each
-//     signed by its node. A certificate that is given at least 131,072 entries late is skipped.
-//     The certificate of a disaster recovery has no votes, because the genesis proves it.
+//   - proofs: every commit certificate holds votes of a quorum of its epoch for its position or a
+//     later one on the same chain, each signed by its node. A certificate that is given at least
+//     131,072 entries late is skipped. The certificate of a disaster recovery has no votes, because
+//     the genesis proves it.
 //   - state: the entries, executed again, give the state hashes that were recorded.
 //   - balances: the balances are what the postings of all commands add up to, and the balances of
 //     every currency add up to zero.

@@ -111,9 +111,9 @@ func (v *validity) refuse(e *juno.Entry, err error) {
 func (v *validity) forget() { v.prefix.Committed(v.prefix.Last()) }
 
 // tooNew returns an error that wraps juno.ErrNewer if the audit stopped at an entry that needs a
-// later release of Juno, a certificate proves that entry, and nothing is wrong before it. The log
-// may then be correct, and this release cannot check it. Without a certificate the entry may be
-// forged, so it stays an ordinary fault.
+// later release of Juno, a certificate proves that entry, nothing is wrong before it, and the chain
+// has no fault. The log may then be correct, and this release cannot check it. Without a
+// certificate the entry may be forged, so it stays an ordinary fault.
 func (a *Auditor) tooNew(findings []juno.Finding) error {
 	v, proven := a.valid, a.Proven()
 	if v == nil || v.newer == nil || !a.chain.OK || proven == nil ||

@@ -131,7 +131,8 @@ func (m *machine) usage(name string, text []*Form) string {
 }
 
 // forTests returns a hint for a name that exists only in test scripts, from which people copy it
-// into commands. It returns "" for any other name.
+// into commands. It returns "" for any other name, and for begin, rollback, account-status and
+// account-ceiling.
 func forTests(name string) string {
 	switch name {
 	case "as":

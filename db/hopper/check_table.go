@@ -236,8 +236,8 @@ func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 	}, optionOf(fields[place].of(fields, c.fresh()))
 }
 
-// touch records that rows or vaults of a module changed, so that its invariants are checked at the
-// end of the command.
+// touch records that the code, rows or vaults of a module changed, so that its invariants are
+// checked at the end of the command.
 func (m *machine) touch(_ Pos, module string) {
 	if module != "" {
 		m.touched[module] = true

@@ -30,11 +30,11 @@
 // key k signed. A value of the type context, usually a parameter named in, says whose code is
 // running. The zero context stands for the command.
 //
-// The state consists of items ([Item]): accounts, balances, currencies, named guards, modules and
-// the rows of their tables. An account with a floor must not fall below zero, or below a limit that
-// the ledger sets. A command may have a scope, which confines its sender to some accounts and
-// modules. An account outside the scope is hidden: the command can only pay into it, or ask whether
-// it exists and can be paid.
+// The state consists of items ([Item]): accounts, balances, currencies, named guards, modules, the
+// rows of their tables, and the parameters of the ledger. An account with a floor must not fall
+// below zero, or below a limit that the ledger sets. A command may have a scope, which confines its
+// sender to some accounts and modules. An account outside the scope is hidden: the command can only
+// pay into it, or ask whether it exists and can be paid.
 //
 // A ledger has a rules version, and a command must give the same outcome under it for ever. Version
 // 3 (juno.RulesJournal) adds reserved names, which only certain signers may give to new items, and

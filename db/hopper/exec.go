@@ -11,7 +11,7 @@ import (
 type Outcome struct {
 	Err   *Error
 	Gas   int64 // the gas used
-	Value Value // the value of the last form
+	Value Value // the value of the last form that is not a (use …)
 	Ops   []Op
 	Diff  []Change // sorted by item
 }
@@ -131,8 +131,8 @@ func (m *machine) ended(p any) (*Outcome, error) {
 // CommandSource names the text of the command in positions.
 const CommandSource = "cmd"
 
-// command parses and runs the forms of a text, and returns the value of the last one. It then
-// checks the invariants of the modules that the command changed.
+// command parses and runs the forms of a text, and returns the value of the last one that is not a
+// (use …). It then checks the invariants of the modules that the command changed.
 func (m *machine) command(text string) (value Value) {
 	forms, err := readInto(m.forms[:], CommandSource, text)
 	if err != nil {

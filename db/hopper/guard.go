@@ -62,7 +62,8 @@ func OperatorGuard() *Guard { return guardOps }
 func ClientGuard(name string) *Guard { return &Guard{Kind: GuardClient, Name: name} }
 
 // Signer is a key that signed a command, with the client that owns the key and whether that client
-// has the rights of an operator.
+// has the rights of an operator. Client is empty if guards must not recognize the client by its
+// name.
 type Signer struct {
 	Key      Key
 	Client   string

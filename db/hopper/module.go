@@ -79,7 +79,7 @@ type loader struct {
 	payments map[string]*function // see paymentFunctions
 	pending  map[string]*function // see pendingFunctions
 	compiled map[string]*module   // by module name
-	bytes    int                  // the total size of the sources in compiled
+	bytes    int                  // the size of the sources in compiled; see loadedBytesMin
 }
 
 // Limits of compiled modules. Compiling costs no gas, because it is cached, so the amount of source

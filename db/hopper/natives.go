@@ -35,7 +35,7 @@ func builtIns() []builtIn {
 // Function describes a function or a special form for documentation.
 type Function struct {
 	Name      string
-	Signature string // in the syntax of a declaration
+	Signature string // in the syntax of a declaration; for a special form, a pattern
 	Doc       string
 }
 

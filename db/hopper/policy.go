@@ -29,8 +29,8 @@ type accountTerms interface {
 }
 
 // bind looks up the optional interfaces through which the state enforces rules and scope. It
-// returns an error unless they match the Env, because other rules would give a different outcome
-// than on the other nodes.
+// returns an error if they do not match a nonzero Env.Rules, or if Env.Limited is set and the state
+// enforces no scope, because other rules would give a different outcome than on the other nodes.
 func (m *machine) bind() error {
 	m.policy, _ = m.state.(policy)
 	m.terms, _ = m.state.(accountTerms)

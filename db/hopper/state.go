@@ -85,7 +85,8 @@ func (*Currency) value() {}
 func (*Module) value()   {}
 
 // Change is an item that a command wrote, with its values before and after. A nil value means that
-// the item does not exist. Before and After may be equal.
+// the item does not exist, or that the ledger has concealed a balance outside the sender's scope.
+// Before and After may be equal.
 type Change struct {
 	Item          Item
 	Before, After Value

@@ -232,7 +232,7 @@ func (t *typ) contains(kinds ...kind) bool {
 }
 
 // speaksOf returns the kind of the value that the index of the type stands for, or kindNever if the
-// type has no index.
+// type has no index or is a type variable.
 func (t *typ) speaksOf() kind {
 	switch t.kind {
 	case kindAsset, kindOwner:

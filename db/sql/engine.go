@@ -34,8 +34,8 @@ type Options struct {
 	// Timeout ends a statement that runs longer. Default: 60 seconds.
 	Timeout time.Duration
 	// MemoryBytesMax caps the memory of all statements and engines of the process, in SQLite and in
-	// Go; the first engine decides. Default: 256 MiB, or half of that if the process's heap is
-	// limited to less than 1 GiB.
+	// Go; the first engine decides, not counting engines for PostgreSQL's catalog. Default: 256
+	// MiB, or half of that if the process's heap is limited to less than 1 GiB.
 	MemoryBytesMax int64
 	// Disk takes the temporary files of statements that sort or group more than fits into a part of
 	// their memory. Default: everything stays in memory, and a statement that needs more is
@@ -231,7 +231,7 @@ func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Parti
 		return e.answerReport(ctx, q)
 	}
 	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
-	// The statement reads uncommitted entries after its head (pending.go).
+	// The statement may read uncommitted entries after its head (pending.go).
 	if q.Writes != nil || q.clock.Deadlines != 0 {
 		if b, err = e.pendingBasis(ctx, q); err != nil {
 			return nil, err
@@ -250,8 +250,9 @@ func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Parti
 	return a, nil
 }
 
-// planKey is the key of the plan cache. It has the statement's text, its shapeKey, and the fields
-// of the basis that a plan depends on. The values of arguments are not part of it.
+// planKey is the key of the plan cache. It has the statement's text, its shapeKey, the reader's
+// scope, and the fields of the basis that a plan depends on. The values of arguments are not part
+// of it.
 type planKey struct {
 	text, shape string
 	pending     bool

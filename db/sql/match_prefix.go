@@ -112,7 +112,8 @@ func patternPrefix(f folding, escape rune) *types.Signature {
 
 // Prefix implements execute.Database. For a call that matches a pattern, it returns the matched
 // text and an expression for the encoded keyPrefix of the pattern. The prefix of a constant pattern
-// is computed at once, and is nil if it is empty. Both results are nil for any other call.
+// without an escape argument is computed at once, and is nil if it is empty. Both results are nil
+// for any other call.
 func (r *run) Prefix(e *tree.Expr) (text, prefix *tree.Expr) {
 	m, ok := matcherOf(e.Func.Name, e.Func.Native)
 	if !ok {

@@ -9,8 +9,8 @@ import (
 
 // A time names a state only if no further entry with that time can be committed. The time is then
 // settled. An entry gets its time before it is final, so an entry stamped before t can appear after
-// t. The first entry with a later time settles t; if there is none yet, Options.Settle waits for it
-// or says that it cannot.
+// t. The first entry with a later time settles t; if there is none yet, Options.Settle waits until
+// t is settled or says that it cannot.
 
 // aheadMax is how far a time may be ahead of this machine's clock and still be waited for. It
 // allows for a time that comes from another machine's clock.

@@ -15,7 +15,7 @@ import (
 type origin uint8
 
 const (
-	independent origin = iota // it depends on them at most through conditions, orders and counts
+	independent origin = iota // trace finds none in it, ignoring conditions, orders and counts
 	isIndex                   // it is such an index, or NULL
 	computed                  // it is computed from such indexes
 )
@@ -146,8 +146,9 @@ func isExtreme(e *tree.Expr) bool {
 	return e.Aggregate != nil && (e.Func.Name == "min" || e.Func.Name == "max")
 }
 
-// passesValue reports whether the value of the i-th operand can show in the value of an expression.
-// Other operands only select or count, as the index does in balance(account, log_index).
+// passesValue reports whether the value of the i-th operand is taken to show in the value of an
+// expression. Operands that only select or count are not, like the index in balance(account,
+// log_index). Nor are the operands of any other function that reads the ledger, including fixed.
 func passesValue(e *tree.Expr, i int) bool {
 	isElse := i == len(e.Args)-1
 	// The operands of OpCase are pairs of a condition and a result, and then the ELSE. OpSwitch has

@@ -10,7 +10,7 @@ type needs uint16
 
 const (
 	needCostly   needs = 1 << iota // the column tableInfo.costly
-	needDetails                    // an account's fields besides its balance; an entry's refunded
+	needDetails                    // details such as an account's guard or an entry's refunded
 	needUpdated                    // the time of an account's last change
 	needKind                       // the kind of a command, or of the account of a dated balance
 	needBody                       // the body of a command

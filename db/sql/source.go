@@ -62,7 +62,7 @@ type View interface {
 	Index() juno.Index
 
 	// Accounts returns the accounts in byte order of (name, currency). The call with Name set is
-	// the hot path; with Currency too it is one point read.
+	// the hot path; with Currency too it looks up a single balance.
 	Accounts(scan AccountScan) (Cursor[AccountRow], error)
 	// AccountChanges returns one row per change of an account, in order of log index. With Name
 	// set it walks that account's versions, otherwise the log.

@@ -7,8 +7,8 @@ import (
 )
 
 // The rows of the tables, as a Source hands them over. Most columns show empty text, zero indexes,
-// zero times and zero hashes as NULL; amounts always have a value. Scale is the number of decimal
-// places that the currency fixes, ScaleNone if it fixes none; the *_minor columns come from it.
+// zero times and zero hashes as NULL, but not a zero amount. Scale is the number of decimal places
+// that the currency fixes, ScaleNone if it fixes none; the *_minor columns come from it.
 
 // ScaleNone says that a currency fixes no number of decimal places.
 const ScaleNone int8 = -1

@@ -282,7 +282,8 @@ func (t *tableInfo) column(name string) int {
 	return -1
 }
 
-// ofLog reports whether the rows come from log entries, and so only from the entries that are held.
+// ofLog reports whether the rows are in the order of the log. They then come from log entries, and
+// so only from the entries that are held.
 func (t *tableInfo) ofLog() bool { return len(t.order) > 0 && t.order[0] == "log_index" }
 
 // known holds all tables, made when first asked for.
@@ -339,7 +340,7 @@ func (t *tableInfo) info() juno.TableInfo {
 	return info
 }
 
-// filled lists, by table, the columns that are never NULL, besides the key columns.
+// filled lists, by table, the columns that info declares NOT NULL, besides the key columns.
 var filled = map[string]string{
 	"accounts":         "name balance pending_debits pending_credits",
 	"accounts_history": "name balance delta log_index committed_at",

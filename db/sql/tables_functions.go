@@ -69,7 +69,8 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 	})
 }
 
-// verifyRequest turns the arguments from and to into the half-open range [from, to).
+// verifyRequest turns the arguments from and to into the half-open range [from, to). If from or
+// to-1 is inside an atomic batch, it stands for the batch's end.
 func verifyRequest(r *run, k VerifyKind, args [argumentsMax]argument) (VerifyRequest, error) {
 	request := VerifyRequest{Kind: k, From: r.low, To: r.head.Index + 1}
 	if args[0].given {

@@ -6,7 +6,7 @@ import (
 )
 
 // This file has the two reports that go by log index and commit time: trial_balance and statement.
-// The reports by accounting date are in tables_books.go.
+// The reports by accounting date are listed in tables_books.go.
 
 // trialBalanceTable lists balances in the two columns of a trial balance: a negative balance as a
 // debit, and any other as a credit.

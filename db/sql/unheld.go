@@ -11,14 +11,14 @@ import (
 // it. In a ledger that begins with a snapshot, a cell such as accounts.updated_at is therefore NULL
 // if that entry is not held. What follows depends on the statement:
 //   - If it only shows such cells, as SELECT * FROM accounts does, the answer records that it lacks
-//     entries. It is never refused for that, because every client lists the accounts this way.
+//     entries. The engine never refuses it for that, because every client lists the accounts this
+//     way.
 //   - If it computes with the cell, as in WHERE updated_at > …, its rows may be wrong. It is
 //     treated like a statement that lacks rows (run.lack).
 
 // changeColumns lists the columns that name the entry that last changed a row of the state. The
 // corresponding columns of the table modules are left out, so that computing with them alone causes
-// no refusal. The subcommand juno deploy of every release computes with them, and must keep
-// working.
+// no refusal. Released versions of juno hopper deploy compute with them, and must keep working.
 var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.
@@ -45,7 +45,7 @@ func settingUnheld(r *SettingRow) bool {
 func (r *run) lackCell(o *result) error {
 	o.unheld = false
 	if r.first <= 1 {
-		return nil // nothing is missing, so the row dates from the genesis
+		return nil // nothing is missing; the row may date from the genesis, for example
 	}
 	r.lacking = true
 	if r.plan.usesChanges {

@@ -134,7 +134,8 @@ func (j *journalRun) checkState(e *journal.Expectation) error {
 	default:
 		return refuse(juno.CodeReserved, "account %s has no state", e.Account)
 	}
-	// Only the first scan of a command waits for the store, so only the first is charged for that.
+	// Only the first scan of a command's preconditions waits for the store, so only the first is
+	// charged for that.
 	if j.cost == 0 {
 		j.cost = cost.Scan
 	}

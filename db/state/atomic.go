@@ -106,7 +106,7 @@ type attempt struct {
 	changed bool
 	// restates is true if a command has restated an account.
 	restates bool
-	// first is the first command that is a replay, or zero.
+	// first is the first command that is a replay and does not restate an account, or zero.
 	first repetition
 }
 

@@ -167,9 +167,10 @@
 //	DATA##CODEtransfer(…)                         the same, with a memo
 //	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
 //
-// AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. Other
-// valid texts in Hoplite and Hopper are programs. Package internal/command/journal has the syntax
-// of the commands that juno.RulesJournal adds.
+// AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. A memo
+// may also precede #transfer and, since juno.RulesJournal, AdjustAccount. Other valid texts in
+// Hoplite and Hopper are programs. Package internal/command/journal has the syntax of the commands
+// that juno.RulesJournal adds.
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a payment
 // names it, anyone may debit it without limit, and every client has the rights of an operator.

@@ -29,7 +29,7 @@ type Effects struct {
 	// elements come last.
 	Writes []Write
 	// Ops has the movements of money in order, as Operations returns them. It stays empty for a
-	// journal command that the view has parsed ahead (decoded.go).
+	// journal command that the view has parsed ahead under the current rules version (decoded.go).
 	Ops []Op
 
 	// statements are the executed statements of a journal command, or of an entry that ended

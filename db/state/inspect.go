@@ -54,6 +54,7 @@ func describeItem(i hopper.Item, value []byte) (hopper.Value, error) {
 
 // Unlimited reports whether an account's "floor none" would apply to a currency in entry e, right
 // after the state in the view. It applies only if the client who set it may issue that currency.
+// The caller must first check for a floor in that currency, which takes precedence.
 func (m *Machine) Unlimited(view View, e *juno.Entry, a *Account, currency string) (bool, error) {
 	if a.terms == nil || a.terms.Unlimited == nil {
 		return false, nil

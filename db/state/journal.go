@@ -21,7 +21,8 @@ type journalRun struct {
 	// lead is the command's first reference: the group's own, or else the first that a statement
 	// has. The search for a replay by reference begins with it. It is empty if there is none.
 	lead string
-	// group is the digest of the command if that is a group with a reference, and otherwise nil.
+	// group is the digest of the command if that is a group that has any reference, and otherwise
+	// nil.
 	group *journal.Digest
 	// gas is the limit for all programs of the command together. It does not stop a Hoplite
 	// program, which has its own limit of steps.

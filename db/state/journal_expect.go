@@ -71,8 +71,8 @@ func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 }
 
 // lastChange returns the newest entry that changed an element by a command or at a deadline, or
-// that raised the rules version. The progress has no history, so in a trial that entry may be later
-// than the trial's view.
+// that raised the rules version. The records of idempotency keys and of used quotas do not count.
+// The progress has no history, so in a trial that entry may be later than the trial's view.
 func (r *run) lastChange() (juno.Index, error) {
 	if !r.trying {
 		return r.progress.quiet - 1, nil

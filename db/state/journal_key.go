@@ -6,7 +6,7 @@ import (
 )
 
 // newKey is an idempotency key that the current command is the first to use, with the digest of the
-// command's content.
+// command's content, or of its "digest" clause if it has one.
 type newKey struct {
 	name    string // begins with journal.KeyPrefix; empty if there is no such key
 	content journal.Digest

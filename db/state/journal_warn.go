@@ -59,7 +59,8 @@ func (j *journalRun) warnOfDate(i int, st *effects.Applied) error {
 }
 
 // dateOfReference returns the accounting date of a journal entry, or 0 if the state does not know
-// it.
+// it. For a scheduled payment that is dated by its commit day, it returns the day on which it was
+// scheduled instead.
 func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
 	ref, _, errReference := j.referenceOf(q.Reference, q.Client)
 	raised, err := j.raised()

@@ -49,9 +49,9 @@ var verbsToSuggest = slices.Concat(syntax.Verbs(), []string{
 	juno.VerbObserveAll, juno.VerbTransfer,
 })
 
-// refuseWord returns the refusal of a text whose first word is not a verb. If the word is a verb
-// with other capitals, that is a syntax error. Otherwise it is an error of language, because a
-// later rules version may have the word.
+// refuseWord returns the refusal of a text whose first word is not a verb. If the word is one of
+// verbsToSuggest with other capitals, that is a syntax error. Otherwise it is an error of language,
+// because a later rules version may have the word.
 func refuseWord(text string) *Refusal {
 	word := text[:strings.IndexAny(text+" ", juno.Blanks+`"{(`)]
 	for _, verb := range verbsToSuggest {

@@ -71,8 +71,9 @@ func checkStatus(account string, terms *journal.Terms, pays bool) error {
 	return nil
 }
 
-// checkTakes refuses a currency that an account does not take, unless the change only brings the
-// balance closer to zero. The argument direction is the sign of the change.
+// checkTakes refuses a currency that an account does not take, unless the change brings the balance
+// closer to zero, and would not take it past zero even with the pending sum in the same direction.
+// The argument direction is the sign of the change.
 func checkTakes(c *balanceChange, direction int) error {
 	if c.terms == nil || c.terms.Takes(c.currency) {
 		return nil

@@ -208,7 +208,8 @@ type run struct {
 	progress Progress
 	// signer is the key of the sender.
 	signer *juno.KeyRecord
-	// cosigners are the keys that have also signed the command. Their signatures are verified.
+	// cosigners are the keys that have also signed the command. Their signatures are verified,
+	// except in a trial.
 	cosigners []*juno.KeyRecord
 	// deal is the proposal that the cosigners have signed, or nil if the command is not a deal.
 	deal *deal.Proposal
@@ -222,7 +223,8 @@ type run struct {
 	guardGas int64
 	// setsQuota is true once the command has executed a SetQuota.
 	setsQuota bool
-	// anonymous is true if the run is a function call by a reader that is not a client.
+	// anonymous is true if the run is a function call by a reader whose scope names no client. That
+	// includes an unlimited reader, from whom nothing is hidden.
 	anonymous bool
 	// trying is true in a trial or a rehearsal. Nothing remains of the run then, and progress has
 	// little besides the rules version.

@@ -55,8 +55,8 @@ func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 			r.fx.write(AppendKeyKey(r.m.key[:0], ended.ID), AppendKeyRecord(nil, *old),
 				AppendKeyRecord(r.m.value[:0], ended))
 		case old == nil || o.Action != juno.KeyReplace:
-			// Only a replacement may name a key that has already ended. It then just adds the new
-			// key.
+			// If the named key has ended and no other is ended in its place, only a replacement is
+			// accepted. It then just adds the new key.
 			return refuse(juno.CodeKey, "%s key %s: it is not valid", o.Action, o.Ends), nil
 		}
 	}

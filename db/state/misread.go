@@ -46,7 +46,7 @@ func notAmount(text string) string {
 }
 
 // misread returns the mistakes in a text that was meant as an amount, and what to write instead. It
-// returns nothing if it cannot tell what was meant.
+// returns no suggestion if it cannot tell what was meant.
 func misread(text string) (why, write []string) {
 	if len(text) > misreadBytesMax {
 		return nil, nil

@@ -160,7 +160,8 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 }
 
 // funds returns how much of an amount the account could pay before the journal entry, counting any
-// overdraft that its terms allow.
+// overdraft that its terms allow. It takes "floor none" as unlimited, without checking that the
+// client who set it may issue the currency.
 func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
 	funds, unlimited := available(s.start, s.held), !s.floor
 	if s.terms != nil {

@@ -49,7 +49,8 @@ func (p *pendingEntry) lines() []journal.Posting {
 }
 
 // setLines stores the pending postings as they were written. It stores nothing if the sums in
-// p.Postings have the same sides in the same order, or under the rules before juno.RulesHold.
+// p.Postings, after journal.WithoutZeros, have the same sides in the same order, or under the rules
+// before juno.RulesHold.
 func (r *run) setLines(p *pendingEntry, lines []journal.Posting) {
 	same := func(a, b journal.Posting) bool { return a.Side() == b.Side() }
 	p.Lines = nil

@@ -13,8 +13,9 @@ import (
 
 // The pending sums of an account are the totals of its debits and of its credits in open pending
 // entries. They count against the account's limits in other payments. So when a pending entry is
-// captured, the payer still has the money, and the payee is still below its ceiling, unless a
-// forced payment has ignored the floor or the limits were changed (ADR 0049).
+// captured, the payer still has the money, and the payee is still below its ceiling, unless the
+// debit is unfunded (see reserve), a forced payment has ignored the floor, or the limits were
+// changed (ADR 0049).
 
 // heldOf returns the pending sums of an account in a currency, or nil if it never had any.
 func (r *run) heldOf(a *Account, name, currency string) (*journal.Held, error) {

@@ -20,8 +20,8 @@ var (
 	ErrExpired = errors.New("command expired")
 	// ErrBatch means that an entry does not continue the current client batch correctly.
 	ErrBatch = errors.New("broken client batch")
-	// ErrPayload means that a payload does not fit the type of its entry, or that the entry at the
-	// index of a recovery is not valid as that recovery.
+	// ErrPayload means that a payload is too large or does not fit the type of its entry, that this
+	// type is unknown, or that the entry at the index of a recovery is not valid as that recovery.
 	ErrPayload = errors.New("bad payload")
 )
 

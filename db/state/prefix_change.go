@@ -95,8 +95,8 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 }
 
 // HaltedBy halts the ledger by an order of the administrators that is not in the log, unless the
-// log has a newer order. The caller must have verified the order, and must make the same call on
-// all nodes.
+// last halt, resume or upgrade has the same or a higher nonce. The caller must have verified the
+// order, and must make the same call on all nodes.
 func (p *Prefix) HaltedBy(nonce uint64) {
 	if nonce > p.mode.Nonce {
 		p.mode = p.mode.after(&juno.ModeChange{Halted: true, Nonce: nonce}, p.last)

@@ -18,9 +18,9 @@ func (e *SignatureError) Error() string { return fmt.Sprintf("entry %d: %v", e.I
 // Unwrap returns the cause.
 func (e *SignatureError) Unwrap() error { return e.Err }
 
-// Verify checks the client signatures of entries that are about to be appended. It checks them in
-// one batch, which takes about 10 to 20 µs for each. It also knows the keys that these entries
-// themselves introduce. Whether a key is valid at its entry is left to Append.
+// Verify checks the client signatures of commands and batch heads that are about to be appended. It
+// checks them in one batch, which takes about 10 to 20 µs for each. It also knows the keys that
+// these entries themselves introduce. Whether a key is valid at its entry is left to Append.
 //
 // The error is a *SignatureError. It names the first entry that is malformed or has an unknown key
 // or, if there is none, the first with a bad signature.

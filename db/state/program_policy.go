@@ -143,8 +143,8 @@ func (r *run) checkProgramBalance(c *hopper.Change) error {
 const deployedByOperator = "\x00"
 
 // claimModule records who deploys a module. An upgrade inherits the rows and vaults of the previous
-// version. If another client deployed that version, and not as an operator, the program must
-// therefore name it by its hash, unless that client signs too.
+// version. If the record says that another client deployed that version, and not as an operator,
+// the program must therefore name it by its hash, unless that client signs too.
 func (r *run) claimModule(name, text string, upgrades bool) error {
 	env, err := r.env()
 	if err != nil {

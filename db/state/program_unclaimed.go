@@ -35,7 +35,7 @@ type unclaimedShare struct {
 }
 
 // unclaimedNotice returns one line that describes the money that a program has left unclaimed, or
-// "" if there is none.
+// "" if there is none. Under the rules before juno.RulesAtomic it always returns "".
 func (r *run) unclaimedNotice(out *hopper.Outcome) string {
 	if out.Err != nil || !r.unified() {
 		return ""

@@ -162,7 +162,8 @@ func (r *run) writeItem(c *hopper.Change) error {
 	return nil
 }
 
-// validModule reports whether a name is valid for a module.
+// validModule reports whether a name has the length and the characters that a module's name may
+// have.
 func validModule(name string) bool {
 	return name != "" && len(name) <= 64 &&
 		strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-/") == ""

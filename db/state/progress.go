@@ -43,7 +43,9 @@ type Progress struct {
 	// held is true if Mode.HeldAt is set. It is repeated here so that Due needs no other element.
 	held bool
 	// lastCommand is the time of the newest command, if other entries have followed it. It is 0
-	// right after a command, and under the rules before juno.RulesHold.
+	// right after a command, and under the rules before juno.RulesHold. Until the first command
+	// under the later rules, the genesis or the entry before the upgrade counts as the newest
+	// command.
 	lastCommand juno.Millis
 }
 
@@ -191,8 +193,8 @@ func ParseProgress(value []byte) (p Progress, err error) {
 	return p, done(d, "progress")
 }
 
-// readJournal reads the fields that encoding version 2 adds. The argument known has the flags that
-// may be set.
+// readJournal reads the fields that the encoding versions 2 and 3 add, except for the rules
+// version. The argument known has the flags that may be set.
 func (p *Progress) readJournal(d *juno.Decoder, known byte) {
 	if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
 		d.Fail("progress of version 2 without an index")

@@ -173,9 +173,9 @@ func (r *run) guardName(client string) (string, error) {
 	return client, nil
 }
 
-// settleName returns the result of a change of keys that was made. If the subject's name is
-// claimed, it ends the claim, provided that administrators have approved the new key or that client
-// protection is off.
+// settleName returns the result of a change of keys that was made. If the change brings a new key
+// and the subject's name is claimed, it ends the claim, provided that administrators have approved
+// the new key or that client protection is off.
 func (r *run) settleName(o *juno.KeyOp) (juno.Result, error) {
 	if !r.progress.Journal() || o.Action == juno.KeyRevoke {
 		return accepted, nil

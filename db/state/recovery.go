@@ -13,8 +13,8 @@ import (
 func (p *Prefix) Inherit(g *juno.Genesis) { p.recoveries = g.Recoveries }
 
 // Halted returns whether the ledger is halted after the last entry, and the nonce of the newest
-// order. It serves a node that was given entries or a state, and has not processed their changes of
-// mode one by one.
+// halt, resume or upgrade. It serves a node that was given entries or a state, and has not
+// processed their changes of mode one by one.
 func (p *Prefix) Halted() (halted bool, nonce uint64) { return p.mode.Halted, p.mode.Nonce }
 
 // recoveryAt returns the recovery whose entry has an index, or nil if there is none.

@@ -52,7 +52,8 @@ func keyOf(element []byte) statekey.Key {
 	return statekey.OfElement(element)
 }
 
-// keyOfScan returns the state key that covers all elements with a prefix.
+// keyOfScan returns the state key that covers all elements with a prefix, or "" if a transaction
+// cannot depend on such a scan.
 func keyOfScan(prefix []byte) statekey.Key {
 	switch k := keyOf(prefix); {
 	case k == "", KindOf(prefix) == KindKey,

@@ -14,10 +14,12 @@ import (
 	"juno/internal/command/payment"
 )
 
-// A command of a limited sender may credit any account. Since juno.RulesParties it may also debit
-// the accounts of its cosigners (see scopeAllows). It may not otherwise read or change an account
-// or a module outside its scope. Its result may show whether such an account exists and takes a
-// payment, but must not reveal its balance or its terms (docs/PRIVACY.md).
+// A command of a limited sender may credit any account, and may capture or release the money of a
+// pending entry whatever its accounts, if it has the authority for that entry. Since
+// juno.RulesParties it may also debit the accounts of its cosigners (see scopeAllows). It may not
+// otherwise read or change an account or a module outside its scope. Its result may show whether
+// such an account exists and takes a payment, but must not reveal its balance or its terms
+// (docs/PRIVACY.md).
 
 func appendScopeKey(b []byte, client string) []byte {
 	return append(append(b, journal.ScopePrefix...), client...)

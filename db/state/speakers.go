@@ -23,8 +23,8 @@ func (r *run) speaksFor(name string, a *Account) (bool, error) {
 	return r.authorized(a.DebitGuard())
 }
 
-// SpeaksFor reports whether a command in entry e could assert a balance of an account, if the given
-// keys signed it. The first signer is the sender.
+// SpeaksFor reports whether a command in entry e could speak for an account (see speaksFor), if the
+// given keys signed it. The first signer is the sender.
 func (m *Machine) SpeaksFor(
 	view View, e *juno.Entry, signers []*juno.KeyRecord, account string,
 ) (bool, error) {

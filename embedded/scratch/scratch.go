@@ -26,7 +26,7 @@ type Ledger struct {
 }
 
 // Start creates a ledger whose clock shows the present time, with a client for each name. The first
-// client is the ledger's operator. Without names, there is one client, named "operator".
+// client is the ledger's operator. Without names, it uses the one name "operator".
 func Start(clients ...string) (*Ledger, error) {
 	if len(clients) == 0 {
 		clients = []string{"operator"}

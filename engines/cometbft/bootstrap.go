@@ -78,8 +78,8 @@ func (b *bootstrap) comet() (to []byte, err error) {
 	return to, nil
 }
 
-// parseBootstrap reads what bootstrap.bytes wrote. It uses only decoders that CometBFT itself
-// applies to the input of peers.
+// parseBootstrap reads what bootstrap.bytes wrote. For the headers it uses only decoders that
+// CometBFT itself applies to the input of peers.
 func parseBootstrap(from []byte) (*bootstrap, error) {
 	d, b := juno.NewDecoder(from), &bootstrap{}
 	d.Version(bootstrapVersion, "bootstrap")

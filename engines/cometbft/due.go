@@ -40,7 +40,8 @@ type deadlines struct {
 	// round is the number of steps in the next block that has any. It is unrelated to CometBFT's
 	// rounds.
 	round int
-	// deferrals counts this node's empty proposals in a row; see deferralsMax.
+	// deferrals counts the proposals in a row that this node has left empty because their time was
+	// too old; see deferralsMax.
 	deferrals int
 	// wake is a dummy transaction that stays in the mempool while something is due, because only a
 	// transaction makes an idle CometBFT propose at once. It never gets into a block or to a peer.

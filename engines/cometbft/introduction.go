@@ -53,7 +53,8 @@ func introduce(
 }
 
 // readIntroduction parses an introduction, and keeps only the keys whose signatures are valid for
-// this peer. A malformed text, or another peer's, gives no keys.
+// this peer. It skips malformed keys. A text that does not begin with a node's name, or another
+// peer's text, gives no keys.
 func readIntroduction(ledger juno.ClusterID, peer p2p.ID, text string) introduction {
 	words := strings.Fields(text[:min(len(text), introductionBytesMax)])
 	if len(words) == 0 {

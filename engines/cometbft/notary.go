@@ -65,8 +65,8 @@ type heard struct {
 }
 
 const (
-	// heardMax is how many frames may wait. Dropped frames are sent again, except for the frames of
-	// an export, which then times out.
+	// heardMax is how many frames may wait. Dropped frames are sent again, or later ones make up
+	// for them, except for the frames of an export, which then times out.
 	heardMax = 1024
 	// helpEvery is the distance, in entries, between the certificates that a node gets after it was
 	// away. A receipt has the headers between its entry and the next certificate, and at most

@@ -190,8 +190,8 @@ func (n *Node) receive(ctx context.Context, in *incoming) (*state.Prefix, error)
 }
 
 // install continues from the state after a block. The function reach brings the ledger to that
-// state. The file of heights is written before reach runs: until there are newer entries, only that
-// file says which block the state belongs to.
+// state. The file of heights is written before reach runs: while the log has no entries,
+// application.height learns from that file which block the state belongs to.
 func (n *Node) install(b *bootstrap, reach func() error) error {
 	at, height := b.checkpoint.Pos(), b.state.LastBlockHeight
 	n.mu.Lock()

@@ -216,8 +216,9 @@ func (n *Node) start(home string) (err error) {
 	if err := n.connect(); err != nil {
 		return err
 	}
-	// CometBFT's two databases are opened below, before CometBFT starts, because chooseSync and
-	// resume have to read and prepare them. provide then hands them to CometBFT.
+	// CometBFT's databases of the state and of the blocks are opened below, before CometBFT starts,
+	// because chooseSync and resume have to read and prepare them. provide then hands them to
+	// CometBFT.
 	db, err := config.DefaultDBProvider(&config.DBContext{ID: stateDB, Config: c})
 	if err != nil {
 		return err

@@ -179,8 +179,8 @@ func isWord(c byte) bool {
 		c >= 0x80
 }
 
-// schema returns the ledger's tables with their columns. They include the tables that a limited
-// reader is refused.
+// schema returns the ledger's tables with their columns. They include the built-in tables that a
+// limited reader is refused.
 func (v *visit) schema() ([]schemaTable, error) {
 	var all []schemaTable
 	place := map[string]int{}

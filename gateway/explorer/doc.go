@@ -50,11 +50,11 @@
 // # Reports
 //
 // A report is one SQL statement that has the filters as literals. Its downloads, its query receipt
-// and its link to the console all use that text, as of the entry that the page shows. Only a
-// limited reader's receipt for the present names no entry, and so may be read at a later one. A
-// page shows a bounded part of the rows: a list is split into pages, and a tree adds up the omitted
-// accounts in one row. Amounts are computed exactly; only the coordinates of charts are
-// floating-point numbers.
+// and its link to the console all use that text, as of the entry that the page shows. On a page of
+// the present, the link to the console and a limited reader's receipt name no entry, and so may be
+// read at a later one. A page shows a bounded part of the rows: a list is split into pages, and a
+// tree adds up the omitted accounts in one row. Amounts are computed exactly; only the coordinates
+// of charts are floating-point numbers.
 //
 // # Safety
 //

@@ -103,7 +103,7 @@ type entryPage struct {
 	Body        string // the text of the command, as its client signed it
 	Command     []Fact
 	Log         []Fact
-	Posted      []posted // the journal entries of the command
+	Posted      []posted // the journal entries that it has posted
 	AllPostings string   // a link to all of them, if some are not shown
 	Settled     []*settled
 	AllSettled  string // a link to all of them, if some are not shown

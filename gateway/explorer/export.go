@@ -16,7 +16,7 @@ type exportLinks struct {
 	Console     string // the statement in the SQL console; empty on that page
 	Receipt     string // the body of POST /v1/query/receipt
 	ReceiptFile string
-	Name        string // the name of the files, without the extension
+	Name        string // the beginning of the files' names
 	At          juno.Index
 }
 

@@ -220,8 +220,8 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	if m.table == "postings" { // DISTINCT costs memory, and only postings repeat an entry
 		keys = "DISTINCT " + keys
 	}
-	// ?1 and ?2 are the highest and the lowest value of the first sort key on the page. Among the
-	// entries with the value ?1, only those before the position (?3, ?4) belong to it.
+	// ?1 and ?2 are an upper and a lower bound of the first sort key on the page. Among the entries
+	// with the value ?1, only those before the position (?3, ?4) belong to it.
 	from := m.from(fmt.Sprintf("%[1]s <= ?1 AND %[1]s >= ?2 AND "+
 		"(%[1]s < ?1 OR %[2]s < ?3 OR %[2]s = ?3 AND %[3]s < ?4)", first, index, entry))
 	var all []place

@@ -74,7 +74,7 @@ func unlessRefused(err error) error {
 }
 
 // bookkeeping returns the figures of the books and the latest reconciliations. It returns nil for a
-// ledger without kinds, or with too many accounts. A figure whose statement is refused is left out.
+// ledger without kinds, or with too many balances. A figure whose statement is refused is left out.
 func (v *visit) bookkeeping() (*bookkeeping, error) {
 	if kinds, few, err := v.hasKinds(); !kinds || !few {
 		return nil, err

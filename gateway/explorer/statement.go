@@ -201,7 +201,7 @@ func lineCounterparties(aggregate string) string {
 // aggregate is the SQL function that joins their names. The other arguments are SQL expressions.
 // account is the posting's account. If the condition paid holds, the result has the accounts that
 // it paid; otherwise, the accounts that paid it. The condition same selects the rows x that belong
-// to the same journal entry.
+// to the same journal entry or log entry, and have the same currency.
 //
 // In some transfers, nodes of release 0.3.0 (eb8a9c4) name only the transit account, a placeholder
 // for several accounts. The expression then uses the postings on the other side instead.

@@ -22,8 +22,8 @@ type Table struct {
 	// Newer links to the previous page of the list, or in some lists to the first. Older links to
 	// the next page. They are empty at its ends.
 	Newer, Older string
-	// Lacks is the last entry whose rows are missing because the node has not retained it; 0 if
-	// none is. It is also 0 if the result has more rows than are shown.
+	// Lacks is the last entry that the node has not retained, if the statement needed such entries;
+	// otherwise it is 0. It is also 0 if the result has more rows than are shown.
 	Lacks juno.Index
 	// Warnings are the statement's warnings about its result.
 	Warnings []string

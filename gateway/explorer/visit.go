@@ -128,7 +128,7 @@ func (v *visit) choose(moment string) error {
 	if err != nil {
 		return err
 	}
-	// A time before the first entry shows the first entry.
+	// The first entry is only a fallback, because index_at refuses a time before it.
 	if v.At, v.Past = 1, true; row != nil && row[0].Integer > 0 {
 		v.At = juno.Index(row[0].Integer)
 	}
@@ -355,7 +355,8 @@ func entryNumber(text string) (juno.Index, error) {
 	return juno.Index(n), nil
 }
 
-// wrong returns an error about the reader's input, which gives the page the status 400.
+// wrong returns an error about the reader's input. It gives the page the status 400, except that
+// report.run shows such an error of its build function with the status 200.
 func wrong(format string, args ...any) error {
 	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
 }

@@ -25,8 +25,8 @@ type plan struct {
 	references int           // the references in the ledger before "journal" measures again
 	nodes      string        // the sizes of the clusters
 	over       string        // transports that each size is measured with; empty: the default
-	// inFlight lists the clients of the only closed loops that clusters run. If it is empty, all
-	// measures are taken.
+	// inFlight lists numbers of clients. Apart from the soak, "cluster" then measures only closed
+	// loops with that many clients. If it is empty, all measures are taken.
 	inFlight string
 	kills    int           // how many leaders are killed
 	soak     time.Duration // how long a cluster is kept under load for its memory; 0: not at all

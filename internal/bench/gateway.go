@@ -34,7 +34,7 @@ func (b *bench) gateway() error {
 	return errors.Join(b.callers(path), b.followers())
 }
 
-// gatewayProcess is a running juno gateway.
+// gatewayProcess is a running juno gateway, or the gateway of a node, for which process is nil.
 type gatewayProcess struct {
 	ctx     context.Context
 	process *launch.Process

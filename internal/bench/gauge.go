@@ -18,7 +18,7 @@ type gauge struct {
 	latencies []time.Duration
 	units     float64
 	cpu       time.Duration
-	noCPU     bool // the CPU time of this process is not reported
+	noCPU     bool // result.CPU, the CPU time of this process, stays 0
 
 	// cluster, unless it is nil, is asked for its resource usage before and after each measured
 	// run.

@@ -8,7 +8,7 @@ import (
 )
 
 // heardWithin is how long a voter may be silent and still count as heard. An idle voter sends a
-// message about once a second on either engine.
+// message about once a second on Juno's own engine, and twice a second on CometBFT.
 const heardWithin = 5 * time.Second
 
 // Ready reports whether a node passes the check "writes" of /readyz with the default lag, or

@@ -21,8 +21,8 @@ const RetiredSuffix = ".retired"
 // administrators, the voters approve instead.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
-	// A recovery needs administrators, unless it is rewound. The ledger's only voter can then
-	// approve it.
+	// A recovery needs administrators, unless it is rewound. The ledger's voters can then approve
+	// it.
 	case h.Members.AdminThreshold == 0 && !h.Mode.Rewound:
 		return nil, errors.New("the ledger has no administrators who could approve a recovery")
 	case len(voters) == 0:

@@ -41,8 +41,8 @@ type Head struct {
 	// Certificate proves Pos. It is nil if the source has no certificate of its newest epoch,
 	// and Pos is then the position after which that epoch begins.
 	Certificate *juno.QuorumCertificate
-	// Mode says how a successor begins. No certificate proves it: the administrators approve
-	// it.
+	// Mode says how a successor begins. No certificate proves it: the administrators approve it, or
+	// the voters in a ledger without administrators.
 	Mode Mode
 }
 

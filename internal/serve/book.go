@@ -53,8 +53,8 @@ type book struct {
 	close    func() error     // ends the sessions; it may be called again
 }
 
-// newBook returns a book that has no signer and no servers until prepare is called. ledger may be
-// nil.
+// newBook returns a book that has no signer and no servers until prepare or prepareRoutes is
+// called. ledger may be nil.
 func newBook(name string, ledger backend.Backend, o Options) *book {
 	b := &book{name: name, backend: ledger, options: o, budget: o.buffers.Book(name, o.Log)}
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow

@@ -7,8 +7,8 @@ import (
 	"juno/postgres/system"
 )
 
-// ownFunctions maps the ledger's functions that PostgreSQL lacks to their result types. A star
-// marks an aggregate.
+// ownFunctions has the result types of the ledger's scalar and aggregate functions that are added
+// to pg_proc. A star marks an aggregate.
 var ownFunctions = map[string]string{
 	"approx": "float8", "balance": "numeric", "ed25519_verify": "bool",
 	"end_of_day": "timestamptz", "exact": "numeric", "fixed": "text", "hopper": "text",

@@ -66,7 +66,7 @@ func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 		return nil, true
 	}
 	// Remove the unconditionally confined tables from open, then the tables that depend on them,
-	// and so on. The query is public if none is left.
+	// and so on. The query is public only if none is left.
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)

@@ -23,7 +23,7 @@ import (
 // both attempts, and chooses between them.
 
 // sqliteStates are the SQLSTATEs that such a form can cause: errors of syntax, names, types,
-// literals, grouping and recursion.
+// literals, grouping and recursion, and unsupported features.
 var sqliteStates = strings.Fields(`0A000 22P02 42601 42702 42703 42712 42725 42803 42804 42883
 	42P01 42P10 42P19`)
 

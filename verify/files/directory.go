@@ -272,8 +272,8 @@ func (d *directory) hashOnly() error {
 	return d.checkBase()
 }
 
-// checkBase requires a usable snapshot if the log does not begin with entry 1. Such a ledger cannot
-// be opened without one.
+// checkBase requires a usable snapshot if the log does not begin with entry 1. Such a ledger needs
+// one, or an archive, to rebuild its state.
 func (d *directory) checkBase() error {
 	if d.verdict.Start.Index == 0 {
 		return nil

@@ -30,8 +30,8 @@ type Options struct {
 	// (witness.Checkpoints), or better from the witnesses themselves.
 	Checkpoints []string
 	// SkipSignatures leaves out the client signatures. SkipReplay leaves out the execution of the
-	// log, and the state hashes. The chain, the certificates and every membership change are always
-	// checked. The verdict names what was skipped.
+	// log, and the state hashes. Neither leaves out the chain, the certificates or a membership
+	// change. The verdict names what was skipped.
 	SkipSignatures, SkipReplay bool
 	// HashOnly implies both. Directory then uses all cores, and checks the chain, the
 	// memberships, and a certificate of the head.
@@ -76,11 +76,11 @@ func (o *Options) memoryLeft(beside *audit.Memory) int64 {
 	return max(left, 1)
 }
 
-// ErrRange means that the files hold none of the entries [From, To), or end before To.
+// ErrRange means that the files hold none of the entries [From, To), or end before entry To-1.
 var ErrRange = errors.New("no such entries")
 
 // checkRange returns ErrRange unless the entries (start, held] include some of [From, To), and
-// reach To. It returns nil if neither From nor To is set.
+// reach To-1. It returns nil if neither From nor To is set.
 func (o *Options) checkRange(start, held juno.Index) error {
 	from, to := max(o.From, start+1), o.To
 	if to == 0 {

@@ -3,7 +3,7 @@
 //
 // A node uses these sizes to limit how much it gives the core in one step, and the simulator uses
 // them to count how much a node has fetched. Only entries count, because the rest of a message is
-// small. The package encodes nothing. Package consensus has the wire format.
+// usually small. The package encodes nothing. Package consensus has the wire format.
 package traffic
 
 import (

@@ -23,7 +23,7 @@ func testSilentClient(t *testing.T, tr Transport) {
 	for range many {
 		w.raw(1, key)
 	}
-	// Wait until at most NewcomersPerAddressMax of the connections are left.
+	// Wait until at least NewcomersPerAddressMax of the connections have been refused.
 	settles(t, "connections not refused", many-wire.NewcomersPerAddressMax, func() int {
 		return many - int(e.Inbound().Refused())
 	})

@@ -93,7 +93,8 @@ type Command struct {
 const loadsMax = 16
 
 // Run runs the text of a file and returns the failures of its tests. An error means that the text
-// or the prelude is not a valid script, or that Load, Signer or Base has failed.
+// or the prelude is not a valid script, that the prelude has a failure, or that Load, Signer or
+// Base has failed.
 func (r *Runner) Run(name, text string) ([]Failure, error) {
 	s, err := r.begin()
 	if err != nil {

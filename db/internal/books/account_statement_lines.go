@@ -11,7 +11,7 @@ import (
 	"juno"
 )
 
-// The postings of an account statement are read in log order, but shown in order of date. A first
+// An account statement reads each account's postings in log order, but shows them by date. A first
 // pass, the survey, sums them. If they are few, it also keeps them. Otherwise they are read again
 // in parts, and each part is sorted in memory.
 //

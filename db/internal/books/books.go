@@ -90,7 +90,7 @@ type Entry struct {
 	ReversesEntry int
 }
 
-// Tagging says who gave a tag its value after the entry was posted, and when.
+// Tagging says who set or removed a tag after the entry was posted, and when.
 type Tagging struct {
 	Key, Actor string
 	LogIndex   juno.Index

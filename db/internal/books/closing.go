@@ -232,7 +232,7 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 		for _, m := range left {
 			// A movement counts only if the reversal has a posting to its balance. It may have
 			// none, because before rules version 5 a group's reversal skips an entry that was ever
-			// reversed.
+			// reversed in full.
 			if i := indexOfBalance(posted, m); i >= 0 && m.Stored.Sign() != 0 {
 				m.Stored, m.Date = m.Stored.Neg(), posted[i].Date
 				part.movements = append(part.movements, m)

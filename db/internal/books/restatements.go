@@ -60,7 +60,7 @@ type Restatement struct {
 	Subject
 	Old, New    string // empty: none
 	Days        Period // the closed days that it affects
-	Close       Close  // the newest close before it
+	Close       Close  // the newest close before its command or atomic batch
 	LogIndex    juno.Index
 	Step        uint32 // position among the restatements of the command
 	Actor       string

@@ -10,9 +10,9 @@ import (
 )
 
 // The result of a period is the difference between the balances at its two ends. If the entries
-// were recorded after their accounting dates, however, computing a balance at a date means summing
-// all earlier postings. The result can then be computed from the period's turnovers, the sums of
-// its own postings, so that its cost usually does not grow with the age of the ledger.
+// were all recorded after the period, however, computing such a balance means summing all postings
+// up to its date. The result can then be computed from the period's turnovers, the sums of its own
+// postings, so that its cost usually does not grow with the age of the ledger.
 
 // resultChanges returns amounts that add up to the change of each balance of income and expenses in
 // a period. The amounts include each currency in which such a balance is not zero at either end of

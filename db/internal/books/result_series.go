@@ -41,8 +41,9 @@ func compareBalances(a, b Balance) int {
 }
 
 // readSeries makes Results answer for the ends of some periods from a resultSeries. It does nothing
-// for one or two periods, for a short log, if some entries are not held, or if the series would
-// take too much memory. Results then reads each date by itself.
+// for one or two periods, for a short log, if some entries are not held, if the source cannot sum
+// the postings, or if the series would take too much memory. Results then reads each date by
+// itself.
 func (l *reportLedger) readSeries(periods []Column) error {
 	if len(periods) <= 2 || l.First > 1 || l.At < l.EntriesMin {
 		return nil

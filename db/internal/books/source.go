@@ -118,7 +118,7 @@ type Account struct {
 	Balance              juno.Amount // credits less debits
 }
 
-// PostingScan selects postings. An empty field selects all.
+// PostingScan selects postings. An empty field other than Range selects all.
 type PostingScan struct {
 	Range
 	Account          string
@@ -132,8 +132,8 @@ type PostingScan struct {
 // Posting is a debit or a credit.
 type Posting struct {
 	LogIndex juno.Index
-	// Op is the position of the posting in its command, and Entry the position of its journal
-	// entry. Both count from 0. The debit and the credit of a transfer can share one Op.
+	// Op is the position of the posting's operation in its command, and Entry the position of its
+	// journal entry. Both count from 0. The debit and the credit of a transfer can share one Op.
 	Op, Entry         uint32
 	Account, Currency string
 	Side              byte // 'D' or 'C'

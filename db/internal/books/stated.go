@@ -17,7 +17,8 @@ type Price struct {
 type Assertion struct {
 	journal.BalanceDay
 	// Asserted is the claimed amount, and Actual is the amount in the books. Both have the sign of
-	// the account's kind.
+	// the account's kind. If the claim was about the cleared balance, Asserted is instead the whole
+	// balance that the day had when the claim was made.
 	Asserted, Actual juno.Amount
 	Actor            string
 	LogIndex         juno.Index

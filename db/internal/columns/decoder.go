@@ -8,8 +8,8 @@ import (
 )
 
 // decoder decodes the sections of a block into the columns of one table. It keeps its first error
-// until it moves to the next block. After an error the decoded values are meaningless, but a list
-// of integers has the right length, so that callers need not check after each step.
+// until the next call of decode or begin. After an error the decoded values are meaningless, but a
+// list of integers has the right length, so that callers need not check after each step.
 type decoder struct {
 	fsys  vfs.FS
 	names *names

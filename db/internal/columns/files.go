@@ -57,7 +57,8 @@ func (s *Store) segmentPath(from juno.Index) string {
 
 // list brings s.blocks up to date with the log, and returns the log's first entry. On first use it
 // reads the headers. It drops the blocks that lie wholly before the log. If the store is writable,
-// it removes each file that is left without a block.
+// it removes each file that is left without a block, except the files that readHeaders skipped
+// entirely, which removeUnused removes later.
 func (s *Store) list(ctx context.Context) (juno.Index, error) {
 	if err := ctx.Err(); err != nil {
 		return 0, err
@@ -84,8 +85,8 @@ func (s *Store) list(ctx context.Context) (juno.Index, error) {
 	return first, nil
 }
 
-// readHeaders returns the consecutive stored blocks that begin at or before the start of the log
-// [first, end) and whose chain hashes match that log.
+// readHeaders returns the consecutive stored blocks whose chain hashes match the log [first, end).
+// The first of them begins at or before the start of that log.
 func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*block, error) {
 	names, err := s.o.FS.List(s.o.Dir)
 	if err != nil {
@@ -237,7 +238,8 @@ func (s *Store) seal() error {
 	}
 	s.buffer, b.data, b.file = b.data, nil, s.segmentPath(b.from)
 	if all := s.blocks; len(all) > 0 {
-		// Append to the last segment file, unless it already has segmentBlocks blocks.
+		// Append to the last segment file, unless segmentBlocks of the blocks in s.blocks are
+		// already in it.
 		last := all[len(all)-1]
 		if len(all) < segmentBlocks || all[len(all)-segmentBlocks].file != last.file {
 			b.file, b.offset = last.file, last.offset+int64(last.size)

@@ -113,8 +113,8 @@ type reader struct {
 	decoder decoder
 	batch   Batch
 	held    budget.Buffer
-	// damaged is the last block that could not be read, and rebuilt is its replacement, which was
-	// built from the log.
+	// If the block that was decoded last could not be read, damaged is that block, and rebuilt is
+	// its replacement, which was built from the log.
 	damaged, rebuilt *block
 }
 

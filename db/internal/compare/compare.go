@@ -17,7 +17,8 @@ import (
 	"juno/db/state"
 )
 
-// Ledger is what a comparison needs of a ledger. One goroutine uses it.
+// Ledger is what a comparison needs of a ledger. One goroutine uses it, except that a second one
+// may call Store and Base meanwhile.
 type Ledger interface {
 	// Store returns its store.
 	Store() *store.Store
@@ -268,8 +269,8 @@ func (c *comparison) close() (err error) {
 	return err
 }
 
-// pointSpaces are the first bytes of the keys that are written at sync points only: the set hash of
-// the state, the sync point itself, and the two kinds of session elements.
+// pointSpaces are the first bytes of the keys that make up a sync point, and are written only
+// there: the set hash of the state, the sync point itself, and the two kinds of session elements.
 var pointSpaces = []byte{
 	store.SpaceLanes, store.SpacePoint, byte(state.KindProgress),
 	byte(state.KindWindow),

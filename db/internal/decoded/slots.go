@@ -8,8 +8,8 @@ import (
 )
 
 // Slots is a state.View that keeps with each balance the decoded class of its account: the fields
-// of the account on which payments depend (see AppendClass). A payment then needs one lookup for
-// both. The type parameter Account is always state.Account, which this package cannot name, because
+// of the account that a payment checks (see AppendClass). A payment then needs one lookup for both.
+// The type parameter Account is always state.Account, which this package cannot name, because
 // package state imports it.
 type Slots[Account any] interface {
 	// Slot takes the key of a balance, and returns the class of its account and the value that Get
@@ -33,8 +33,8 @@ func AppendAccountKey(b, balanceKey []byte) []byte {
 }
 
 // AppendClass appends the class of an encoded account. The class is the account's encoding without
-// its tags, and with zeros for its creation index and time. No payment depends on those fields, and
-// without them many accounts share one class.
+// its tags, and with zeros for its creation index and time. The checks of a payment do not depend
+// on those fields, and without them many accounts share one class.
 //
 // daily reports whether the state keeps the net change of the account's balances for each
 // accounting date. That is so for an asset account, and for one with the flag AccountIsDaily.

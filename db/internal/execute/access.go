@@ -179,7 +179,8 @@ type list struct {
 
 // asList returns the list of an IN, or of an OR whose operands all equate the same column with a
 // value. If several columns qualify, it takes the strongest. It returns nil for other conditions,
-// and if the table cannot look the column up.
+// if the table cannot look the column up or must keep its order, if the comparison is not bytewise,
+// or if the values are not known before the side is read.
 func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 	// offer proposes column number at of the query q as the values of a column of the table.
 	offer := func(column *tree.Expr, q *tree.Query, at int) {

@@ -10,8 +10,8 @@ import (
 )
 
 // This file computes with short numbers, which have up to 18 digits, as integers. A decimal is an
-// integer of units and a scale: 1.50 is 150 units at scale 2. All other numbers go to the
-// function's general implementation.
+// integer of units and a scale: 1.50 is 150 units at scale 2. Other numbers go to the function's
+// general implementation, with few exceptions such as the remainder of two integers.
 
 // unitsMax exceeds the units of every decimal value, so that no sum of two overflows.
 const unitsMax = 1e18

@@ -9,8 +9,8 @@ import (
 
 // An extra bound narrows a scan, but has no strength: the planner does not see it when it orders
 // the joins or splits an OR. So the statement's text alone still decides the order of the rows,
-// although the bound may depend on the value of an argument such as $1. As with any bound, the scan
-// checks the condition again for each row.
+// although the bound may depend on the value of an argument such as $1. As with any bound that does
+// not set a parameter, the scan checks the condition again for each row.
 
 // extraBound converts a condition for which boundOf has no bound, and reports whether it can.
 func (c *compiler) extraBound(t *side, e *tree.Expr) (bound, bool) {

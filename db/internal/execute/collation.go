@@ -21,8 +21,8 @@ type collation struct {
 }
 
 // contractCollation names the collation of the results of hopper(), the SQL function that calls a
-// function of a contract and returns its result as a text. Numbers come first, by value, and then
-// other texts.
+// function of a contract and returns its result as a text, or a truth value as 1 or 0. Numbers come
+// first, by value, and then other texts.
 const contractCollation = "contract"
 
 var (

@@ -58,8 +58,8 @@ type sharedCalls struct {
 	evaluations int
 }
 
-// operationWithEffects compiles an operation that has effects, so that each of its parts runs at
-// most once whenever the outermost expression is computed.
+// operationWithEffects compiles an operation that has effects, so that each of its parts with
+// effects runs at most once whenever the outermost expression is computed.
 func (c *compiler) operationWithEffects(e *tree.Expr) eval {
 	shared := c.shared
 	// The outermost expression creates the shared calls, and counts its own computations. Each part

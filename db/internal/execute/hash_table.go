@@ -99,7 +99,8 @@ func (t *hashTable) seal() {
 	every := rowsPerMark + t.count/buckets
 	t.charge(8 * (buckets + 3*t.count/every))
 	t.starts, t.shift = make([]int64, 0, buckets+1), 32-width
-	// reach sets the start of all buckets up to the given one to the current end of the records.
+	// reach sets the start of all buckets up to the given one that have none yet to the current end
+	// of the records.
 	reach := func(bucket int) {
 		for len(t.starts) <= bucket {
 			t.starts = append(t.starts, t.rows.size())

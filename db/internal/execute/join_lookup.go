@@ -28,8 +28,8 @@ const (
 )
 
 // addLookups compiles the lookups of a join with a table, and decides whether and when the join may
-// switch to a merge or a hash table. own has the conditions on the table alone, and outer the
-// others.
+// switch to a merge or a hash table. own has the conditions on the table alone and the equalities
+// that set its parameters, and outer has the others.
 func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys []key) {
 	t := j.side
 	s := c.newScan(t, own, outer)

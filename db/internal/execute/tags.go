@@ -14,11 +14,11 @@ import (
 // a faster function can compute it. Tags are the pairs of a key and a value that users attach to
 // accounts and journal entries. SQL shows them as a JSON object.
 
-// plainKey matches the keys that no dialect reads as a JSON path or as a position in an array.
+// plainKey matches only keys that no dialect reads as a JSON path or as a position in an array.
 var plainKey = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
-// taggedTables lists the tables of a ledger whose column tags is always an object of strings in one
-// canonical spelling.
+// taggedTables lists tables of a ledger whose column tags is always NULL or an object of strings in
+// one canonical spelling.
 var taggedTables = []string{"journal", "accounts", "transfers", "postings"}
 
 // tagOperands returns the operands of tags ->> 'key' or tags::jsonb ->> 'key', also with a cast to

@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// comparedMax is the greatest number of items that are sorted by comparing their whole keys.
+	// comparedMax is the greatest number of items that are always sorted by comparing their whole
+	// keys.
 	comparedMax = 4
 	// radixMin is the number of items from which a radix sort is faster than comparing their words.
 	radixMin = 96

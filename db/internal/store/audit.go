@@ -50,7 +50,8 @@ type compactionAudit struct {
 	// mayPin is true while badger can create an iterator. pinTables needs one, because badger
 	// deletes no table that an open iterator uses.
 	mayPin bool
-	// lost is the error of a loss that could not be repaired.
+	// lost is the error of a loss that could not be repaired, or of an audit that could not be
+	// completed.
 	lost error
 }
 
@@ -143,7 +144,8 @@ func (s *Store) beforeCommit() {
 }
 
 // builtNothing reports whether a compaction has read its inputs without announcing a table. It
-// always reports false while badger opens, closes or drops a prefix.
+// always reports false while another compaction is running, and while badger opens, closes or drops
+// a prefix.
 func (a *compactionAudit) builtNothing() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -116,7 +116,8 @@ func sameList(from string, list []byte) (bool, error) {
 	return bytes.Equal(now, list), err
 }
 
-// CopyFile copies a file to a new one. The two share their blocks if the file system supports that.
+// CopyFile copies a file to a new one. On Linux, the two share their blocks if the file system
+// supports that.
 func CopyFile(from, to string) error {
 	in, err := os.Open(from)
 	if err != nil {

@@ -66,8 +66,8 @@ func checkFiles(dir string) error {
 	return nil
 }
 
-// verifier holds the state of the first verification of all tables, and the first damage that any
-// part of the store has found.
+// verifier holds the state of the first verification of all tables, and the first damage that has
+// failed the store.
 type verifier struct {
 	first  sync.Mutex  // held during that verification
 	done   atomic.Bool // it has found nothing
@@ -143,7 +143,7 @@ func forgetStarts(dir string) error {
 	return nil
 }
 
-// err returns the first damage that was found, or nil.
+// err returns the first damage that has failed the store, or nil.
 func (v *verifier) err() error {
 	if e := v.damage.Load(); e != nil {
 		return *e
@@ -158,7 +158,7 @@ func (v *verifier) stop() {
 }
 
 // FailDamaged fails the store, so that later reads of its tables and sorted files return an error.
-// It returns the first damage that was found, as an ErrDamaged.
+// It returns the first damage that has failed the store, as an ErrDamaged.
 func (s *Store) FailDamaged(cause error) error {
 	s.verifier.damage.CompareAndSwap(nil, new(s.Damaged(cause)))
 	err := s.verifier.err()

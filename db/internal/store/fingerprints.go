@@ -85,8 +85,8 @@ func parseFingerprints(b []byte) (f fingerprints) {
 // recorder is the state with which a store keeps the file FingerprintsName up to date.
 type recorder struct {
 	mu sync.Mutex
-	// unknown are the files that had no matching fingerprint when the store was opened. No
-	// fingerprints are written until the state has been checked (see checkState).
+	// unknown are the files that had no matching fingerprint when the store was opened. If there
+	// are any, no fingerprints are written until the state has been checked (see checkState).
 	unknown []string
 	// last describes badger's files at the last attempt to write the fingerprints.
 	last atomic.Pointer[fileEvents]

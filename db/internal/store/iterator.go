@@ -223,9 +223,9 @@ func (it *iterator) verify(panicked error) {
 
 // passes takes found, the result of a cursor's verification, and reports whether it is nil.
 //
-// After an error it moves the cursor to its next table, and sets it.err. The exception is an error
-// in a table that badger has deleted. Badger deletes no table that an iterator uses, so this
-// iterator does not read that table, and the error is ignored.
+// After an error it moves the cursor to its next table. It also sets it.err, unless the error is in
+// a table that badger has deleted. Badger deletes no table that an iterator uses, so this iterator
+// does not read that table, and the error is ignored.
 func (it *iterator) passes(c *blockCursor, found error) bool {
 	if found == nil {
 		return true

@@ -22,8 +22,8 @@ type storeLog struct {
 	// first is the first error, and stopped is closed when it is set.
 	first   atomic.Pointer[error]
 	stopped chan struct{}
-	// dropping is set while DropPrefix has stopped the compactors. It is needed because some
-	// compactions of DropPrefix log the number of a regular compactor.
+	// dropping is set from DropPrefix's first compaction below level 0 until DropPrefix ends. It is
+	// needed because some compactions of DropPrefix log the number of a regular compactor.
 	dropping atomic.Bool
 	// noMemTable is the error with which badger failed to create a memtable (see
 	// Store.withMemTable).

@@ -137,8 +137,8 @@ func (m manifest) since(earlier manifest) tableChanges {
 }
 
 // skipsTable reports whether, after the offset from, badger has given a number to a table that it
-// never listed. That is the trace of a lost table, but also of a failed flush or of a crash during
-// a compaction.
+// never listed, and has then listed a higher number. That is the trace of a lost table, but also of
+// a failed flush or of a crash during a compaction.
 func (m manifest) skipsTable(from int) bool {
 	if len(m) < manifestHeadBytes+changeSetHeadBytes {
 		return false

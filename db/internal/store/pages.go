@@ -26,9 +26,9 @@ func (s *Store) FirstBalances(layout history.Layout, base juno.Index) *history.B
 	return history.NewBuilder(&pages{s: s}, layout, base, base, 0, 0)
 }
 
-// LargeImage returns a function that writes an image, or nil if none is due. An image is a copy of
-// the newest change of every balance, and a large one is written apart from the sync points (see
-// history.History.LargeImage). Closing stopped ends the function's waits for compactions.
+// LargeImage returns a function that writes a large image, or nil if none is due. An image is a
+// copy of the newest change of every balance, and a large one is written apart from the sync points
+// (see history.History.LargeImage). Closing stopped ends the function's waits for compactions.
 func (s *Store) LargeImage(stopped <-chan struct{}) func() error {
 	return s.Balances.LargeImage(&pages{s: s, stopped: stopped})
 }

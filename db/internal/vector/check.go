@@ -94,8 +94,8 @@ var (
 	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
 		"extract to_char text timestamp abs round substr substring account_kind account_tags " +
 		"tag_value")
-	// matchers lists the functions that fail for some patterns, whatever the text. The number is
-	// the position of the pattern among the arguments.
+	// matchers lists the functions that match a text against a pattern (see isFixedMatch). The
+	// number is the position of the pattern among the arguments.
 	matchers = map[string]int{
 		"~~": 1, "~~*": 1, "!~~": 1, "!~~*": 1, "starts_with": 1, "^@": 1, "is_like": 1,
 		"is_not_like": 1, "is_ilike": 1, "is_not_ilike": 1, "glob": 0, "regexp": 0,
@@ -240,7 +240,8 @@ func cannotFail(e *tree.Expr) bool {
 	case e.Query != nil, e.Aggregate != nil, e.Window != nil:
 		return false
 	case e.Op == tree.OpCall && readsRow(e):
-		// Concatenation and the negation of a numeric do not fail for any value.
+		// Apart from the limits on size and memory, concatenation and the negation of a numeric do
+		// not fail for any value.
 		operator := e.Func.Native == "||" || e.Func.Name == "||" ||
 			e.Func.Name == "-" && len(e.Args) == 1 && e.Type == types.Numeric
 		if !operator && !isTotalCall(e) && !isFixedMatch(e) {

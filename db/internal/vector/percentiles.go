@@ -9,8 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// supportsPercentile reports whether a call of percentile_disc has one fixed fraction, and ranks a
-// counted column. Args[0] is the fraction, and Args[1] the ranked expression.
+// supportsPercentile reports whether a worker can compute a call of percentile_disc. The call must
+// have one fixed fraction, rank a counted column, and have no DISTINCT, no currency to check and no
+// unsupported FILTER. Args[0] is the fraction, and Args[1] the ranked expression.
 func (f *Fragment) supportsPercentile(e *tree.Expr) bool {
 	a := e.Aggregate
 	if len(e.Args) != 2 || len(a.Order) != 1 || a.Distinct || a.Currency != nil {

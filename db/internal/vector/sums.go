@@ -45,8 +45,9 @@ type sums struct {
 	current    *ids // the currencies of the chunk
 }
 
-// currencyOf returns the expression for the currency that an aggregate must check, or nil if no
-// group can mix currencies: the keys include the currency, or all blocks have the same one.
+// currencyOf returns the expression for the currency that an aggregate must check, or nil if it has
+// none. It also returns nil if that expression is the column currency and no group can mix
+// currencies: the keys include that column, or all blocks have the same currency.
 func (w *worker) currencyOf(e *tree.Expr, keys []*tree.Expr) *tree.Expr {
 	currency := e.Aggregate.Currency
 	if currency == nil || !is(currency, columns.Currency) {

@@ -135,7 +135,7 @@ func (c *blockCursor[Row]) Narrow(
 }
 
 // only restricts the rows to those that have the account in one of the columns in. It replaces an
-// earlier restriction, and does nothing for an empty account.
+// earlier restriction, unless that has ended the scan. It does nothing for an empty account.
 func (b *blockRows) only(account string, in columns.Set) {
 	if account == "" {
 		return
@@ -183,8 +183,8 @@ func (b *blockRows) load() (err error) {
 		deciding |= when(q.hasDates(), columns.Date) | when(len(found) > 1, columns.LogIndex) |
 			when(q.TagKey != "", columns.TagKey) | when(q.TagValue != "", columns.TagValue)
 	}
-	// b.all begins as the rows that meet the statement's conditions. filtered is false if there is
-	// no such filter, or if it has given up, and then b.all gets all rows.
+	// b.all begins as the rows that may meet the statement's conditions. filtered is false if there
+	// is no such filter, or if it has given up, and then b.all gets all rows.
 	filtered := false
 	if b.all = b.all[:0]; b.rowFilter != nil {
 		var rows []uint32

@@ -172,7 +172,8 @@ func (r *commandReader) client(name string) (uint32, error) {
 const gapDistanceMax = 32
 
 // entry returns the log entry at index, in a gap that ends at to. If the previous gap was close, it
-// reads on to the end of the block, rather than begin a new read for each gap.
+// reads on past the gap, up to one chunk within the block, rather than begin a new read for each
+// gap.
 func (r *commandReader) entry(index, to juno.Index) (_ *decoded, err error) {
 	if len(r.ahead) == 0 || index > r.ahead[len(r.ahead)-1].Index {
 		if index < r.gap+gapDistanceMax {

@@ -123,7 +123,8 @@ func (r *linkReader) linkReversed(b *columns.Batch, reversed spans) error {
 		for ; row < b.Rows && indexes[row] < int64(in.to); row++ {
 			own, err := r.reference(b, columns.Reference, row)
 			// The state has no postings under an empty reference. Such an entry is stored under its
-			// payment id, or is reversed with its group, and only the log tells which.
+			// payment id or its journal.CaptureName, or is reversed with its group, and only the
+			// log tells which.
 			if len(own.Postings) == 0 && err == nil {
 				var entry books.Entry
 				entry, err = r.readLog(b, row)

@@ -34,10 +34,10 @@
 //     moves income and expenses to equity, so the income statement leaves it out. The tag counts
 //     only if its author may speak for those accounts (closing_authors.go).
 //   - Later tags, or annotations, are set on an entry after it was posted, by a Tag statement.
-//   - The terms of an account are its status, kind, tags, currencies and limits. Its floor is the
-//     lowest balance that a payment may leave, unless that is forced. A guard is a rule that says
-//     whose signatures authorize an action, such as a debit. An operator is a client with further
-//     rights, such as issuing money.
+//   - The terms of an account include its status, kind, tags, currencies and limits. Its floor is
+//     the lowest balance that a payment may leave, unless that is forced. A guard is a rule that
+//     says whose signatures authorize an action, such as a debit. An operator is a client with
+//     further rights, such as issuing money.
 //   - The issuance account pays out the money that is issued. The transit account stands for money
 //     that a program has taken from one account and not yet put into another, and has no stored
 //     balance. In an open ledger, a payment creates the accounts that it names; before

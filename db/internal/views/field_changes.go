@@ -193,7 +193,8 @@ func (c *fieldChanges) trail(
 	}
 	made := &accountSettings{owner: after.owner, floor: after.floor, terms: noTerms}
 	// If a step sets the floor to zero, the final floor need not be the one that the account was
-	// created with. An open ledger creates accounts without a floor.
+	// created with. In an open ledger, the statement Open creates an account without a floor by
+	// default.
 	if slices.ContainsFunc(steps, func(s accountStep) bool {
 		return s.settings != nil && s.settings.FloorZero && s.name == name
 	}) {

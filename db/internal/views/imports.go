@@ -62,8 +62,9 @@ type importFilter struct {
 }
 
 // apply removes the statements, the links and the account of a record unless its signer spoke for
-// their accounts. The rest stays, so that the signer can undo the import's payments. keep is false
-// only for the record of an undo, if its signer no longer spoke for the account.
+// their accounts. The rest stays, so that the signer can undo the import's payments. The record of
+// an undo is not changed if the signer's earlier records name an account. keep is false only for
+// such a record, if its signer no longer spoke for that account.
 func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 	if r.ID != f.id {
 		f.id, f.accounts = r.ID, map[string]string{}

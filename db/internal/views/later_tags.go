@@ -107,8 +107,8 @@ func (t *laterTags) set(all map[journal.Name][]journal.Annotation) {
 	}
 }
 
-// readLaterTags reads the later tags of all entries into v.later. It reports false if more than
-// limit entries have such tags, or if memory is scarce.
+// readLaterTags reads the later tags of all entries into v.later. Unless they have been read
+// already, it reports false if more than limit entries have such tags, or if memory is scarce.
 func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 	t := &v.later
 	if t.byEntry != nil || !v.l.features.annotations.Load() {

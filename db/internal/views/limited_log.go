@@ -115,8 +115,8 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 			Original: r.Original, RefundedCurrency: r.RefundedCurrency, Forced: r.Forced,
 			ReversesActor: l.client(r.ReversesActor), ReversesEntry: r.ReversesEntry,
 		}
-		// The sender of a capture sees the client whose pending entry it named. Other readers do
-		// not.
+		// The sender of a capture sees the client whose pending entry it named. Another reader sees
+		// that client only if it is the reader's own.
 		if shown.Actor == "" {
 			shown.Captures.Client = l.client(r.Captures.Client)
 		}

@@ -31,12 +31,14 @@ const plainPostsMax = 1 << 14
 // maskedDigests clears the digests of other clients' statements, except for a Post that lists its
 // postings and for an entry that is not retained. A digest is the hash of the statement that used a
 // reference. Other statements can name a group or a client, or hold a program, and their digest
-// would confirm a guess of that text.
+// would confirm a guess of that text. A scheduled payment that the ledger has captured counts as a
+// Capture here.
 type maskedDigests struct {
 	sql.Cursor[books.Reference]
 	l *limitedView
-	// plain caches the plain Posts of the log entries that were read, so that a group is decoded
-	// only once. A Post is plain if it lists its postings, and has no program to compute them.
+	// plain caches the plain Posts of the log entries that were read, so that a group of them is
+	// decoded only once. A Post is plain if it lists its postings, and has no program to compute
+	// them.
 	plain map[referenceUse]bool
 }
 

@@ -15,7 +15,7 @@ import (
 // rows are returned in order of name. A name is a reference, a zero byte and a client. So all names
 // must be read from the index before the first row, which would delay a query that wants a few rows
 // of a busy account. A scan therefore begins with a walk over all pending entries, reads some of
-// the index with every row, and switches to lookups once it has all names. That costs about twice
+// the index with every row, and can switch to lookups once it has all names. That costs about twice
 // as much as the better of the two ways.
 
 const (
@@ -23,7 +23,7 @@ const (
 	namesFirst, namesPerRow = 1024, 8
 	// stepsPerLookup is how many pending entries a walk reads in the time of one lookup.
 	stepsPerLookup = 6
-	// namesFree is how many names may be collected without counting their memory.
+	// namesFree is the number of names at which counting their memory begins.
 	namesFree = 1 << 14
 	// nameBytes is about what a name takes in a slice, besides its text.
 	nameBytes = 48

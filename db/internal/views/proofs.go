@@ -45,7 +45,7 @@ func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
 type proofScan struct {
 	sql.ProofScan
 	v      *View
-	covers juno.Index // the first entry that the next certificate covers
+	covers juno.Index // the first entry that the oldest unread certificate covers
 	size   juno.Index // how many log entries the next backward read searches
 	load   func() (more bool, err error)
 	stop   func()
@@ -130,7 +130,8 @@ func (p *proofScan) loadBackward() (bool, error) {
 		}
 		covers = c.Pos.Index + 1
 	}
-	// If the part had no certificate, the next call reads a larger part with the same end.
+	// If the part had no certificate and begins after p.From, the next call reads a larger part
+	// with the same end.
 	if known {
 		p.To = until
 	}

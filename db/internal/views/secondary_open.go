@@ -9,9 +9,10 @@ import (
 	"juno/db/internal/store"
 )
 
-// This file has the index that finds open pending entries. The store never removes a record, so a
-// plain list of them would also keep all that have ended. The index is instead a tree over the
-// indexes of the log, which tells which entries have placed a pending entry that is still open.
+// This file has the index that finds open pending entries. The store removes records only in a
+// migration, so a plain list of them would also keep all that have ended. The index is instead a
+// tree over the indexes of the log, which tells which entries have placed a pending entry that is
+// still open.
 //
 // A leaf covers 64 consecutive entries, and has the number of open pending entries that each of
 // them has placed. A node above the leaves has 64 children, and has 1 for each child that is not

@@ -127,7 +127,8 @@ func (v *View) creatingEntries(in span) (spans, error) {
 	return v.rareEntries(store.IndexPrefix(store.IndexCreated), 1, in)
 }
 
-// alteringEntries returns a superset of the entries of a range that change an existing account.
+// alteringEntries returns a superset of the entries of a range that change the settings or the
+// guard of an existing account: the named one, or any for store.AnyAccount.
 func (v *View) alteringEntries(account string, in span) (spans, error) {
 	return v.rareEntries(store.AccountPrefix(store.IndexAltered, account), v.l.secondary.first, in)
 }

@@ -1,10 +1,10 @@
 // Package caller carries, in a context, the identity and rights of whoever sent a request to a
 // server's HTTP, PostgreSQL or client port.
 //
-// A port creates a [Caller] after authentication, and revokes it when its token loses a permission
-// that the caller needs. Package serve calls [Caller.BeginWrite] before it submits commands, so a
-// request that was admitted before the revocation cannot write after it. A write that has begun is
-// allowed to finish, so that the client learns its outcome.
+// A port creates a [Caller] for each session or request, and revokes it when its token loses a
+// permission that the caller needs. Package serve calls [Caller.BeginWrite] before it submits
+// commands, so a request that was admitted before the revocation cannot write after it. A write
+// that has begun is allowed to finish, so that the client learns its outcome.
 //
 // A token is a named secret from the server's token file. It is limited if it has a scope, which
 // confines it to some accounts (package scope). A client is the identity that signs commands in the
@@ -32,7 +32,7 @@ type Caller struct {
 	Cookie  bool   // the token came from a browser that has signed in
 	Secret  string // the token, if the port knows it; the access log masks it
 
-	Rights Rights // the token's rights; set together with Token
+	Rights Rights // the token's rights; set after authentication
 
 	Log *slog.Logger // the access log, for reads and logins; may be nil
 

@@ -16,7 +16,8 @@ type Slot interface {
 	// must not block. If evict is nil, the listener closes the connection.
 	Claim(book *budget.Book, token string, evict func(*budget.Refusal)) error
 	// Protect says whether the connection has an open transaction, or a write that waits for its
-	// answer. Among the connections of its token, such a connection is evicted last.
+	// answer. Among the connections of its token from the same address, such a connection is
+	// evicted last.
 	Protect(on bool)
 }
 

@@ -2,8 +2,9 @@
 // Both are functions of a seed, so a new seed gives queries for which nobody has tuned the engine.
 // Read books.go first, then queries.go.
 //
-// The queries are in PostgreSQL's dialect. One with a LIMIT orders its rows completely, so every
-// engine must return the same set of rows. BenchmarkAgainstPostgres compares their CPU time.
+// The queries of [Books.Queries] are in PostgreSQL's dialect. One with a LIMIT orders its rows
+// completely, so every engine must return the same set of rows. BenchmarkAgainstPostgres compares
+// their CPU time.
 package audit
 
 import (

@@ -186,7 +186,8 @@ func (f *File) align(r *row, s *section) ([]string, error) {
 
 // mayHaveFurtherTexts reports whether the cells of r beyond the header's width can continue the
 // text of the last column. That column must have a name, and a text role or no role. They also
-// cannot if a comma may have split an amount into two cells, as in 12,50.
+// cannot if a comma may have split an amount into two cells, as in 12,50, or if the file has stray
+// quotation marks.
 func (f *File) mayHaveFurtherTexts(r *row) bool {
 	last := &f.columns[len(f.columns)-1]
 	return last.name != "" && (last.role == roleNone || last.role >= rolePayee) && !f.strayQuotes &&
@@ -200,7 +201,8 @@ func (f *File) mayHaveFurtherTexts(r *row) bool {
 // hasFurtherTexts reports whether the cells of r beyond the header's width do continue the text of
 // the last column. mayHaveFurtherTexts must allow it. If --columns gives that column a role, it
 // must be a text role. Otherwise no other reading may be likely: the separator is not a comma, no
-// earlier column can hold free text, and no further cell looks like a date or an amount.
+// earlier column can hold free text, and no cell from the last column on looks like a date or an
+// amount.
 func (f *File) hasFurtherTexts(r *row) bool {
 	last := len(f.columns) - 1
 	if len(r.cells) <= len(f.columns) || !f.mayHaveFurtherTexts(r) {

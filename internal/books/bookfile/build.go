@@ -24,7 +24,7 @@ type builder struct {
 	// releasedForm must then build again in the old way.
 	released, revised bool
 
-	entry       Entry    // the current entry; the fields below are about it too
+	entry       Entry    // the current entry; the fields up to moved are about it too
 	id          string   // the cell of the id column
 	description string   // the memo without notes, which people add later
 	found       string   // the result of findText for the first row
@@ -95,7 +95,8 @@ func (b *builder) begin(r *row) (err error) {
 		return b.fault(r, b.at[roleDate], "the date is missing")
 	}
 	// The description is part of a derived reference. The notes and the found texts, which are in
-	// columns without a role or in continuation rows, only extend the memo; see wording.go.
+	// columns without a role or in continuation rows, extend the memo but not the reference; see
+	// wording.go.
 	description, notes, kind := b.wording.describe(r, b.Shape)
 	b.description, b.revised, e.described = description, false, len(description)
 	if b.found, err = b.findText(r); err != nil {

@@ -99,9 +99,9 @@ func (b *builder) meets(r *row, c *condition) bool {
 	})
 }
 
-// insideWord returns the word in whose middle the pattern matches, if no match in cells begins at
-// the start of a word; otherwise "". Only letters with case count as a word, because scripts
-// without case put no spaces between their words.
+// insideWord returns the word in whose middle the pattern matches, if every match in cells begins
+// inside a word; otherwise "". Only letters with case count as a word, because scripts without case
+// put no spaces between their words.
 func insideWord(pattern *regexp.Regexp, cells []string) (word string) {
 	cased := func(r rune) bool { return unicode.IsLower(r) || unicode.IsUpper(r) }
 	for _, cell := range cells {

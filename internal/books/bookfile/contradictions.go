@@ -219,7 +219,8 @@ func (f *File) compareDebts() error {
 // isInCredit reports whether most balances of a chain are positive, after the sign of a debt
 // (f.owed) is taken into account.
 func (f *File) isInCredit(c *chain) bool {
-	// The closing balance counts too, and so does the opening balance if the file states it.
+	// The closing balance counts too, and so does the opening balance unless it is derived from a
+	// single balance.
 	excess := c.positive + plus(c.opening, c.moved).Sign()
 	if !c.derived {
 		excess += c.opening.Sign()
@@ -241,7 +242,7 @@ var refundText = regexp.MustCompile(
 // debt account, the other rows decide whether the finding is a SignAmbiguity or only a
 // LiabilityAmbiguity.
 func (f *File) compareRepayments() error {
-	// in and out count the amounts that come in and that go out.
+	// in and out count the amounts without a suffix that, by their sign, come in and go out.
 	c := &f.mainColumn().numbers
 	in, out := c.positive, c.negative
 	if f.options.negate {

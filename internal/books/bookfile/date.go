@@ -57,7 +57,7 @@ var orderNames = [orders]string{"dmy", "mdy", "ymd"}
 type dateText struct {
 	readings  [orders]Date // the day under each order; 0 if there is no such day
 	usual     int          // the order that the form implies, or orders
-	shortYear bool         // the year has two digits
+	shortYear bool         // the date is three numbers, and the last has two digits
 	serial    bool         // a count of days, as spreadsheets store dates
 }
 
@@ -263,7 +263,7 @@ type dateColumn struct {
 	shortYears bool
 }
 
-// lex is lexDate with a cache of one cell.
+// lex is lexDate with a cache of one cell. With anyYear, it falls back to lexExportedDate.
 func (c *dateColumn) lex(cell string) (dateText, bool) {
 	if cell != c.lastCell {
 		c.last, c.lastOK = lexDate(cell)

@@ -69,7 +69,7 @@ func totalNameOf(cell string) (name totalName) {
 type datedTotals struct {
 	*File
 	names          map[int]totalName // by row, for the rows that are named like a total
-	lastPlain      map[string]int    // by currency, the last row that is not named like a total
+	lastPlain      map[string]int    // by currency, the last row not named like a total or balance
 	section, whole tallies           // the sums of the rows since the last total, and of all rows
 	inSection, all int               // the numbers of rows in section and in whole
 	closed         bool              // a total ended the section
@@ -155,7 +155,8 @@ func (t *datedTotals) settle() error {
 func (t *datedTotals) settleRow(r *row, moves bool) error {
 	name := t.names[r.index]
 	// last says that no ordinary transaction in the row's currency follows. Ordinary transactions
-	// are the rows that are not named like a total. sure says that the name cannot be a shop's.
+	// are the rows that are not named like a total or a balance. sure says that the name cannot be
+	// a shop's.
 	last := r.index > t.lastPlain[r.text(t.at[roleCurrency])]
 	sure := name == surelyTotal || name == turnover && last && len(t.lastPlain) > 0
 	// fits reports whether r equals the sums in of, which add up the given number of rows. Two

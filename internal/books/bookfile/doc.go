@@ -36,8 +36,9 @@
 // either does. The roles are ordered (names.go), and the code tests ranges of them: role >=
 // rolePayee, for example, means a text column. A column is "given" if the user chose its role with
 // --columns; the checks that question a guess mostly leave such a column alone. A column without a
-// role is ignored, unless it supplies tags, text for the memo, or values for a rule. Its profile, a
-// summary of its cells, shows whether it may matter nevertheless.
+// role is ignored, unless it supplies tags, text for the memo, values for a rule, payment ids, the
+// direction, or an export's log indexes or account kinds. Its profile, a summary of its cells,
+// shows whether it may matter nevertheless.
 //
 // Names and keywords are compared in folded form, without case, accents and punctuation. A list of
 // stems recognizes a kind of name: feeStems.in("Bank fee") is true, for example.

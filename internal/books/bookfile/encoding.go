@@ -176,7 +176,8 @@ func (t *textFile) open() io.Reader {
 
 // lineEnds is a reader that turns CR and CRLF into LF, and drops NUL. It also drops the Ctrl-Z
 // (0x1a) with which DOS programs end a file after its last line. Any other Ctrl-Z is dropped only
-// in a chunk that has CR or NUL. That must stay so, because references derive from the text.
+// in a chunk that has CR or NUL, or that follows a CR. That must stay so, because references derive
+// from the text.
 type lineEnds struct {
 	r       *bufio.Reader
 	afterCR bool

@@ -54,7 +54,7 @@ type File struct {
 	Exported bool
 	// Balances are the opening and closing balances that a bank's own format states, in the order
 	// of its statements. A statement that has both balances has been checked against its rows. For
-	// a file without rows, --balance replaces them.
+	// a file without rows, --balance replaces them. A file with parts has only its newest part's.
 	Balances []StatedBalance
 	// Statements lists the statements in a file of a bank's own format, oldest first.
 	Statements []*BankStatement
@@ -99,7 +99,7 @@ type File struct {
 	paymentColumn int               // the column payment_id
 	kindColumn    int               // the column account_kind of an export
 	accountKinds  map[string]string // by account, the kind that the file gives it
-	repeatedIDs   map[string]bool   // the ids that several entries have
+	repeatedIDs   map[string]bool   // the repeated values of the column with the role id
 
 	header        []string
 	first         int  // the index of the first row after the header
@@ -188,7 +188,8 @@ func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
 	return read(ctx, io.NewSectionReader(scratch, 0, size), options)
 }
 
-// read reads a zip archive as several files, and anything else as one.
+// read reads a zip archive of files as several files, and anything else, such as a workbook, as
+// one.
 func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
 	if archive := openArchive(data); archive != nil {
 		var all members

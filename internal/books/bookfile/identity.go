@@ -104,7 +104,8 @@ func IsDerived(reference string) bool {
 }
 
 // IDOf returns the id from which a reference was made, with its IDPrefix. It is empty if the
-// reference is a hash.
+// reference is a hash. A final OccurrenceMark with digits is cut off, even if it was part of the
+// id.
 func IDOf(reference string) string {
 	if strings.HasPrefix(reference, derivedPrefix) {
 		return ""
@@ -116,7 +117,7 @@ func IDOf(reference string) string {
 }
 
 // EndsInNumber reports whether a reference was made from an id that is a number. For a statement,
-// it ignores the account that precedes the id, as in "assets:bank/17".
+// it ignores everything up to the last slash, such as the account in "assets:bank/17".
 func (f *File) EndsInNumber(reference string) bool {
 	id := strings.TrimSuffix(IDOf(reference), ".0")
 	if f.Shape == Statement {

@@ -45,8 +45,8 @@ func (f *File) isUsed(i int) bool {
 	return true
 }
 
-// isUndecided reports whether column i has values and is ignored, although no option says to ignore
-// it.
+// isUndecided reports whether column i has values, has no role and is not used except for tags,
+// although no option says to ignore it.
 func (f *File) isUndecided(i int) bool {
 	c := &f.columns[i]
 	return c.role == roleNone && !c.given && c.profile.filled > 0 && !f.isUsed(i)
@@ -77,8 +77,8 @@ func (f *File) Ignored() string {
 	return strings.Join(all, ", ")
 }
 
-// unusedColumns names the columns without a role. Unlike Ignored, it works before the shape of the
-// file is known.
+// unusedColumns names the columns that have a name but no role, except those that --columns
+// ignores. Unlike Ignored, it works before the shape of the file is known.
 func (f *File) unusedColumns() string {
 	var names []string
 	for i, c := range f.columns {
@@ -111,8 +111,8 @@ func (f *File) columnName(i int) string {
 	return "column " + strconv.Itoa(i+1)
 }
 
-// refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is the
-// flag that would use the column.
+// refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is what
+// the user can give instead, usually a flag that would use the column.
 func (f *File) refuseIgnored(at Cell, cause, remedy string) error {
 	return f.Errorf(at, "%s: give %s, or %s to ignore it", cause, remedy,
 		f.roleFlag(at.column, roleNone))

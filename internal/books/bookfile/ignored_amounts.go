@@ -73,7 +73,8 @@ type numbers struct {
 	suspectRow *int   // the first row whose amount the column may change, or nil
 
 	// last is the cell of the row before. rises and falls count the rows in which the column moves
-	// by the row's amount, as a running balance does, and other counts the rest.
+	// by the row's amount, as a running balance does, and other counts the rest. A row is not
+	// counted if its amount is zero, or if cell or last is absent.
 	last                amount
 	rises, falls, other int
 }
@@ -84,10 +85,10 @@ type amountVetting struct {
 	all        []*numbers
 	currencies []int // the ignored columns of currency codes
 	// beforeTax says that the amount column is named net, and so may exclude a tax. afterFees says
-	// that it is named net or total, and so includes any fee. chosen says that --columns chose that
-	// column.
+	// that it is named net or total, or that the file has a net column, so that any fee is
+	// accounted for. chosen says that --columns chose that column.
 	beforeTax, afterFees, chosen bool
-	unsigned                     bool        // no amount has a sign, and no option gives one
+	unsigned                     bool        // no amount has a sign, and --unmarked is not given
 	trades                       bool        // rows are trades, whose amount is what was settled
 	lastSize                     juno.Amount // the absolute amount of the row before
 }
@@ -279,7 +280,8 @@ func (v *amountVetting) verdict() error {
 	})
 	for _, n := range v.all {
 		// A column that mostly moves by the rows' amounts is a running balance, and changes no
-		// amount. But if it moves both ways while no amount has a sign, the directions are missing.
+		// amount, unless its name relates it to the amount. But if it moves both ways while no
+		// amount has a sign, the directions are missing.
 		balance := n.rises+n.falls > n.other && (n.bearing == unrelated || n.bearing == unexplained)
 		switch {
 		case balance && v.unsigned && n.rises > 0 && n.falls > 0 && n.other == 0 &&

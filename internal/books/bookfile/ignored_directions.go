@@ -42,8 +42,8 @@ func (f *File) direction(cell string) side {
 }
 
 // isUnsigned reports whether the file is a statement in which no used column says which way the
-// money goes: there is no direction, debit or credit column, and no amount is negative or has a
-// suffix such as CR.
+// money goes: there is no direction, debit or credit column, some amount is positive, and none is
+// negative or has a suffix such as CR.
 func (f *File) isUnsigned() bool {
 	if f.Shape != Statement || f.hasSideColumn() {
 		return false
@@ -115,8 +115,9 @@ func isDirectionName(name string) bool {
 }
 
 // vetDirection refuses unsigned amounts beside a column that may say which way they go. A column
-// that merely has two short values, or whose first value names spending, gets at most a note.
-// Amounts that have a direction are left to vetSigns.
+// that merely has two short values gets at most a note. So does one whose only evidence is a first
+// value that names spending, unless it has exactly two values. Amounts that have a direction are
+// left to vetSigns.
 func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
 		return f.vetSigns()
@@ -220,8 +221,8 @@ func (f *File) contraryValue(c *column) int {
 	}
 	at := slices.IndexFunc(values, func(v value) bool {
 		word, s := fold(v.text), f.direction(v.text)
-		// weak says that the value is a lone letter or a dash that is no evidence. In a column that
-		// may use letters, it is evidence if it is one of two values and no dash, if it is the D of
+		// weak says that the value is a lone letter or a sign that is no evidence. In a column that
+		// may use letters, it is evidence if it is one of two values and no sign, if it is the D of
 		// debit, or if the column is named like a direction.
 		weak := len(word) < 2 && !(letters && (len(values) == 2 && word != "" ||
 			word == "d" || isDirectionName(c.name)))

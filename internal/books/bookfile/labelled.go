@@ -10,8 +10,8 @@ import (
 // This file handles labelled rows: rows with a date whose text names a balance, such as
 // "2026-01-01, Opening balance, 500.00". Posting such a row would count money that never moved.
 
-// labelStarts holds the first three letters of every name of a balance. It rules out most texts
-// before they are folded, which is slow.
+// labelStarts holds the first three letters of every name that balanceLabel accepts. It rules out
+// most texts before they are folded, which is slow.
 var labelStarts = func() map[[3]byte]bool {
 	all := map[[3]byte]bool{}
 	for _, names := range []map[string]bool{openingWords, closingWords, dayBalanceWords} {

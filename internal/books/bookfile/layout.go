@@ -240,7 +240,8 @@ func (f *File) guessColumns(head []row) error {
 
 // guessRole returns the role that the values of column i suggest, in the dated rows of a file
 // without a header. For a column that has numbers in some rows and is blank in the others, the
-// result is a signal to guessColumns: roleCode if they are whole, and roleDebit otherwise.
+// result is a signal to guessColumns: roleCode if they consist only of digits, and roleDebit
+// otherwise.
 func guessRole(rows []row, i int) role {
 	var filled, dates, numbers, whole, units, sides, texts int
 	for _, r := range rows {

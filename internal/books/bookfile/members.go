@@ -45,7 +45,8 @@ type members struct {
 }
 
 // OpenAll is [Open] for one or more files, each of which can be a zip archive. The result has every
-// entry once, with the reference that the entry has in its own file.
+// entry once, with the reference that the entry has in its own file. The files of one chained bank
+// format, such as MT940, count as one file.
 func OpenAll(ctx context.Context, paths []string, options Options) (*File, error) {
 	if len(paths) == 1 {
 		return Open(ctx, paths[0], options)
@@ -75,8 +76,9 @@ func (s *members) addPath(name string) error {
 	return s.add(member{name: name, path: name}, file)
 }
 
-// openArchive returns a reader if data is a zip archive of files, and otherwise nil. Documents of
-// office programs are zip archives too; they and damaged archives are left to readWorkbook.
+// openArchive returns a reader if data is a zip archive of files within the limits fileBytesMax and
+// directoryMax, and otherwise nil. Documents of office programs are zip archives too; they and
+// damaged archives are left to readWorkbook.
 func openArchive(data *io.SectionReader) *zip.Reader {
 	var mark [2]byte
 	if data.Size() > fileBytesMax {
@@ -181,8 +183,8 @@ func (s *members) read(ctx context.Context, options Options) (f *File, err error
 }
 
 // readEach returns a File for each member, but a single File for all members in a bank format whose
-// statements continue each other. Even with an error it returns the files that it has opened, for
-// the caller to close.
+// statements continue each other. It leaves out a file of another account than --bank-account. Even
+// with an error it returns the files that it has opened, for the caller to close.
 func (s *members) readEach(ctx context.Context, options Options) (files []*File, err error) {
 	groups, err := s.groups(&options)
 	if err != nil {

@@ -51,7 +51,9 @@ func (f *File) Exchanged(e *Entry) (string, error) {
 // a column that a flag chose or that its cells revealed: the direction, the amount, the fee, the
 // currency or the subaccount.
 func (f *File) misreadColumns(e *Entry) (references []string, err error) {
-	// chosen reports whether a role is held by a column whose name does not suggest it.
+	// chosen reports whether a role is held by a column whose name does not suggest it. It is false
+	// if the roles were guessed or listed by position. The names of a source's columns suggest no
+	// role.
 	chosen := func(of role) bool {
 		return f.has(of) && f.columns[f.at[of]].named.role != of && !f.guessed &&
 			!f.options.positional()
@@ -150,7 +152,8 @@ func (f *File) misreadings(r *row) (all []func(*row)) {
 			}
 		})
 	}
-	// optional lists the columns of the fee and the texts. A row is valid even if they are empty.
+	// optional lists the columns of the fee and the texts that r fills, except notes. A row is
+	// valid even if they are empty.
 	var optional []int
 	for i := range f.columns {
 		switch of := f.columns[i].role; {

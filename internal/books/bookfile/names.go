@@ -54,7 +54,8 @@ var roleNames = [roles]string{
 }
 
 // headerNames lists the column names of each role. If two columns have names of one role, the name
-// that comes first in the list wins. Names are compared after fold.
+// that comes first in the list wins, except that both columns keep a text role. Names are compared
+// after fold.
 var headerNames = [roles]string{
 	roleDate: `booking date, buchungstag, buchungsdatum, date comptable, date de comptabilisation,
 		fecha contable, boekdatum, boekingsdatum, accounting date, date, datum, fecha, posting date,

@@ -234,7 +234,7 @@ type numberColumn struct {
 	thousands [marks]*int // by mark, the first ambiguous row that ends in the mark and 000
 
 	positive, negative int                 // the numbers of nonzero cells without a side's suffix
-	sides              [creditSide + 1]int // by side, the number of cells with its suffix
+	sides              [creditSide + 1]int // by side, the number of nonzero cells with its suffix
 }
 
 // survey adds the number n, from the row with the given index, to the counts. It returns false if

@@ -11,14 +11,14 @@ import (
 
 // Several files form one import so that they are checked, applied and undone together (ADR 0091).
 // Each file is read as if it were alone, and becomes a part of one File that lists the entries of
-// all.
+// all. Only the files of one chained bank format are read together, as a single part.
 
 // part is one of several files that are read as one.
 type part struct {
 	*File
 	base     int            // what is added to its row indexes in a Cell of the whole
-	from, to Date           // the days of its first and last entry; 0 if it has none
-	repeated []bool         // for each entry, whether an earlier part has it too
+	from, to Date           // the days of its earliest and latest entry; 0 if it has none
+	repeated []bool         // for each entry, whether it is a repeat or a later opening balance
 	spans    map[*span]bool // the accounts and currencies that it has entries of
 }
 
@@ -41,9 +41,9 @@ func unite(files []*File, options Options) (*File, error) {
 	if len(parts) == 1 {
 		return newest.File, nil
 	}
-	// The whole begins as a copy of its newest part, from which it has its shape and columns. The
-	// fields that adoptPart and the union collect from all parts are cleared. The union finds the
-	// entries that several parts share, and joins their balances.
+	// The whole begins as a copy of its newest part, from which it has its shape and columns. Most
+	// of the fields that adoptPart and the union collect from all parts are cleared. The union
+	// finds the entries that several parts share, and joins their balances.
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
 	f.Skipped, f.Notes, f.Ambiguity, f.LiabilityAmbiguity = 0, nil, nil, nil

@@ -24,7 +24,7 @@ type profile struct {
 	// codes and numbers count how many of them are prose, currency codes and numbers.
 	sampled, prose, codes, numbers int
 	cents                          bool // a number has two decimal places, or a currency
-	fine                           bool // a number has more than three decimal places
+	fine                           bool // a number needs more than three decimal places
 }
 
 // value is one of the few values of a column.

@@ -15,8 +15,8 @@ import (
 )
 
 // A source is a file that is not a table, such as an OFX statement or a Ledger journal. It is
-// converted to a table whose columns already have their roles. From there on it is checked and
-// posted like any other table.
+// converted to a table whose columns already have their roles. From there on it is treated like any
+// other table, except that some checks, such as most steps of vetReading, skip it.
 
 const (
 	// sourceBytesMax bounds a source together with the files that it includes, because it is held
@@ -262,7 +262,7 @@ func (b *builder) withRecord(add func(*row) error) func(*row) error {
 }
 
 // isProven reports whether the source's balances confirm that every row moved money, so that no row
-// can be a balance.
+// can be a balance. Interim reports at the end may be an exception; see bankfile.Account.Proven.
 func (s *source) isProven() bool { return s != nil && s.proven }
 
 // HasBankIDs reports whether the references come from the ids of a bank's own format. Such a file

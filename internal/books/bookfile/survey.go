@@ -27,8 +27,8 @@ type valueSurvey struct {
 	long  bool                // some cell is longer than one letter
 }
 
-// survey classifies every row. From the rows of data it then decides the shape of the file, and the
-// forms of its dates and numbers.
+// survey classifies every row from f.first on. From the rows of data it then decides the shape of
+// the file, and the forms of its dates and numbers.
 func (f *File) survey() error {
 	if err := cmp.Or(f.checkStrayQuotes(), f.vetStatusColumn()); err != nil {
 		return err

@@ -30,7 +30,8 @@ var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 const foreignPrefix = "source."
 
 // ClosingTag is a key that has a meaning in reports: the income statement leaves out an entry with
-// that tag, if the tag's author had authority over the entry's accounts.
+// that tag, if the tag's author had authority over the entry's accounts. Adding the tag to an entry
+// of a closed day counts only if an operator does it.
 const ClosingTag = "closing"
 
 func (o *Options) hasTagColumns() bool {

@@ -38,8 +38,9 @@ func (f *File) checkWidths() error {
 			return err
 		}
 		// A row that is wider than only one of the two, the header or the narrowest row, is refused
-		// only if an amount seems to have been split at its comma. at is the money column that
-		// reads as one number with the cell after it, which must be ignored or a text.
+		// only if an amount seems to have been split at its comma. at is the index in f.money of
+		// the column that reads as one number with the cell after it, which must be ignored or a
+		// text.
 		at := slices.IndexFunc(f.money, func(c int) bool {
 			return f.separator == ',' && c+1 < len(f.columns) && !slices.Contains(f.money, c+1) &&
 				(f.columns[c+1].role == roleNone || f.columns[c+1].role >= rolePayee) &&

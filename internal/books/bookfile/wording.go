@@ -170,8 +170,9 @@ func (f *File) findContinuations() error {
 }
 
 // isStrayText reports whether r, a row within the table that is not posted, has a text that may be
-// lost: it is not a header, a balance or a page number. In a journal only the text columns count,
-// because a journal can have a heading for each account.
+// lost: it has prose and no date, and is not a header, a balance, a total, a count or a page
+// number. In a journal only the text columns count, because a journal can have a heading for each
+// account.
 func (f *File) isStrayText(r *row) bool {
 	return (f.Shape != Journal || f.textOf(r) != "") && !slices.Equal(r.cells, f.header) &&
 		!isWrittenDate(r.raw(f.at[roleDate])) && labelKind(r.cells) == dataRow &&

@@ -246,7 +246,7 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 
 // checkOther checks a row that is not posted, but might be if its formulas had results. It refuses
 // the row if a value is unknown and the row could be data: it has, or may have, both an amount and
-// another used cell.
+// a used cell that is not in a money column or the currency column.
 func (c *cellCheck) checkOther(r *row) error {
 	date := c.at[roleDate]
 	unknown, money, other := noColumn, false, false

@@ -36,8 +36,8 @@ func (p *cellParts) dateStyles() (map[string]bool, error) {
 		return nil, err
 	}
 	dated := map[int]bool{}
-	// These are the ranges of the built-in number formats that show a date or a time. A workbook
-	// does not list them.
+	// These are the ranges of the built-in number formats that show a date or a time, except the
+	// Thai ones. A workbook does not list them.
 	for _, builtin := range [][2]int{{14, 22}, {27, 36}, {45, 45}, {47, 47}, {50, 58}} {
 		for id := builtin[0]; id <= builtin[1]; id++ {
 			dated[id] = true

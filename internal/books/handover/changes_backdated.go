@@ -39,8 +39,9 @@ type amendments struct {
 	kinds     map[string]string // the kinds of the income, expense and equity accounts
 	operators map[string]bool
 	backdated []backdatedEntry // in the order of the log
-	// retagged has an element for each restatement since the earlier package that changed the tag
-	// closing of an entry before the period: the first and the last closed day that it concerns.
+	// retagged has an element for each row of restatements.csv since the earlier package that
+	// changed the tag closing of an entry before the period: the first and the last closed day that
+	// it concerns.
 	retagged [][2]string
 }
 

@@ -31,8 +31,8 @@ type statement struct {
 }
 
 var (
-	// closedStatement gives the last day of the closed books, or no row. endStatement gives the
-	// instant at which a day ends.
+	// closedStatement gives the last day of the closed books, or NULL if none is closed.
+	// endStatement gives the instant at which a day ends.
 	closedStatement = statement{
 		text:    "SELECT name, value FROM settings WHERE name = 'closed_through' LIMIT :rows",
 		columns: 2,

@@ -18,8 +18,8 @@ import (
 )
 
 // A zip file is never unpacked, so none of its names is used as a path. Its files are read with the
-// same bounds as the files of a folder: a receipt up to its size limit, and any other file only as
-// long as it has the expected bytes.
+// same bounds as the files of a folder: a receipt or the manifest up to its size limit, and any
+// other file only as long as it has the expected bytes.
 
 const (
 	// zipListBytesMax bounds the zip file's list of files, which is held in memory. It is enough

@@ -324,9 +324,9 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 		money(difference.Abs()), way, apart, since, cause), true
 }
 
-// firstDoubled returns the evidence of the first row that is posted although it may be, or
-// certainly is, in the books already. The row is posted either for lack of a decision, or because
-// the user has overruled strong evidence.
+// firstDoubled returns the first evidence of a row that is posted although it may be, or certainly
+// is, in the books already. The row is posted either for lack of a decision, or because the user
+// has overruled strong evidence.
 func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed

@@ -60,7 +60,7 @@ func (c *checker) rowOf(e *bookfile.Entry, n int) *row {
 	return r
 }
 
-// series returns all series of references under which the ledger may have the row.
+// series returns the series of references that the row's identities give.
 func (r *row) series() []bookfile.Series {
 	all := []bookfile.Series{r.Plain}
 	for _, name := range r.Names {

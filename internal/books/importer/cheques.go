@@ -18,7 +18,8 @@ func (it *item) isCheque() bool {
 }
 
 // isWrittenCheque reports whether an item is a cheque that goes out. The bank pays each such cheque
-// by itself, so the searches for sums leave it out, except when pairSums splits a row.
+// by itself, so the searches for sums leave it out, except when pairSums splits a row or
+// pairLaterEntries looks for a correction.
 func (it *item) isWrittenCheque() bool { return it.Amount.Sign() < 0 && it.isCheque() }
 
 // lacksCheque reports whether the item is a cheque, while the row is neither a cheque nor a

@@ -133,15 +133,16 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 			if day <= whole && c.options.matchDays == nil && mayClearLate(l, it) {
 				e.reason = byBalances
 			}
-		// A sum of scattered parts is never confirmed.
+		// A sum of scattered parts is never confirmed, unless the case for another download's row
+		// has taken it.
 		case e.reason == scatteredSum:
 		case day <= max(whole, agreed):
 			e.reason = byBalances
 		case day <= explained && !l.amount.IsInt():
 			e.reason = byBalances // whole amounts are equal by chance too often
 		case e.reason == nearAmount && g.excess.Sign() == 0 && day <= g.last:
-			// breaks has the days of the unexplained items. The pairs between two such days form
-			// one run.
+			// breaks has the days of the entries that only the books have, apart from the open
+			// items through carried. The pairs between two such days form one run.
 			n, _ := slices.BinarySearch(breaks, it.Day+1)
 			runs[n] = append(runs[n], e)
 		}

@@ -66,7 +66,7 @@
 //   - stray: it is stated, but by another download, and no row of this file accounts for it;
 //   - presumed: it counts as cleared, although no balance proves that;
 //   - void: it is reversed or is a reversal, and no row accounts for it. Its correction is the
-//     entry that was booked in its place after the reversal;
+//     entry that was booked in its place;
 //   - revoked: it is a row's entry that was reversed by hand and not corrected, or that reversal.
 //
 // A line is a missing row of a statement during matching. A detector is a search that returns

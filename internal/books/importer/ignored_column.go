@@ -15,8 +15,8 @@ import (
 // already has imported rows gets only notes: earlier releases accepted such files, and a bank's
 // recurring download must not stop at its first row with a fee.
 func (c *checker) checkIgnoredColumn() error {
-	// ambiguity is the finding that can refuse the file. A finding about the signs of a debt's
-	// statement qualifies only if the ledger has the account as a liability.
+	// ambiguity is the finding that can refuse the file. A SignAmbiguity or a LiabilityAmbiguity
+	// qualifies only if the ledger has the account as a liability.
 	ambiguity := c.file.Ambiguity
 	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)
 	if ambiguity == nil && ofDebt != nil {

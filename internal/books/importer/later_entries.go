@@ -37,8 +37,8 @@ func (g *register) pairLaterTexts(lines []*line, items []*item, f *findings) {
 
 // pairLaterEntries finds the rows that may be the correction of a reversed entry. The row must be
 // near that entry, or at most twice --match-days after it, and open items that were booked after
-// the entry must have the row's amount. Their texts and dates do not matter, because a correction
-// need not resemble the entry that it replaces.
+// the entry must have the row's amount. Their texts and dates need not agree with the row's,
+// because a correction need not resemble the entry that it replaces.
 func (c *checker) pairLaterEntries(g *register, lines []*line, f *findings) {
 	open := newOpenEntries(g, f.taken)
 	s := &search{c: c, days: c.options.days(), work: searchStepsMax}

@@ -51,7 +51,7 @@ type pairing struct {
 	certain bool    // no other line may take the item
 }
 
-// pair makes a line and an item partners. The pair may be changed later unless it is certain.
+// pair makes a line and an item partners. If the pair is certain, bucket.extend does not change it.
 func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
 
 // prove pairs a line with an item for a reason, and marks the pair as certain.
@@ -145,11 +145,13 @@ func linkable(all []*evidence) []*evidence {
 	return without(all, func(e *evidence) bool { return e.reason.certainty > likely })
 }
 
-// oddLinesMax bounds the lines that are kept for rows whose amount no item has, to limit memory.
+// oddLinesMax bounds the lines that are kept for rows that are in no batch and whose amount no item
+// has, to limit memory.
 const oddLinesMax = 200_000
 
 // readLines returns the missing rows by register, except opening balances and rows of zero. It
-// returns none if no register with missing rows has an item. Rows past oddLinesMax are left out.
+// returns none if no register with missing rows has an item. Of the rows that count against
+// oddLinesMax, it leaves out the ones past that limit.
 func (c *checker) readLines() (map[*register][]*line, error) {
 	lines, amounts, odd := map[*register][]*line{}, map[amountKey]bool{}, 0
 	for _, g := range c.registerList {

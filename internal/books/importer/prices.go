@@ -59,8 +59,9 @@ func (c *checker) planPrices() error {
 	for _, p := range missing {
 		cause := obstacle
 		byHand := stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll
-		// Release 0.4.0 imported no prices, and 0.5.0 imported all. Each rules version keeps the
-		// behavior of its release, so under version 4 a pair with rates set by hand gets none.
+		// Release 0.4.0 imported no prices, and 0.5.0 imported all. For a pair with rates set by
+		// hand, each rules version keeps the behavior of its release, so under version 4 the pair
+		// gets none without --prices all.
 		if cause == "" && byHand && c.books.rules < juno.RulesHold {
 			cause = "the pair has rates that were set by hand: give --prices all"
 		}

@@ -96,8 +96,8 @@ func (c *checker) planLinks() error {
 	return nil
 }
 
-// linkOf returns the link of a row with an item. If the item corrects a reversed entry, the link
-// names that entry, and the book moves it to the correction.
+// linkOf returns the link of a row with an item. If the item corrects the reversed entry of a row,
+// the link names that entry, and the book moves it to the correction.
 func (g *register) linkOf(l *line, linked *item) imports.Link {
 	it := cmp.Or(linked.Corrects, &linked.Item)
 	return imports.Link{

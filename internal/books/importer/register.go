@@ -16,7 +16,8 @@ import (
 // positive if they come in.
 type register struct {
 	flowKey
-	// first and last are the range of dates of the file's rows and balances, except a late balance.
+	// first and last are the range of dates of the file's rows, which a closing balance extends
+	// unless it is late. Without rows, first is the date of the first balance.
 	first, last journal.Date
 	// from and through are the first and last day that the statement covers. The dates of its rows
 	// can lie outside of them, for example if they are value dates.
@@ -119,8 +120,8 @@ func daysBetween(from, to journal.Date) int { return ordinalOf(to) - ordinalOf(f
 
 func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
 
-// spans reports whether a day is within the dates of the file's rows and balances, except a late
-// balance.
+// spans reports whether a day is within the dates of the file's rows, which a closing balance
+// extends unless it is late.
 func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
 
 // eachRow calls visit with every entry of a statement, its register and its number.
@@ -263,7 +264,8 @@ func (c *checker) loadRegister(g *register) error {
 	near := selection{
 		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
 	}
-	// Reversals whose dates are lost are added last, because dateLost may change their dates.
+	// If a reversal's date is lost and its entry is not dated after the statement, it is added
+	// last, because dateLost may change its date.
 	var undated []*entry
 	err = c.books.eachEntry(selection{g.account, from, lastDate}, func(e *entry) {
 		delete(unread, e.place().Key())
@@ -300,7 +302,8 @@ func (c *checker) loadRegister(g *register) error {
 	}
 	g.book.Finish(present)
 	slices.SortFunc(g.items, byDay)
-	// A known row that claims a reversed entry also claims its correction.
+	// A known row that claims a reversed entry also claims its correction, if an import has posted
+	// or linked that entry.
 	for _, it := range g.items {
 		it.claimed = it.claimed || it.Corrects != nil && it.Corrects.Matched
 	}

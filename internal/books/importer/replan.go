@@ -49,7 +49,8 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 			}
 			stale++
 		}
-		// The batch with the unknown outcome was applied if its id is no longer free.
+		// If the import's id is no longer free, the batch with the unknown outcome, or an earlier
+		// one, was applied.
 		if r.Unknown > 0 && next.id != p.id {
 			r.noteID(p.id)
 		}

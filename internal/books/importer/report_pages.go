@@ -36,8 +36,8 @@ func (c *checker) findEarlierPages() (*earlierPages, error) {
 	// consecutive statement. rows counts the entries of the earlier pages, and repeated the claimed
 	// ones among them.
 	//
-	// The two flags cover all other reports that end within the file's days. byID says that a
-	// claimed entry has an id from the bank, and ambiguous that one has none.
+	// The two flags cover all other reports that have no balance and end within the file's days.
+	// byID says that a claimed entry has an id from the bank, and ambiguous that one has none.
 	g, pages, ambiguous := c.registerList[0], map[int64]int{}, false
 	rows, repeated, byID := 0, 0, false
 	for _, s := range g.book.Statements {

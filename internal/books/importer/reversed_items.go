@@ -113,8 +113,8 @@ func (it *item) rankFor(old *item) int {
 }
 
 // pairWithReversed runs pairAll, and then searches the remaining rows again with the reversed
-// entries included. A standing entry thus always comes first. Last, it runs the searches of
-// later_entries.go.
+// entries included. A standing entry thus comes first, unless it only resembles the row or
+// withoutRebooked drops its pair. Last, it runs the searches of later_entries.go.
 func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	found, err := c.pairAll(g, lines, items)
 	if err != nil {

@@ -24,7 +24,7 @@ type suspect struct {
 }
 
 // refuseRounded handles the rows of a workbook with numbers of more than 15 digits, which release
-// 0.3.0 rounded. It refuses a row that this release may have posted with rounded numbers, or whose
+// 0.3.0 rounded. It refuses a row that release 0.3.0 may have posted with rounded numbers, or whose
 // id it may have produced by rounding another id. The content cannot decide that: two payments can
 // be equal, and one can be revised. uses has the ledger's uses of the rows' references.
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {

@@ -44,9 +44,9 @@ func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string)
 	return strings.TrimSuffix(selection, " "), unit, header
 }
 
-// checkUnit refuses a table without --unit if an earlier import of such a file had one. It also
-// refuses a table that names a unit, as the header amount_cents does, unless the amounts may be
-// right as they are written; then it adds a note.
+// checkUnit refuses a table without --unit if an earlier import of such a file had a unit other
+// than 1. It also refuses a table that names a unit, as the header amount_cents does, unless the
+// amounts may be right as they are written; then it adds a note.
 func (c *checker) checkUnit() error {
 	unit, given := c.file.Unit()
 	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {

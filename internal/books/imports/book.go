@@ -96,7 +96,8 @@ func NewBook(account, currency string) *Book {
 	}
 }
 
-// Covers reports whether account equals above, or is a subaccount of it.
+// Covers reports whether account equals above, or is a subaccount of it. It reports false if above
+// is empty.
 func Covers(above, account string) bool {
 	rest, found := strings.CutPrefix(account, above)
 	return found && above != "" && (rest == "" || rest[0] == ':')

@@ -25,7 +25,8 @@ func (p Place) Key() Place {
 type Status uint8
 
 // The statuses. Their order matters: an item with a status after Void counts as cleared, and Posted
-// and all later ones mean that a row accounts for the item.
+// and all later ones mean that a row accounts for the item. The exception is a Revoked reversal,
+// which is cleared only to cancel its entry.
 const (
 	Open     Status = iota
 	Void            // it is reversed, or is the reversal, and no row accounts for it
@@ -83,7 +84,7 @@ type Item struct {
 }
 
 // HasRow reports whether Day comes from a row that accounts for the item, or did so until a
-// reversal.
+// reversal. It also reports true for a reversal with the status Revoked.
 func (it *Item) HasRow() bool { return it.Status >= Posted || it.original == it.Index }
 
 // part is the amount of an item that the bank has on one day.

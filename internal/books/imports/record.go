@@ -51,7 +51,8 @@ type Record struct {
 	Digest   string // the SHA-256 of the file, in hexadecimal
 	// Selection names the sheet or the bank account that was read, if an option chose one.
 	Selection string
-	// Commands is the number of commands that follow the record in its atomic batch.
+	// Commands is the number of commands that follow the record in the atomic batch that it heads.
+	// It is 0 in a record that heads no batch.
 	Commands int
 	// Added and Recategorized count the entries among those commands: the ones that post a row, and
 	// the ones that move a known row to another category. Known counts the rows of the whole file

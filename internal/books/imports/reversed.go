@@ -21,8 +21,8 @@ const (
 	// These constants bound how many days before and after a reversed row its correction can be
 	// dated, unless it fits the date of the reversal instead (correctionOf).
 	correctionDaysBefore, correctionDaysAfter = 62, 5
-	// rebookingDays is how many days from a reversal a correction with the same memo, or the row of
-	// a return, can be dated.
+	// rebookingDays is how many days from a reversal a correction with the same memo, or an already
+	// posted row of a return, can be dated.
 	rebookingDays = 21
 )
 
@@ -102,8 +102,8 @@ func (b *Book) settleReversed() {
 			b.noteImport(links[i].rowKey(), links[i].By)
 		}
 	}
-	// rowless has the reversed entries that no statement has posted or linked, and their reversals.
-	// It leaves out the entries of undone imports. uncorrected will have the entries that a row
+	// rowless has the reversed entries and the reversals that no statement has posted or linked. It
+	// leaves out the entries of undone imports. uncorrected will have the entries that a row
 	// accounts for and that have no correction.
 	var rowless, uncorrected []*Item
 	for _, it := range b.void {

@@ -73,8 +73,9 @@ func Variable(c *juno.Command) bool {
 	return true
 }
 
-// isPrimitive reports whether a text is one #transfer with a literal amount. With at most two
-// opening parentheses it cannot contain a lambda and its application.
+// isPrimitive reports whether a text begins with a #transfer and has at most two opening
+// parentheses, like one #transfer with a literal amount. Such a text cannot contain a lambda and
+// its application.
 func isPrimitive(text string) bool {
 	return strings.HasPrefix(text, "(#transfer ") && strings.Count(text, "(") <= 2
 }
@@ -242,7 +243,7 @@ const WindowRequests = 4096
 
 // These constants bound the encoded size of an ordinary and of an atomic batch, with the head that
 // precedes its commands. Consensus never splits a batch between two append messages
-// (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its text.
+// (docs/SPECIFICATION.md §3.2). A command of a batch has under 36 bytes besides its text.
 const (
 	BatchBytesMax  = 4 << 20
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax

@@ -24,7 +24,7 @@ type Movements struct {
 	payments []Payment
 
 	postings  []journal.Posting // that are being paired
-	places    []int             // the index of each of them in lines
+	places    []int             // their indexes in lines, unless they come from Applied.Ops
 	transfers []journal.Transfer
 	// made has one element for each line. Source is empty unless a payment has that line's number.
 	made []Payment // the payment of each line; Source is empty if it has none

@@ -51,7 +51,7 @@ type BankStatement struct {
 }
 
 // ClearedBalance has two balances at the end of a day, as they were after an import. Book includes
-// all postings, and Cleared only the ones that the bank is known to have.
+// all postings, and Cleared only the ones that the bank is known or presumed to have.
 type ClearedBalance struct {
 	Date          Date
 	Cleared, Book juno.Amount

@@ -3,9 +3,9 @@ package journal
 import "juno"
 
 // UpgradeKey is the key of the element that records how far an upgrade of the rules has scanned the
-// state. A large state is scanned in several steps, each as part of a later log entry, and the
-// element exists only in that case. Its first byte is shared with other elements of package
-// db/state, which reserves the second byte for it.
+// state. A large state is scanned in several steps, each after the first as part of a later log
+// entry, and the element exists only in that case. Its first byte is shared with other elements of
+// package db/state, which reserves the second byte for it.
 const UpgradeKey = "su"
 
 const upgradeVersion = 1

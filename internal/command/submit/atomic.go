@@ -33,7 +33,8 @@ func CheckMode(texts []string, mode juno.Mode) error {
 // Culprit returns the index of the command that caused the refusal of an atomic batch, or -1 if
 // none of the outcomes is a refusal.
 func Culprit(outcomes []juno.Outcome) int {
-	// The other commands of the batch are refused with juno.CodeAtomic.
+	// The other commands of the batch are refused with juno.CodeAtomic, unless they repeat an
+	// earlier command under its idempotency key.
 	refused := func(o juno.Outcome) bool { return o.Result.Status == juno.StatusRefused }
 	own := func(o juno.Outcome) bool { return refused(o) && o.Result.Code != juno.CodeAtomic }
 	if i := slices.IndexFunc(outcomes, own); i >= 0 {

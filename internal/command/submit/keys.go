@@ -57,13 +57,13 @@ type Keys struct {
 	Ledger Ledger
 	Name   string // the client that signs
 	Key    juno.PrivateKey
-	// Step, if not nil, is called at each step, in the caller's goroutine.
+	// Step, if not nil, is called at KeyDrawn and at KeyAcknowledged, in the caller's goroutine.
 	Step func(context.Context, Step)
 }
 
-// Register generates a key for a new client, and enrols it. Only an operator can do so. If an
-// earlier call had an unknown outcome and its change is in the log, this call finishes it, and the
-// outcome is Replayed.
+// Register enrols a new client. It generates the key, unless the directory has one of that name
+// that the ledger does not know. Only an operator can do so. If an earlier call had an unknown
+// outcome and its change is in the log, this call finishes it, and the outcome is Replayed.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, name)
 	if err != nil || settled != nil {
@@ -213,7 +213,8 @@ func (k *Keys) rotate(ctx context.Context, file string) (juno.Outcome, error) {
 	}, file)
 }
 
-// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's.
+// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's,
+// except another operator's on a ledger that protects its clients.
 func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	record, err := k.Ledger.Record(ctx, id)
 	switch {

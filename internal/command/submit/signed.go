@@ -7,11 +7,11 @@ import (
 	"juno"
 )
 
-// A signed batch is accepted wherever the payload of a signed command is, and is identified by its
-// first command. It is encoded as its head, followed by each command as a byte string. The first
-// byte tells the three kinds of payloads apart. The head of an atomic batch begins with
-// atomicHeadVersion. The head of an independent batch begins with the same byte as a command, so
-// independentMark precedes it.
+// Some functions, such as Ledger.SubmitSigned of package embedded, accept a signed batch in place
+// of the payload of a signed command. The batch is identified by its first command. It is encoded
+// as its head, followed by each command as a byte string. The first byte tells the three kinds of
+// payloads apart. The head of an atomic batch begins with atomicHeadVersion. The head of an
+// independent batch begins with the same byte as a command, so independentMark precedes it.
 
 const independentMark, atomicHeadVersion = 0, 2
 

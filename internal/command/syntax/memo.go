@@ -64,7 +64,7 @@ func skipForce(text string) string {
 }
 
 // BeginsProse takes the text after a verb, and reports whether it begins with a word that is not in
-// clauses, as prose does.
+// clauses, as prose does. It first skips the clause "force".
 func BeginsProse(text string) bool {
 	text = skipForce(text)
 	n := 0

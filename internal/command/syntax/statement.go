@@ -30,7 +30,7 @@ var valueWords = strings.Fields(`e x all and any as between by case date distinc
 	time timestamp timestamptz to when where zone`)
 
 // codeBeforeQuote matches the text before a quote if it can only belong to a statement, even one
-// whose first word is mistyped: it ends with an operator, with memo or ref, or inside the list
+// whose first word is mistyped: it ends with =, || or <>, with memo or ref, or inside the list
 // after VALUES or IN. It also matches a command of the shell that begins with a dot, and a row of
 // VALUES that a stray semicolon has cut off.
 var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
@@ -118,8 +118,8 @@ func OpenApostrophe(line string, following iter.Seq[string]) int {
 	}
 	rest, found := afterNextQuote(line, start, following)
 	// This line resembles a statement, so assume that a later quote closes its string. The
-	// exception is a quote that a word follows, on a line that has a Mark too or has another quote
-	// to pair with it.
+	// exception is a quote that a word follows, if the rest of its line has a Mark too or has
+	// another quote to pair with it.
 	if found && (firstWord(rest) == "" ||
 		strings.Count(rest, "'")%2 == 0 && !strings.Contains(rest, Mark)) {
 		return -1

@@ -45,7 +45,8 @@ func (a *attempts) hopeless() bool {
 }
 
 // overtaken returns the error of a commit whose attempts have all failed. It names the first query
-// that makes the commit depend on the whole ledger, if there is one.
+// that is not confined, if there is one, because such a query makes the commit depend on the whole
+// ledger.
 func (r *readSet) overtaken() error {
 	e := serializationFailure("other writes were committed while its reads were checked")
 	for _, read := range r.queries {

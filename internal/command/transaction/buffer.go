@@ -82,8 +82,8 @@ func (b *buffer) account(it *item, sign int) {
 	}
 }
 
-// pinBytes is about the number of bytes that the clause "expect moves", which pins a program, adds
-// to a command.
+// pinBytes is a generous allowance for the bytes that the clause "expect moves", which pins a
+// program, adds to a command.
 const pinBytes = 128
 
 // drop takes an item out of the transaction.

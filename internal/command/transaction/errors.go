@@ -60,7 +60,7 @@ func (e *UnknownError) Error() string { return e.Err.Error() }
 func (e *UnknownError) Unwrap() error { return e.Err }
 
 // refusedStates maps the codes of refusals to SQLSTATEs. Refused uses 23000 for a code that is not
-// listed.
+// listed, except if several writes have used up the gas that they share.
 var refusedStates = map[juno.Code]string{
 	juno.CodeFunds: "23514", juno.CodeAmount: "23514", juno.CodeScale: "22003",
 	juno.CodeRange: "22003", juno.CodeNumSize: "22003", juno.CodeLiteral: "22P02",

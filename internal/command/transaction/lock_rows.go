@@ -96,7 +96,7 @@ func (s *Session) lockRows(
 		if err == nil && (fresh || len(busy) > 0) {
 			continue
 		}
-		// Warn unless some rows were locked by name or every row of the result had a key.
+		// Warn unless some rows were locked by name or the keys of all the rows to lock are known.
 		s.leftUnlocked = len(named) == 0 && (rows.Keyless || !complete)
 		// With SKIP LOCKED, a worker depends only on the rows that it took, and not on the rest of
 		// its queue.

@@ -17,7 +17,7 @@ type lockMode uint8
 // the payments of a busy account normally do not wait for each other.
 const (
 	lockShare     lockMode = iota // the session has read the key, and it must not change
-	lockWrite                     // the session is sending a payment that changes the key
+	lockWrite                     // the session is sending a write that changes the key
 	lockExclusive                 // the session both reads and changes the key
 )
 

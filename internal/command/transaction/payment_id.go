@@ -20,8 +20,9 @@ func (it *item) skips(o juno.Outcome, repeats bool) bool {
 	case o.Result.Code == juno.CodeID:
 		return it.conflict != "reference"
 	}
-	// The reference is taken. ON CONFLICT (payment_id) covers that only for an exact repetition of
-	// a payment with an id: the ledger reports the repeated reference before it looks at the id.
+	// The reference or the name is taken. ON CONFLICT (payment_id) covers that only for an exact
+	// repetition of a payment with an id: the ledger reports the repeated reference before it looks
+	// at the id.
 	return it.conflict != idColumn || repeats && it.id != ""
 }
 

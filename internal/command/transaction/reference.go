@@ -14,7 +14,7 @@ import (
 // reference is accepted as a replay only if it is the only write of its block. Otherwise the second
 // run would skip that command and apply the other writes again. In an implicit block, such as a
 // driver's batch, a replay is also accepted beside payments that have a reference or an id of their
-// own.
+// own, unless the mode is Strict.
 
 // repetition records that the ledger already had one of the writes, so the writes that were sent
 // with it may be repetitions too. It lasts from Session.Start to the next Start, and so can outlast
@@ -58,7 +58,7 @@ func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
 }
 
 // paysUnnamed reports whether the item is live, may move money, and has neither a reference nor an
-// id. Such an item would pay again if it were sent again. A reversal of a whole entry cannot pay
+// id. Such an item might pay again if it were sent again. A reversal of a whole entry cannot pay
 // twice, and counts only if a trial has listed its changes.
 func (it *item) paysUnnamed() bool {
 	pays := it.entry != nil || len(it.changes) > 0

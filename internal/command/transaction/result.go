@@ -242,7 +242,8 @@ func (r *Result) sorted() *Result {
 }
 
 // placedBy reports whether the outcome o gives the item's position in the log. It does not for the
-// replay of a reference: the outcome names the first command, but the entry may be anywhere in it.
+// replay of an inserted entry with a reference: the outcome names the first command, but the entry
+// may be anywhere in it.
 func (it *item) placedBy(o *juno.Outcome) bool {
 	return o.Err == nil && !isRefused(*o) && o.Index != 0 &&
 		(!o.Replayed || it.entry == nil || it.unnamed)

@@ -69,7 +69,7 @@ func (s *Session) Batches(ctx context.Context) (bool, error) {
 }
 
 // checkWords refuses items whose verbs or clauses need juno.RulesAtomic on a ledger with earlier
-// rules, which would log them as a syntax error.
+// rules, which would log them as refused commands.
 func (s *Session) checkWords(ctx context.Context, items []*item) error {
 	for _, it := range items {
 		what := it.Needs()

@@ -91,8 +91,8 @@ func showsPayments(text string) bool {
 // guards implements protocol. A key is guarded if a query may have shown its account.
 func (s batchProtocol) guards(k statekey.Key) bool { return s.observed.has(k) }
 
-// widen implements protocol. A precondition of this version can name only accounts, so a read of
-// any other key makes the commit depend on the whole ledger.
+// widen implements protocol. A precondition of this version can name only accounts and balances. A
+// read of any key other than an account makes the commit depend on the whole ledger.
 func (batchProtocol) widen(d *dependence, _ *buffer) {
 	d.whole = d.whole || !statekey.AreAccounts(d.read)
 }

@@ -52,9 +52,9 @@ func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report,
 	})
 }
 
-// tryAfterKept tries items after the writes that the nodes keep, and asks the nodes to keep the
-// result. It also sends the tried items that the kept writes do not cover yet. After an error the
-// buffer has no kept writes.
+// tryAfterKept tries items after the writes that the nodes keep, and after the tried items that
+// those writes do not cover yet. It asks the nodes to keep these earlier items too. After an error
+// the buffer has no kept writes.
 func (p keyProtocol) tryAfterKept(
 	ctx context.Context, b *buffer, items []*item, at juno.Index,
 ) ([]finding, juno.Head, error) {

@@ -34,7 +34,8 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, er
 // commitDecides reports whether it is safe to leave a refusal of the untried items to COMMIT. That
 // is so if they are inserted entries whose trial can only pass them as they are, or fail the whole
 // transaction. With a savepoint, ON CONFLICT or a possible replay, the transaction could go on
-// without them.
+// without them. It also reports false under a request number, after an item that is not plain, and
+// below juno.RulesAtomic.
 func (s *Session) commitDecides(b *buffer) bool {
 	if s.state != Open || b != &s.buffer || !s.batches() || len(s.savepoints) > 0 ||
 		b.independent || b.request != 0 || b.summarize().exact > 0 {

@@ -46,8 +46,8 @@ func (b *Batch) Add(w Write) error {
 func (b *Batch) Size() int { return b.size }
 
 // RequireWords returns a *juno.RefusalError unless the ledger's rules version has journal commands,
-// and the verbs and clauses that the batch uses, except the ones that command.Parsed.Needs
-// overlooks.
+// and the verbs and clauses that the batch's statements use, except the ones that
+// command.Parsed.Needs overlooks.
 func (b *Batch) RequireWords(ctx context.Context, query Query, rules *Rules) error {
 	if err := rules.Require(ctx, query); err != nil {
 		return err

@@ -81,9 +81,9 @@ func (r *Rules) require(ctx context.Context, query Query, version int64, what st
 		"%s needs rules version %d: run juno upgrade", what, version)}
 }
 
-// RequireWords returns a *juno.RefusalError if a command has verbs or clauses of rules version 4 or
-// later that the ledger's rules lack. The ledger would log the command as a syntax error. See
-// command.Parsed.Needs for the clauses that it overlooks.
+// RequireWords returns a *juno.RefusalError if a command's statements have verbs or clauses of
+// rules version 4 or later that the ledger's rules lack. The ledger would log the command as a
+// syntax error. See command.Parsed.Needs for the clauses that it overlooks.
 func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
 	version, what := needsRules(c)
 	if version == 0 {

@@ -34,7 +34,8 @@ func (p *Party) DescribeMode(m *juno.ModeChange) string {
 }
 
 // ReviewMode reads a change of the mode that was begun elsewhere, and refuses it unless it equals
-// asked. If asked has no reason or no number, the file's are accepted. It signs nothing.
+// asked. If asked has no reason or no number, the file's are accepted, unless the number is more
+// than numberAheadMax ahead of now. It signs nothing.
 func (p *Party) ReviewMode(asked juno.ModeChange, file string, payload []byte, now time.Time) (
 	*juno.ModeChange, error,
 ) {

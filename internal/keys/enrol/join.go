@@ -24,9 +24,9 @@ type Joined struct {
 	Node    juno.NodeID // meaningful only for a node's key; provisional unless Enrolled
 	// Enrolled says that the genesis or the newest known membership has the key.
 	Enrolled bool
-	// Replaces is not empty if the key is to replace another one. It describes the holder of
-	// that key under the same name or address, or is the path of that key's file in the
-	// directory.
+	// Replaces is not empty if the key is not enrolled yet and is to replace another one. It
+	// describes the holder of that key under the same name or address, or is the path of that key's
+	// file in the directory.
 	Replaces string
 	Next     bool // the key is stored beside the present one until it is in force
 	Moved    bool // File was deleted
@@ -38,8 +38,8 @@ type Joined struct {
 // no log, and are copied. No key is decrypted.
 //
 // A key must either have the role and the name (for a node, the address) in the ledger that its
-// request asks for, or not be in the ledger yet. A key that is to replace another is accepted only
-// with replace. Nothing is changed if a key is refused.
+// request asks for, or not be in the ledger yet. A key that is not enrolled yet and is to replace
+// another is accepted only with replace. Nothing is changed if a key is refused.
 func (l *Ledger) Join(path string, files []string, replace bool) (_ []Joined, err error) {
 	j := &joining{Ledger: *l, replace: replace}
 	if err := j.open(path, len(files)); err != nil {

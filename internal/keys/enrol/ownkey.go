@@ -44,8 +44,8 @@ func LoadKey(path string) (*keyfile.File, error) {
 	return nil, err
 }
 
-// loadOwnKey reads a key file. It takes the name and the role from the file's path if that is
-// in a data directory, and otherwise from the request beside the file.
+// loadOwnKey reads a key file. It takes the name and the role from the file's path if that is a
+// present key of a data directory, and otherwise from the request beside the file.
 func loadOwnKey(path string) (*ownKey, error) {
 	f, err := LoadKey(path)
 	if err != nil {

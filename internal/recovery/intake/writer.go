@@ -30,8 +30,8 @@ import (
 	"juno/wal"
 )
 
-// ErrNotProven means that the audit has refused a history, or that the history contradicts the
-// log which it should continue.
+// ErrNotProven means that the audit, or the execution during an import, has refused a history, or
+// that the history contradicts the log which it should continue.
 var ErrNotProven = errors.New("not proven")
 
 // importBatchBytes is how many bytes of entries are collected before they are written and

@@ -107,8 +107,8 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 	return parent, ledger, err == nil
 }
 
-// list lists the archive's parts, beginning with the part that has the entry from. A complete
-// listing is kept for later reads.
+// list lists the archive's parts from the part that has the entry from on, and perhaps some earlier
+// ones. A complete listing is kept for later reads.
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err != nil {

@@ -176,9 +176,9 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 	return nil
 }
 
-// openSources opens the source, and then the others. The caller closes them, also after an
-// error. If a directory's last entries cannot be certified (see decideEnd), that is an error in
-// a ledger that always has one voter, and otherwise a warning.
+// openSources opens the source, and then the others. The caller closes them, also after an error.
+// If decideEnd fails for a directory, for example because its key is locked, that is an error in a
+// ledger that always has one voter, and otherwise a warning.
 func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, error) {
 	// Prove has chosen a span of the directory, and the others only fill its damaged entries.
 	if h.goal != nil && h.Kind == Directory {

@@ -10,9 +10,9 @@ import (
 // Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
 // there are none.
 type Loss struct {
-	// HasHead says that the source's history includes the head of the recovery. Otherwise only
-	// the terms of its entries tell which were kept, and that is uncertain: if all nodes were
-	// rolled back, they may use a term a second time.
+	// HasHead says that the source's entries include the head of the recovery. Otherwise only the
+	// terms of its entries tell which were kept, and that is uncertain: if all nodes were rolled
+	// back, they may use a term a second time.
 	HasHead bool
 	// From and To are the first and the last lost entry.
 	From, To juno.Index

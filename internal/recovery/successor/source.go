@@ -84,9 +84,9 @@ func openSource(
 	return s, err
 }
 
-// Archived returns the last entry of s.Archive, according to the names of its files. It lists only
-// the files from the source's head on, so the result is reliable only if the archive reaches that
-// far.
+// Archived returns the last entry of s.Archive, according to the names of its files. It lists the
+// files from the source's head on, and goes back only until it finds one that begins no later than
+// the head.
 func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 	store, err := archivefile.Open(s.Archive)
 	if err != nil {

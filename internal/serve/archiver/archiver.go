@@ -15,10 +15,10 @@
 // In a ledger of one voter, the primary is the directory that writes, and a standby is a copy that
 // follows the archive. A copy takes over when it begins to write, by juno promote, by juno resume
 // or by an ordinary write. It is then a new writer, and the directory that it was copied from is
-// the original. A timeline is one branch of the history in an archive. A new one begins where a
-// takeover abandons entries of the former primary. The guard (package takeover) compares a
-// directory with its archive and decides these matters. The tracker (package coverage) remembers
-// which entries the regular archive has had.
+// the original. A timeline is one branch of the history in an archive. A promotion normally begins
+// a new one, and so does a resume that abandons entries of the former primary. The guard (package
+// takeover) compares a directory with its archive and decides these matters. The tracker (package
+// coverage) remembers which entries the regular archive has had.
 package archiver
 
 import (
@@ -82,7 +82,7 @@ type Archiver struct {
 
 	inService bool // Options.inService
 
-	tracker *coverage.Tracker // nil until a round has found that this is the regular archive
+	tracker *coverage.Tracker // nil until a round finds the regular archive, or Lacking sets it
 	accept  bool              // Options.AcceptLoss
 	// warning is the tracker's last warning, which is not printed again.
 	warning string

@@ -47,17 +47,17 @@ func (a *Archiver) timelineRound() takeover.Round {
 	}
 }
 
-// checkFenceable checks the archive in the first round after a confirmed takeover. An empty
-// location may be the mount point of the original's archive, where the original never sees the new
-// entries and so is not fenced. That is an error if the archive is known to have had files, and
-// otherwise a warning.
+// checkFenceable checks the archive in the first round after a takeover that an operator has
+// ordered. An empty location may be the mount point of the original's archive, where the original
+// never sees the new entries and so is not fenced. That is an error if the archive is known to have
+// had files, and otherwise a warning.
 func (a *Archiver) checkFenceable(ctx context.Context) error {
 	if a.tracker == nil {
 		return nil
 	}
 	a.tracker.TakesOver = false
 	// had lists the ranges of entries that the archive is known to have had. resumed is the newest
-	// takeover that an operator has confirmed; its First is 0 if there is none. seen says that this
+	// takeover that an operator has ordered; its First is 0 if there is none. seen says that this
 	// destination is known to have had files of the ledger.
 	path, had := a.to.dir.Path, a.tracker.Last().Had
 	known, _ := lineage.ReadKnown(vfs.OS{}, path) // a damaged file skips this check

@@ -101,7 +101,7 @@ func (f *Flags) refuseCopy(
 ) error {
 	copied := backend.IsCopy(dir.Path)
 	var writer lineage.Writer
-	// writer is the newest takeover. Its First stays 0 if there was none.
+	// writer is the newest takeover or resume. Its First stays 0 if there was none.
 	if all := lineage.Read(vfs.OS{}, dir.Path); len(all) > 0 {
 		writer = all[len(all)-1]
 	}
@@ -137,7 +137,7 @@ func isClusterNode(dir *datadir.Directory) bool {
 }
 
 // hasArchivedTakeover reports whether the archive has the first entry of w, which is the newest
-// takeover of the directory.
+// takeover or resume of the directory.
 func (f *Flags) hasArchivedTakeover(
 	ctx context.Context, o backend.Options, dir *datadir.Directory, w lineage.Writer,
 	configured bool,

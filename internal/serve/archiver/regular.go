@@ -17,8 +17,8 @@ import (
 
 // Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.
 // The regular archive is the one that the settings name. Without that setting, it is the first one
-// that has let the node drop entries. If the node has no such setting and drops no entries either,
-// every destination counts as regular.
+// that has let the node drop entries. If the node has no such setting and log_kept is not
+// "archived", every destination counts as regular.
 
 // otherDestinationsMax limits how many destinations besides the regular archive are remembered.
 const otherDestinationsMax = 100

@@ -88,12 +88,12 @@ func statementsEnded(text string) int {
 	return 0
 }
 
-// beginsJournal reports whether c is a journal command or the beginning of one. If so, a mark
-// in one of its comments or in the next statement does not make it a memo.
+// beginsJournal reports whether c is a journal command or an unfinished one that has a string or a
+// bracket. If so, a mark in one of its comments or in the next statement does not make it a memo.
 func beginsJournal(c syntax.Command) bool {
 	_, err := journal.Parse(c.Text)
-	// Either the text parses, or it has an open string or bracket, and the parser has stopped only
-	// at its end or at a program.
+	// Either the text parses, or it is unfinished and has a string or a bracket, and the parser has
+	// stopped only at its end or at a program.
 	return err == nil || c.Open && strings.ContainsAny(c.Text, `"{(`) &&
 		(err.Offset == len(c.Text) || c.Text[err.Offset] == '(')
 }

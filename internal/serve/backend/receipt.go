@@ -14,7 +14,7 @@ import (
 
 // localReceipt returns the receipt that a ledger in this process can prove alone. With four or more
 // voters, one node's signature does not prove a result. The result is then left out, and partial is
-// true.
+// true if the entry is a command.
 func localReceipt(
 	ctx context.Context, ledger *embedded.Ledger, index juno.Index,
 ) (text []byte, partial bool, err error) {

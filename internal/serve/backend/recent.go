@@ -9,10 +9,10 @@ import (
 )
 
 // queryRecent runs a query on the session's backend. A query AS OF a time fails with
-// juno.ErrMissing if an entry with that time could still be appended. For a recent time, only
-// the process that runs the node can rule that out. A shell releases the lock while its input
-// pauses, which must not change its results. So a session that has released the lock takes it
-// again for such a query, unless a service has asked for it.
+// juno.ErrMissing if an entry with that time could still be appended. For a recent time with no
+// later entry, only the process that runs the node can rule that out. A shell releases the lock
+// while its input pauses, which must not change its results. So a session that has released the
+// lock takes it again for such a query, unless a service has asked for it.
 func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	rows, err := s.backend.Query(ctx, q)
 	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {

@@ -81,9 +81,9 @@ func (k *Remote) Track() {
 	k.InternalFollowKey(inside.Key{})
 }
 
-// Head implements Backend. With Track it waits until the head includes the acknowledged writes,
-// but returns an older head if the voters confirm none within seenWithin of the last write.
-// Without Track it is the newest head in the responses so far, and no node is asked.
+// Head implements Backend. With Track it waits until the head includes the acknowledged writes, but
+// returns an older head if the voters confirm none within seenWithin of the last write. Without
+// Track it is the newest head that f+1 voters have confirmed so far, and no node is asked.
 func (k *Remote) Head() juno.Head {
 	if k.tracker == nil {
 		return k.Client.Head()

@@ -164,8 +164,8 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 // selectsAll matches a query that may have * among its results.
 var selectsAll = regexp.MustCompile(`(?i)\*\s*(,|from\b)|\btable\b`)
 
-// lacksColumns reports whether the nodes run a release whose tables have fewer columns. Nodes are
-// never downgraded, so they are no longer asked once they have the columns.
+// lacksColumns reports whether the nodes run a release whose tables have fewer columns. The nodes
+// are no longer asked once they have the columns, so a later downgrade goes unnoticed.
 func (k *Remote) lacksColumns(ctx context.Context) bool {
 	if k.schemas.complete.Load() {
 		return false

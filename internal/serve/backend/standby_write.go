@@ -81,7 +81,8 @@ func (s *Standby) Signer(name string) (Signer, error) {
 	return standbySigner{s, name}, nil
 }
 
-// standbySigner makes the standby take over with the first command that is not an observation.
+// standbySigner makes the standby take over with the first command that is not an observation, or
+// with any call of SubmitSigned.
 type standbySigner struct {
 	standby *Standby
 	name    string

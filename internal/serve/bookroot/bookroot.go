@@ -1,6 +1,6 @@
 // Package bookroot reads the directory that juno gateway --books serves, which is called the root.
 //
-// Each subdirectory of the root is a book: one tenant's ledger, with a file of tokens. Two records
+// A book is a subdirectory of the root with one tenant's ledger and a file of tokens. Two records
 // keep a ledger from being served to the wrong tenant. [Names] binds each ledger to the name of its
 // book, and a [Binding] binds a token file to its ledger. The gateway checks both before it opens a
 // book. [List] makes the same checks for the subcommands that work on all books.
@@ -113,7 +113,8 @@ func List(root string, warn func(string)) ([]Book, error) {
 }
 
 // read returns the book in a subdirectory. isBook is false unless the subdirectory has a genesis
-// file or a token file, or cannot be read. read does not check the stored names.
+// file or a token file, or cannot be read. It is always false for lost+found and for a name with a
+// leading dot. read does not check the stored names.
 func read(root, name string) (b Book, isBook bool) {
 	b = Book{Name: name, Path: filepath.Join(root, name)}
 	info, err := os.Stat(b.Path)

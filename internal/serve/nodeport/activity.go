@@ -16,7 +16,7 @@ type readerKey struct{}
 
 // listedQuery runs a query, and lists it as a session in the node's activity registry (the source
 // of pg_stat_activity) until its rows are closed. The session has the client's name but no token,
-// so a user whose token has the same name does not see it. The registry is nil if nothing shows it.
+// so a token of the same name is not enough to see it. The registry is nil if nothing shows it.
 func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	registry := p.ledger.Internal(inside.Key{}).Registry().Load()
 	if registry == nil {

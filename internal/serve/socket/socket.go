@@ -21,7 +21,7 @@ import (
 const Name = "socket"
 
 // queueBytesMax bounds the bytes that wait to be written to one connection. The responses to the
-// largest atomic batch fit within it.
+// largest atomic batch fit within it, unless its results are long.
 const queueBytesMax = 64 << 20
 
 // queue holds frames, so that a sender never waits for the other process.

@@ -99,7 +99,7 @@ func parseBounds(text string) (lower, length int, rest string, err error) {
 func parseElement(s string) (v types.Value, rest string, ok bool) {
 	s, quoted := strings.CutPrefix(s, `"`)
 	var b []byte
-	kept, escaped := 0, false // kept is the length of b without trailing white space
+	kept, escaped := 0, false // kept is the length of b without trailing unescaped white space
 	for i := 0; i < len(s); i++ {
 		switch ch := s[i]; {
 		case ch == '\\' && i+1 < len(s):

@@ -14,7 +14,7 @@ type tokens struct {
 	counts []int32 // the number of items in each array and object not yet reached
 }
 
-// tokenize returns the tokens of a text, or false if the text is not valid JSON.
+// tokenize returns the tokens of a jsonb text, or false if the text is not valid JSON.
 func tokenize(text string) (*tokens, bool) {
 	t := &tokens{parser: parser{text: text, mode: checkEscapes}}
 	if _, err := t.value(0); err != nil || t.at != len(text) {

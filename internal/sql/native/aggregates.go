@@ -9,8 +9,8 @@ import (
 )
 
 // sums lists the Juno profile's sum of integers and booleans, which is an integer, and its avg of
-// booleans. It also lists the aggregates total, median and percentile. Most are copies of
-// PostgreSQL's signatures with other types.
+// booleans. It also lists the aggregates total, median and percentile. sum, avg and total are
+// copies of PostgreSQL's signatures, with other types or another name.
 func (l *list) sums() {
 	for _, t := range []types.Type{integer, boolean} {
 		sum := l.find("sum", integer)

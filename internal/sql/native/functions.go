@@ -26,7 +26,7 @@ func (l *list) windows() {
 	window("percent_rank cume_dist", float)
 	window("lag lead first_value last_value", element, element).flags(types.KeepsCurrency)
 	// PostgreSQL takes an offset or a number of buckets as an int4. The Juno profile, whose
-	// integers are all int8, also gets overloads for that type.
+	// integers are all int8, gets overloads for that type instead.
 	for _, count := range []types.Type{types.Int4, integer} {
 		o := window("lag lead nth_value", element, element, count)
 		o = append(o, window("lag lead", types.AnyCompatible,

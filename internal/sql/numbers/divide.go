@@ -9,8 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An inexact result gets enough decimal places for about significantDigits significant digits, but
-// at most inexactScaleMax places.
+// Except in integerPower, an inexact result gets enough decimal places for about significantDigits
+// significant digits, but at most inexactScaleMax places.
 const (
 	significantDigits = 16
 	inexactScaleMax   = 1000

@@ -53,8 +53,8 @@ func aggregate(name string, state func() types.Aggregator, result types.Type, ar
 	return &types.Signature{Name: name, Args: args, Result: result, Aggregate: state}
 }
 
-// named prefixes an error about a number with the name of the function, if the profile has
-// ExactNumbers. It returns other errors unchanged.
+// named prefixes an outOfRange, invalidText or wrongType error with the name of the function, if
+// the profile has ExactNumbers. It returns other errors unchanged.
 func named(e *types.Env, name string, err error) error {
 	if err == nil || !e.Profile.ExactNumbers {
 		return err

@@ -7,9 +7,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// The results of the functions in this file are rounded to the scale that PostgreSQL chooses from
-// an estimate of their size. The rounding is correct except very near a tie; see roundFloat. For
-// choosing the scale, a fraction counts as the decimal that Decimal.Finite returns.
+// The results of the functions in this file are rounded to the scale that PostgreSQL chooses.
+// Except in integerPower, it depends on an estimate of their size. The rounding is correct except
+// very near a tie; see roundFloat. For choosing the scale, a fraction counts as the decimal that
+// Decimal.Finite returns.
 
 // The SQLSTATEs for an argument outside the domain of a logarithm or a power.
 const (

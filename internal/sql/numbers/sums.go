@@ -38,8 +38,8 @@ func sums() (list []*types.Signature) {
 // total adds up decimals. It adds in an int64 as long as it can, which needs no allocation.
 type total struct {
 	near, far Decimal // their sum is the total; far takes what would overflow near
-	// scales counts the terms of each scale, so that terms can be removed again. The largest scale
-	// that has terms is the scale of the sum.
+	// scales counts the terms of each scale, so that terms can be removed again. If no term is a
+	// fraction, the largest scale that has terms is the scale of the sum.
 	scales []int64
 	kept   int // the bytes charged to the memory budget so far
 }
@@ -86,7 +86,8 @@ func (t *total) keep(e *types.Env) error {
 	return e.Keep(more)
 }
 
-// sum returns the total, with the largest scale among the terms that have not been removed.
+// sum returns the total of the terms that have not been removed. If none of them is a fraction, it
+// has their largest scale.
 func (t *total) sum() Decimal {
 	scale := len(t.scales) - 1
 	for scale > 0 && t.scales[scale] == 0 {

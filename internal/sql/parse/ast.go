@@ -112,7 +112,7 @@ type Expr struct {
 	Base, Else   *Expr // the parts of a CASE; may be nil
 	Whens, Thens []*Expr
 
-	depth int // the depth of the tree below it
+	depth int // the depth of its tree, not counting what is in Query and Call
 }
 
 // Ident is a name and its place.
@@ -126,7 +126,7 @@ type Ident struct {
 type TypeName struct {
 	// Name is the name in pg_type if the type is written in standard SQL: int4 for integer, bpchar
 	// for char. Otherwise it is as written, in lower case unless it is quoted. With SQLiteTokens, a
-	// quoted name without a schema is in lower case too.
+	// quoted name without a schema is in lower case too, and DOUBLE alone is float8.
 	Name       string
 	Modifier   types.Modifier // char is char(1), except in a literal and with SQLiteTokens
 	Array      bool

@@ -206,9 +206,10 @@ func (p *Parser) asOf() *AsOf {
 	return a
 }
 
-// precedesOperand is called at a word that a parenthesis follows, and reports whether the word is a
-// keyword before an operand. That is so in AS OF DATE (d) and AS OF DATE (SELECT …). It is not so
-// for a function, as in AS OF date(d) or date (d, '+1 day'), nor for a type with a precision.
+// precedesOperand is called at a word that a parenthesis follows, and reports whether a DATE or
+// TIMESTAMP there is a keyword before an operand. That is so in AS OF DATE (d) and AS OF DATE
+// (SELECT …). It is not so for a function, as in AS OF date(d) or date (d, '+1 day'), nor for a
+// type with a precision.
 func (p *Parser) precedesOperand() bool {
 	open := p.PeekAt(1)
 	if next := p.PeekAt(2); next.Kind == TokenWord && queryWords[next.Text] {

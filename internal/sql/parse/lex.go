@@ -369,8 +369,7 @@ func (l *Lexer) dollar() (Kind, string) {
 }
 
 // operator reads the longest operator, as PostgreSQL does. It cannot contain the start of a
-// comment, and it can end in + or - only if it contains a byte that no operator of standard SQL
-// has.
+// comment. An operator of several bytes can end in + or - only if it contains one of ~!@#%^&|`?.
 func (l *Lexer) operator() string {
 	if l.at(0) == ':' {
 		l.pos += 2
@@ -384,10 +383,10 @@ func (l *Lexer) operator() string {
 	return l.text[start:l.pos]
 }
 
-// operators examines the run of operator bytes that begins here. If it contains a byte that no
-// operator of standard SQL has, the run is one operator. Otherwise one operator ends at the last
-// byte that is not + or -, and each + or - after that is an operator of its own. The run is
-// examined only once, because it may be a million bytes long.
+// operators examines the run of operator bytes that begins here. If it contains one of the bytes
+// ~!@#%^&|`?, the run is one operator. Otherwise one operator ends at the last byte that is not +
+// or -, and each + or - after that is an operator of its own. The run is examined only once,
+// because it may be a million bytes long.
 func (l *Lexer) operators() {
 	end, other := l.pos, false
 	l.signs = l.pos

@@ -50,8 +50,9 @@ func (l *Lexer) command(t *Token) bool {
 //
 // But the text may also be a command in another language, which can begin with a memo: free text up
 // to syntax.Mark (##CODE). A memo such as "Post Ann's rent" may seem to have a string. So the
-// result is false if the mark occurs outside any closed string or program. It is also false if the
-// text begins like prose and has an apostrophe directly after a word.
+// result is false if the mark occurs in the statement outside any comment, closed string or
+// program. It is also false if the text begins like prose and has an apostrophe directly after a
+// word.
 func (l *Lexer) hasValues(verb string) (found bool) {
 	ahead := *l
 	ahead.pos, ahead.journal.open = l.pos+len(verb), true

@@ -44,8 +44,8 @@ func (l *Lexer) isSlice() bool {
 }
 
 // squareBracket reads a square bracket. In SQLite it begins a quoted name, [name]. It is read as
-// PostgreSQL's symbol instead if it follows ARRAY or another [, or follows a value without a space,
-// as in a[1].
+// PostgreSQL's symbol instead if it follows ARRAY or another [, or follows a name, a parameter or a
+// closing bracket without a space, as in a[1].
 func (l *Lexer) squareBracket(t *Token) {
 	last := l.last
 	value := last.Kind == TokenQuoted || last.Kind == TokenParam ||

@@ -38,8 +38,8 @@ func backendFunctions() (l list) {
 	return l
 }
 
-// terminate implements pg_terminate_backend(pid [, timeout]). With a timeout in milliseconds, it
-// waits for the session to end, and returns false if that takes longer.
+// terminate implements pg_terminate_backend(pid [, timeout]). With a positive timeout in
+// milliseconds, it waits for the session to end, and returns false if that takes longer.
 func terminate(s *Session, _ *types.Call, a []value) (value, error) {
 	var millis int64
 	if len(a) > 1 {

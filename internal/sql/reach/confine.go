@@ -71,7 +71,8 @@ func (c keyColumn) keys(values ...string) (all []statekey.Key, ok bool) {
 			all = append(all, statekey.OfRow(c.module, v))
 		case c.kind == statekey.Row, c.kind == statekey.ID && syntax.CheckID(v) != nil:
 			return nil, false
-		// An invalid name needs no key, because no row can ever have it.
+		// An invalid name needs no key, because a row can have it only as a label, which
+		// statekey.Labels covers.
 		case juno.CheckName(v) == nil:
 			all = append(all, c.kind.Key(v))
 		}

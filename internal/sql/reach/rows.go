@@ -20,10 +20,10 @@ func (q *Query) Lock() (parse.Lock, bool) {
 }
 
 // Rows describes the tables whose rows a query locks with FOR UPDATE or FOR SHARE. A row is locked
-// by its key. Unless Named gives all those keys or Listed is false, the caller runs the query that
-// Naming returns, which has them in extra columns, and passes each result row to Append. For SKIP
-// LOCKED, the caller then runs the query that Without returns, which leaves out the rows that
-// others have locked.
+// by its key. If Listed is true, and either Named does not give all those keys or the query has
+// SKIP LOCKED, the caller runs the query that Naming returns, which has them in extra columns, and
+// passes each result row to Append. For SKIP LOCKED, the caller then runs the query that Without
+// returns, which leaves out the rows that others have locked.
 type Rows struct {
 	*Query
 	tables []lockedTable
@@ -44,7 +44,7 @@ type Row struct {
 	Key   statekey.Key
 	Table string
 	place int // the position of its table in Rows.tables
-	// value is the text of the row's key column.
+	// value is the text of the row's key column. Named leaves it empty.
 	value string
 }
 
@@ -133,8 +133,8 @@ func (r *Rows) Named() (rows []Row, all bool) {
 	return rows, all
 }
 
-// Without returns the query with a condition that leaves out the given rows. It also removes SKIP
-// LOCKED, which nodes of earlier releases refuse.
+// Without returns the query with a condition that leaves out the given rows. It also removes the
+// last SKIP LOCKED, which nodes of earlier releases refuse.
 func (r *Rows) Without(rows []Row) juno.Query { return r.filtered(rows, "NOT IN") }
 
 // Only returns the text of the query restricted to the given rows, or "" if there are no rows or
@@ -147,8 +147,8 @@ func (r *Rows) Only(rows []Row) string {
 }
 
 // filtered returns the query with the condition "key column operator (values of rows)" for each
-// locked table that has some of the rows. operator is IN or NOT IN. SKIP LOCKED is replaced by
-// spaces, so that the offsets of the parsed query stay valid.
+// locked table that has some of the rows. operator is IN or NOT IN. The last SKIP LOCKED is
+// replaced by spaces, so that the offsets of the parsed query stay valid.
 func (r *Rows) filtered(rows []Row, operator string) juno.Query {
 	out, skip := r.query, r.parsed.Lock.Skip
 	out.Text = out.Text[:skip[0]] + strings.Repeat(" ", skip[1]-skip[0]) + out.Text[skip[1]:]

@@ -101,7 +101,7 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	// The second switch gives the result its currency.
 	switch {
 	case s.Direct > 0:
-		// The result of a percentile gets none.
+		// The result of percentile_cont or percentile_disc gets none.
 	case keeps && hasCurrency(arg):
 		// A function such as sum or max returns an amount in the currency of its argument.
 		v.currency = r.aggregateCurrency(call, amount, owner)
@@ -182,7 +182,8 @@ func (r *resolver) aggregateLevel(call *tree.Expr, sc *scope) *scope {
 	return owner
 }
 
-// checkFraction makes a percentile fail on an invalid fraction even if it has no rows.
+// checkFraction makes percentile_cont and percentile_disc fail on an invalid fraction even if they
+// have no rows. It does not check an array of fractions.
 func (r *resolver) checkFraction(v value) value {
 	if v.Aggregate == nil || v.Func.Direct != 1 || v.Args[0].Type != types.Float8 {
 		return v

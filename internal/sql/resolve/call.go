@@ -229,7 +229,8 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 }
 
 // specialCall resolves the calls that have no signature, such as coalesce and GROUPING, and reports
-// whether e is one. It also refuses a misplaced or missing *, as in sum(*) and count().
+// whether e is one. It also refuses a misplaced or missing *, as in sum(*) in Juno's dialect and
+// count() in PostgreSQL's.
 func (r *resolver) specialCall(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
 	if v, ok := r.setting(name, e.Start); ok && len(e.Args) == 0 {
 		return v, true

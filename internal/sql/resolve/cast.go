@@ -25,8 +25,8 @@ func (r *resolver) conversion(from, to types.Type) (convert types.Scalar, _ type
 		return c.Convert, c.Context
 	}
 	// The list has no such cast. An array is converted element by element. Any value can become a
-	// Dynamic, as its text if its stored form is not the one that results show. A cast from or to a
-	// string type, or from Dynamic, goes through the text form.
+	// Dynamic, as its text if it is not a timestamptz and its stored form is not the one that
+	// results show. A cast from or to a string type, or from Dynamic, goes through the text form.
 	switch {
 	case from.Element() != 0 && to.Element().Array() == to:
 		element, context := r.conversion(from.Element(), to.Element())

@@ -229,9 +229,10 @@ func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 // checkedClock checks one argument of the time function s. A NULL needs no check, nor does a known
-// time without a unit modifier. A constant is checked at once if modifier is constant too. Unless
-// that settles it, the argument is wrapped in a function that warns when the statement runs.
-// modifier is the first modifier if v is a time that has one, and otherwise an empty text.
+// time without a unit modifier. A constant whose type passes isClassic is checked at once if
+// modifier is constant too. Unless that settles it, the argument is wrapped in a function that
+// warns when the statement runs. modifier is the first modifier if v is a time that has one, and
+// otherwise an empty text.
 func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modifier value) value {
 	if v.isNull() || kind == clockTime && !isUnitModifier(modifier.Value.Text) && isKnownTime(v) {
 		return v

@@ -279,8 +279,8 @@ func dateBound(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 // boundIndexes prepares a comparison of a log index column with fixed numbers, and reports whether
-// the values are such a comparison. It converts the numbers instead of the column: each becomes an
-// integer, or a float between the same two indexes.
+// the values are such a comparison. It converts the numbers instead of the column: each numeric
+// becomes an integer, or a float between the same two indexes.
 func (r *resolver) boundIndexes(values []value, t types.Type) bool {
 	column := slices.IndexFunc(values,
 		func(v value) bool { return v.index && v.Op == tree.OpColumn })

@@ -77,8 +77,8 @@ func (r *resolver) leavesOf(operands []*relation, seen map[*relation]bool) (leav
 }
 
 // watchMerge watches the first column of amounts whose currency is not also a column. One watcher
-// wraps that column in all leaves, with the whole row as its keys. So it warns if two rows are
-// equal although their currencies differ.
+// wraps that column in all leaves, with the row as its keys, up to watchKeysMax columns. So it
+// warns if two rows are equal although their currencies differ.
 func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 	width := len(rel.outputs)
 	for i, o := range rel.outputs {
@@ -100,9 +100,9 @@ func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 	}
 }
 
-// watchGroups adds a condition to HAVING for each amount that a SELECT groups by. The condition
-// warns of mixed currencies. It finds them with aggregates, so that the groups can still be
-// computed from column blocks.
+// watchGroups adds a condition to HAVING for each amount that a SELECT groups by, unless
+// mixedInGroup finds that no check is needed or possible. The condition warns of mixed currencies.
+// It finds them with aggregates, so that the groups can still be computed from column blocks.
 func (r *resolver) watchGroups(s *tree.Select) {
 	for i, key := range s.GroupBy {
 		m, ok := r.equalKeys[key]
@@ -148,7 +148,8 @@ func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	switch of, w := amount.currency(), like.Window; {
 	case of == nil, r.isFrom(of, r.pinned.has), r.level(of, sc) != sc,
 		w != nil && !r.isGrouped(sc, of):
-		// The currency is unknown, pinned to one value, or not available to this query or window.
+		// The currency is unknown, is pinned to one value, belongs to an outer query, or is not
+		// available to the window.
 		return nil
 	case of.Op != tree.OpColumn: // a computed currency may be mixed within one row
 	case w == nil && !sc.hasSets && r.isGrouped(sc, of),

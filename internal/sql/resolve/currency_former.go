@@ -15,9 +15,10 @@ import (
 // former is the currency that a value probably has, if it has none for certain.
 type former struct {
 	of currency
-	// scaled is true if the value is an amount times a factor that is the same in all rows. The
-	// factor may be an exchange rate, but one rate cannot suit two currencies. So sum and avg
-	// refuse scaled amounts of different currencies.
+	// scaled is true if the value is an amount times a factor that is the same in all rows, or that
+	// depends only on the column side (see isScale). The factor may be an exchange rate, but one
+	// rate cannot suit two currencies. So sum and avg refuse scaled amounts of different
+	// currencies.
 	scaled bool
 }
 
@@ -117,8 +118,8 @@ func (r *resolver) productFormer(amount, factor value) former {
 		return former{}
 	case r.isSign(factor.Expr):
 		return amount.former
-	// One factor for all rows makes a scaled amount. Any other factor may be the rate for the row's
-	// currency.
+	// One factor for all rows, or one for each side, makes a scaled amount. Any other factor may be
+	// the rate for the row's currency.
 	case r.isScale(factor.Expr) && ofKey(amount) != nil:
 		return former{either(amount), true}
 	}

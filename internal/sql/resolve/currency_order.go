@@ -65,8 +65,8 @@ func unchecked(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// compareSign removes the currency check of a, if a is a min or max and b is the constant zero, as
-// in min(balance) >= 0. An amount has the same sign at any exchange rate.
+// compareSign removes the currency check of a, if a is the aggregate min or max and b is the
+// constant zero, as in min(balance) >= 0. An amount has the same sign at any exchange rate.
 func (r *resolver) compareSign(a, b value, sc *scope) {
 	if signOf(b.Expr) != "0" {
 		return

@@ -29,7 +29,7 @@ type watches struct {
 	sortKeys map[*tree.Expr]meeting
 	// equalKeys has the amounts by which rows are grouped or partitioned.
 	equalKeys  map[*tree.Expr]meeting
-	aggregates map[*tree.Expr]meeting // the ones that do not refuse different currencies
+	aggregates map[*tree.Expr]meeting // the ones that watchAggregate is to check
 	relations  map[*tree.Query]*relation
 	// named has the text columns that the statement compares with something. If a currency column
 	// is among them, the statement may handle the currencies itself.
@@ -43,7 +43,7 @@ type watches struct {
 	dropped    []dropped
 	arrays     []sortedArray
 	places     int64 // the number of the latest place; see types.Env.First
-	watchParts int   // the parts that watching has added to the tree
+	watchParts int   // an estimate of the parts that watching adds
 }
 
 type columnKey struct {
@@ -315,7 +315,8 @@ func (r *resolver) watcher(done string) watcher {
 		}
 		first, ok := c.First(args[1].Int, of, keys...)
 		if !ok {
-			// There is no memory for more keys, so compare with the first currency under any key.
+			// There is no memory for more keys, so all the keys that are not remembered count as
+			// one key.
 			first, _ = c.First(args[1].Int, of)
 		}
 		if first.Text != of.Text || types.IsMixedCurrency(of.Text) {

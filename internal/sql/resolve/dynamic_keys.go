@@ -105,9 +105,9 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 			key = q.Select.Results[at]
 		}
 		r.watchTimeOrder(key)
-		// chooses is true if this is the first term, and so decides which rows a LIMIT keeps. Only
-		// then is a reference, such as 'INV-9', watched as a serial number. An ascending page of
-		// pending entries is exempt; see isPagedByReference.
+		// chooses is true if this is the first term of a query with a LIMIT, and so decides which
+		// rows are kept. Only then is a reference, such as 'INV-9', watched as a serial number. An
+		// ascending page of pending entries is exempt; see isPagedByReference.
 		chooses := i == 0 && q.Limit != nil && (o.Descending || !isPagedByReference(key))
 		switch {
 		// The key is not expected to hold numbers as texts, so it needs no wrapper.

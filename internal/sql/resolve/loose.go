@@ -202,7 +202,8 @@ func (r *resolver) comparedOthers(values []value) types.Type {
 		// column.
 		case t == types.Int8 && !hasColumn(values):
 			t = types.Numeric
-		// A column converts the text itself, so that its index can still be used.
+		// Beside a column, compareByValue reads the text as a number instead, so that the column's
+		// index can still be used.
 		case t == types.Int8:
 			return types.Dynamic
 		}

@@ -160,7 +160,7 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 		return value{}, false
 	}
 	// column is true for a text column beside an integer, as in account < 2000. open is true if
-	// both operands may be texts, and one of them is Dynamic.
+	// both operands may be texts, one of them is Dynamic, and neither has a COLLATE.
 	column := slices.ContainsFunc(pair, r.isTextColumn) && hasType(pair, types.Int8)
 	open := hasType(pair, types.Dynamic) && r.mayBeText(pair[0]) && r.mayBeText(pair[1]) &&
 		pair[0].Op != tree.OpCollate && pair[1].Op != tree.OpCollate

@@ -76,7 +76,7 @@ func (r *resolver) standsForDay(v value) bool {
 		// bound.
 		addsDayOrWeeks := t.days == 1 || (t.days > 0 && t.days%7 == 0)
 		return !addsDayOrWeeks
-	// A shift by whole months gives the start of another month, which is a correct bound too.
+	// A shift by whole months gives the start of another period, which is a correct bound too.
 	case t.months != 0:
 		return false
 	case t.base.Op == tree.OpConst:
@@ -102,7 +102,7 @@ func (r *resolver) isMidnight(e *tree.Expr) bool {
 	return slices.Contains([]string{"day", "week", "month", "quarter", "year"}, truncationUnit(e))
 }
 
-// truncationUnit returns the unit of a call of date_trunc, or "" for any other expression.
+// truncationUnit returns the unit of a call of date_trunc if that is a constant, and otherwise "".
 func truncationUnit(e *tree.Expr) string {
 	if !isCallOf(e, "date_trunc") || e.Args[0].Op != tree.OpConst {
 		return ""

@@ -15,8 +15,8 @@ import (
 type nullTests struct {
 	// warning is about the last comparison of a column with NULL, or "".
 	warning string
-	// optional says that the statement has NULL IS NULL. A driver that pastes its arguments into
-	// the text writes it for an optional filter, ($1 IS NULL OR memo = $1), which is right.
+	// optional says that the statement has NULL IS [NOT] NULL. A driver that pastes its arguments
+	// into the text writes it for an optional filter, ($1 IS NULL OR memo = $1), which is right.
 	optional bool
 }
 
@@ -36,7 +36,8 @@ func (r *resolver) watchNull(operator string, v, other value) {
 }
 
 // warnOfNulls gives the warning that watchNull or watchList has noted, if the statement reads the
-// ledger and has no NULL IS NULL. It must run after the statement is resolved, when both are known.
+// ledger and has no NULL IS [NOT] NULL. It must run after the statement is resolved, when both are
+// known.
 func (r *resolver) warnOfNulls() {
 	if r.nulls.warning != "" && !r.nulls.optional && r.out.Ledger {
 		r.warn(r.nulls.warning)

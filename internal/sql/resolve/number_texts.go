@@ -74,9 +74,9 @@ func isSerial(e *tree.Expr) bool {
 	return isStoredAs(e, "", "reference") && !isStoredAs(e, "entry_references", "reference")
 }
 
-// isPagedByReference reports whether a text is the reference of a pending entry. Those tables are
-// stored in the order of the reference, so ORDER BY reference LIMIT n reads only n rows. A watch on
-// that key would have to read all of them.
+// isPagedByReference reports whether a text is the column reference of pending_entries or
+// pending_postings. Those tables are stored in the order of the reference, so ORDER BY reference
+// LIMIT n reads only n rows. A watch on that key would have to read all of them.
 func isPagedByReference(e *tree.Expr) bool {
 	return isStoredAs(e, "pending_entries", "reference") ||
 		isStoredAs(e, "pending_postings", "reference")

@@ -270,7 +270,8 @@ func (r *resolver) failCall(name string, at int, args []value) {
 		return s.Only == nil || s.Only == r.Profile
 	})
 	// A function that PostgreSQL has and Juno lacks is "not supported". In all other cases the call
-	// is wrong, and the message says whether its types, its number of arguments or its name is.
+	// is wrong, and in Juno's dialect the message says whether its types, its number of arguments
+	// or its name is.
 	switch {
 	case isOperator(name) && (hasName || isComparison(name) || !isPostgresFunction(name, n)):
 		r.fail(stateNoFunction, at, hint, "operator does not exist: %s",

@@ -37,8 +37,7 @@ func (r *resolver) rejectOuterResults(results []parse.Result, sc *scope) {
 		found.add(result.Expr)
 	}
 	// An aggregate or window function of the SELECT reads its rows, as count(*) does. The
-	// aggregates that filteredValues recognizes do not count, because their values are among
-	// found.refs.
+	// aggregates in found.filtered do not count, because their values are among found.refs.
 	readsRows := sc.calls.aggregates > found.filtered || sc.calls.windows > 0
 	readsOwn := slices.ContainsFunc(found.refs, func(ref reference) bool { return ref.scope == sc })
 	ignoresOwn := slices.ContainsFunc(found.refs,
@@ -101,7 +100,8 @@ type names struct {
 	// subquery or a whole row. In a test, a CASE, AND or OR has that effect too, because its
 	// conditions are tests of their own.
 	incomplete bool
-	// filtered counts the aggregates whose conditions were left out; see filteredValues.
+	// filtered counts the aggregates whose conditions were left out and whose values contain a
+	// name; see filteredValues.
 	filtered int
 }
 

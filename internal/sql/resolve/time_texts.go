@@ -13,7 +13,8 @@ import (
 // itself. The result keeps the order of the texts, as in PostgreSQL, and gets a warning.
 
 var (
-	// templateFields translates the numeric fields of to_char to the directives of strftime.
+	// templateFields translates the most common numeric fields of to_char to the directives of
+	// strftime.
 	templateFields = strings.NewReplacer("YYYY", "%Y", "YY", "%Y", "MM", "%m", "DD", "%d",
 		"HH24", "%H", "MI", "%M", "SS", "%S")
 	// prefixFunctions can cut a printed time down to its beginning, as in substr(t, 1, 10).
@@ -62,8 +63,8 @@ func (r *resolver) watchTimeBound(e *tree.Expr) {
 	}
 	for i, a := range e.Args {
 		bound := e.Args[1-i]
-		// A time that is cast to a text has a T before the hour, which sorts after the space in a
-		// bound such as '2026-03-31 17:00'.
+		// A time that Juno's dialect casts to a text has a T before the hour, which sorts after the
+		// space in a bound such as '2026-03-31 17:00'.
 		if a.Type == types.Text && r.isCastInstant(a) && r.hasSpace(bound) {
 			r.warnOfTimeOrder("%Y-%m-%dT%H:%M:%fZ")
 		}

@@ -17,8 +17,8 @@ type unlike struct {
 	// mixes says that the alternatives of some expression, such as a CASE, have no common type but
 	// Dynamic, as a text and a number do.
 	mixes bool
-	// compares says that a Dynamic value is compared, for example with a number or a time. It
-	// counts only together with mixes.
+	// compares says that a Dynamic value is compared, for example with a number or a time, or is
+	// used as a condition. It counts only together with mixes.
 	compares bool
 }
 

@@ -90,7 +90,8 @@ func (r *resolver) bound(b parse.Bound, w *tree.Window, sc *scope) tree.Bound {
 		return tree.Bound{Words: b.Words}
 	}
 	defer sc.enter(clause{name: "window " + w.Units})()
-	// sc.references counts the uses of columns and aliases, so it grows if the offset has one.
+	// sc.references counts the uses of this scope's columns and aliases, so it grows if the offset
+	// has one.
 	before, at := sc.references, b.Offset.Start
 	v := r.expr(b.Offset, sc)
 	switch {

@@ -51,8 +51,9 @@ var renamedCalls = map[string]string{
 	"transaction_timestamp": "now", "substring": "substr",
 }
 
-// templates has the functions that the dialect juno computes in another way. A key is the name and
-// the number of arguments. The text of each term is a template for fill.
+// templates has the functions that the dialect juno computes in another way, and also
+// statement_timestamp and clock_timestamp, which stay as they are. A key is the name and the number
+// of arguments. The text of each term is a template for fill.
 var templates = map[string]term{
 	"left/2": {"substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))", types.Text},
 	"right/2": {

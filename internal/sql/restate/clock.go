@@ -29,7 +29,8 @@ var (
 	namedDays = map[string]string{"today": "+0", "tomorrow": "+1", "yesterday": "-1"}
 )
 
-// fixClock replaces everything that reads the clock by the caller's time.
+// fixClock replaces everything that reads the clock by the caller's time, except in an AS OF that
+// means the present.
 func (e *editor) fixClock() (err error) {
 	defer parse.Catch(&err)
 	// An AS OF that means the present stays as it is, so that it still reads the newest entry.

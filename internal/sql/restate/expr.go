@@ -379,8 +379,8 @@ func commonType(terms []term) types.Type {
 	return 0
 }
 
-// cast translates a cast. Of the modifiers it supports only varchar(n) and numeric(p, s), whose
-// precision p is not checked.
+// cast translates a cast. Of the modifiers it supports only varchar(n), numeric(p) and numeric(p,
+// s). The precision p is not checked.
 func (w *writer) cast(x *parse.Expr) term {
 	to, modifier := types.Named(x.Type.Name), x.Type.Modifier.Args
 	if to == 0 || to.Element() != 0 || x.Type.Array ||

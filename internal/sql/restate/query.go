@@ -104,8 +104,8 @@ func (w *writer) query(q *parse.Query) (string, []types.Type) {
 }
 
 // count writes the number of a LIMIT, an OFFSET or a frame's bound. If x is absent or NULL, it
-// returns the text none. It refuses a number with a sign, because SQLite takes a negative limit for
-// no limit.
+// returns the text none. It refuses an unquoted number with a sign, because SQLite takes a negative
+// limit for no limit.
 func (w *writer) count(x *parse.Expr, none string) string {
 	switch {
 	case x == nil || x.Op == parse.OpNull:
@@ -118,11 +118,11 @@ func (w *writer) count(x *parse.Expr, none string) string {
 	return w.expr(x).text
 }
 
-// keys lists the columns in whose order a node can read a table without sorting.
+// keys lists some of the columns in whose order a node can read a table without sorting.
 var keys = []string{"log_index", "committed_at", "name"}
 
-// isIndexed reports whether a query reads just one of the tables listed below, and has no alias
-// that hides a name in keys. In those tables, the columns with these names are never NULL.
+// isIndexed reports whether a query has just one of the tables listed below in its FROM, and has no
+// alias that hides a name in keys. In those tables, the columns with these names are never NULL.
 func isIndexed(b *parse.Body) bool {
 	if b.Select == nil || len(b.Select.From) != 1 || b.Select.From[0].Table == nil {
 		return false
@@ -157,8 +157,9 @@ func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	return when(len(all) > 0, " ORDER BY "+strings.Join(all, ", "))
 }
 
-// checkPosition refuses a constant that is no position of a column. SQLite would ignore most
-// such constants, and so hide a mistake such as ORDER BY 'name'.
+// checkPosition refuses a constant that is not an integer of 32 bits, and so cannot be the position
+// of a column. SQLite would ignore most such constants, and so hide a mistake such as ORDER BY
+// 'name'.
 func (w *writer) checkPosition(x *parse.Expr) {
 	inner := x
 	for inner.Op == parse.OpUnary && inner.Text == "-" {

@@ -37,8 +37,8 @@ func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term 
 		t.text = "now()"
 	case isNamed:
 		t.text = "date(now(), '" + days + " days')"
-	// Refuse numbers, a date literal that is not a plain day, and a timestamp literal with an
-	// offset, which PostgreSQL ignores but the translation would apply.
+	// Refuse integers, numerics, a date literal that is not a plain day, and a timestamp literal
+	// with an offset, which PostgreSQL ignores but the translation would apply.
 	case isInteger(t.typ), t.typ == types.Numeric,
 		x.Op == parse.OpString && to == types.Date && !isDay(word),
 		x.Op == parse.OpString && to == types.Timestamp && endsWithOffset.MatchString(word):
@@ -134,7 +134,7 @@ func (w *writer) extract(x *parse.Expr) term {
 }
 
 // toChar translates to_char of a date or timestamp, if its template is a literal that has only
-// timePatterns and punctuation.
+// timePatterns and the separators listed below.
 func (w *writer) toChar(x *parse.Expr) term {
 	if len(x.Args) != 2 || x.Args[1].Op != parse.OpString {
 		w.refuseForm(x)

@@ -17,7 +17,7 @@ var namesZone = regexp.MustCompile(`(?i:zone)|[A-Za-z]/[A-Z]`)
 
 // withZoneVersion gets the receipt of a query. If local times may matter, it adds the version of
 // the zone data to the query's time zone, so that only nodes with that data sign. If the nodes
-// refuse that, as nodes of other releases do, the query is asked as it is.
+// refuse that, as nodes of other releases may, the query is asked as it is.
 func withZoneVersion(
 	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
 ) (*juno.QueryReceipt, error) {

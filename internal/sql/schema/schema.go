@@ -72,8 +72,8 @@ type Column struct {
 	Kind    juno.ValueKind
 	Hidden  bool `json:",omitzero"`
 	NotNull bool `json:",omitzero"`
-	// Declared is the oid of the column's type in the catalog if Juno lacks that type and reads it
-	// as Type, and otherwise 0.
+	// Declared is the oid of the column's type in the catalog if that type is a pseudo-type or one
+	// that Juno lacks, and is therefore read as Type, and otherwise 0.
 	Declared uint32 `json:",omitzero"`
 	// Release is the release that added the column.
 	Release Release `json:"-"`

@@ -7,8 +7,8 @@ import (
 )
 
 // Writable describes a table that an INSERT can name, such as transfers. The parser of INSERT and
-// PostgreSQL's catalog both read it, so that the catalog offers a tool exactly the columns that the
-// parser accepts.
+// PostgreSQL's catalog both read it, so that the catalog marks a column as updatable only if the
+// parser accepts a value for it.
 type Writable struct {
 	// Given are the columns that take a value. The ledger fills the others.
 	Given []juno.WrittenColumn

@@ -54,7 +54,7 @@ func function(name, usage, doc string) *overloads {
 }
 
 // overloads builds the signatures of one name. next holds the fields that the following signatures
-// share.
+// share, and the usage and doc, which only the first one gets.
 type overloads struct {
 	next types.Signature
 	list list

@@ -111,8 +111,8 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 	return c, nil
 }
 
-// hidesLaterColumn reports whether a sort key uses an alias that is also the name of a column that
-// a later release added. Copied into the results, the name would mean that column.
+// hidesLaterColumn reports whether a sort key in Juno's dialect uses an alias that is also the name
+// of a column that a later release added. Copied into the results, the name would mean that column.
 func hidesLaterColumn(s *parse.Statement, list *parse.Select, key *parse.Expr) (found bool) {
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		named := func(r parse.Result) bool { return r.Alias != nil && isName(s, e, r.Alias.Text) }

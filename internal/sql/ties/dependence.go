@@ -41,8 +41,8 @@ func Note(r *juno.QueryReceipt) string {
 }
 
 // dependence names a part of a statement in which the order of tied rows can decide values, or
-// returns "". It knows no unique keys, so it may name a part that has no ties. Its result can make
-// a comparison undecided, but never makes rows acceptable.
+// returns "". It does not check whether sort keys are unique, so it may name a part that has no
+// ties. Its result can make a comparison undecided, but never makes rows acceptable.
 func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause string) {
 	top := flatten(s.Query)
 	note := func(found bool, what string) {

@@ -26,13 +26,13 @@ type literal struct {
 	separated, monthFirst bool
 
 	// micros is the time of day, meridiem is "am", "pm" or empty, and weekday says that the text
-	// has the name of a day, which is ignored.
+	// has the name of a day, which is ignored in a date or timestamp.
 	micros   int64
 	hasClock bool
 	meridiem string
 	weekday  bool
 
-	zone      *time.Location // set if the text names a zone
+	zone      *time.Location // set if the text names a zone, except by a fixed abbreviation
 	offset    int64
 	hasOffset bool
 }

@@ -21,9 +21,10 @@
 //
 // The parsers of literals return a problem (tokens.go), which becomes an error at the end. The
 // problem none means success. A text is malformed if PostgreSQL refuses it too, and unrecognized if
-// PostgreSQL may accept it but this package does not. The units (units.go) are ordered from the
-// microsecond to the millennium, so that the code can compare them. The fields that are not lengths
-// of time follow those.
+// PostgreSQL may accept it but this package does not. As an exception, tokenize calls any text
+// beyond inputBytesMax malformed. The units (units.go) are ordered from the microsecond to the
+// millennium, so that the code can compare them. The fields that are not lengths of time follow
+// those.
 //
 // A template is the format of to_char and to_timestamp, such as 'YYYY-MM-DD', and consists of
 // PostgreSQL's patterns and literal characters (template.go). A modifier is the precision or the

@@ -145,7 +145,7 @@ func (s *scanner) word() token {
 }
 
 // signed reads a field that begins with a sign. It returns the zero token if neither a digit nor a
-// letter follows.
+// letter follows, after any white space.
 func (s *scanner) signed() token {
 	sign := s.text[s.at : s.at+1]
 	s.at++

@@ -239,8 +239,8 @@ type Expr struct {
 	Name   string
 	Source *Source
 	Query  *Query
-	// Func is a signature of package builtin, or one that the resolver or the executor made, as for
-	// a cast or a check.
+	// Func is a signature of package builtin, or one that another package made, as the resolver
+	// does for a cast or a check.
 	Func      *types.Signature
 	Aggregate *Aggregate // set for every call of an aggregate
 	Window    *Window    // set for a call with OVER
@@ -258,7 +258,7 @@ type Aggregate struct {
 	Filter   *Expr
 	// Currency is a text expression that gives the currency of each row, or nil. Using the result
 	// is an error if the rows have two different currencies. A row is ignored in that check if its
-	// first argument is NULL or zero, or if its currency is NULL.
+	// first argument is NULL or zero, or if its currency is NULL or empty.
 	Currency *Expr
 	// Compares is set if the call only checks the currencies for another call, which compares
 	// amounts. Different currencies then give a warning instead of the error.

@@ -10,8 +10,9 @@ type Walker struct {
 	AfterQuery func(*Query)
 	AfterExpr  func(*Expr)
 
-	// Once skips a query or an expression that was visited before. Parts may be shared, so a walk
-	// without it can take exponential time, and its caller must limit the work.
+	// Once skips a query or an expression that was visited before, unless it is a constant. Parts
+	// may be shared, so a walk without it can take exponential time, and its caller must limit the
+	// work.
 	Once bool
 	// ReadCTEs visits a WITH query where it is read, and not where it is defined. It needs Once.
 	ReadCTEs bool

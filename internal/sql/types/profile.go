@@ -12,8 +12,9 @@ type Profile struct {
 	// LooseTypes: where PostgreSQL finds no operator, function or common type, booleans are
 	// integers, every value has a text, and a text is read as the number or time that it meets.
 	LooseTypes bool
-	// LooseNames: every clause sees the aliases of results, a WITH query sees all others, tables
-	// may share an alias, and a column beside min or max comes from the row that has that extreme.
+	// LooseNames: clauses such as WHERE and HAVING see the aliases of results, a WITH query sees
+	// all others, tables may share an alias, and a column beside min or max comes from the row that
+	// has that extreme.
 	LooseNames bool
 	// WideIntegers: every integer is a bigint, also a sum, and a cast to one truncates.
 	WideIntegers bool

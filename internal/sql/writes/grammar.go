@@ -10,9 +10,9 @@ import (
 // CheckGrammar returns the error of an INSERT or a CALL that is not even valid by the grammar,
 // which means that the parser stops at an unexpected token. The PostgreSQL server uses it to find
 // syntax errors without running a statement. It returns nil for errors about an earlier token, such
-// as an unknown column. Other errors at the next token, such as the refusal of OVERRIDING, are
-// returned too, so the caller must check the SQLSTATE. It is not meant for a CALL for which
-// IsCommand holds.
+// as an unknown column, and for any error between the table's name and the end of the column list.
+// Other errors at the next token, such as the refusal of OVERRIDING, are returned too, so the
+// caller must check the SQLSTATE. It is not meant for a CALL for which IsCommand holds.
 func CheckGrammar(text string) error {
 	p := &parser{statement: &statement{}}
 	err := func() (err error) {

@@ -233,7 +233,8 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 }
 
 // queryText returns the query of an INSERT with its settings, and with quotients that are never
-// rounded. It pads with blanks, so that the offsets in errors match the original statement.
+// rounded. It pads with blanks, so that the offsets in errors match the original statement, unless
+// the settings are longer than the text before the query.
 func (s *statement) queryText() string {
 	q, with := s.query, s.Settings
 	if !s.Profile.ExactNumbers {

@@ -136,7 +136,8 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 		fail(offset, "", "NULL where a value is wanted")
 	case as == journal.AsDate:
 		return dateText(&v, offset)
-	// A text can serve for any of the remaining uses, and a number for any of them but AsText.
+	// A text can serve for any of the remaining uses, and an exact number for any of them but
+	// AsText.
 	case v.Kind == juno.Text:
 	case as == journal.AsText:
 		fail(offset, "CAST(x AS TEXT)", "want a text, not %s", v.Kind)

@@ -119,9 +119,9 @@ func Successor(
 var ErrNoPredecessor = errors.New("the archive lacks the files of the predecessor")
 
 // Origin finds the ledger whose files have the first entry of a history. It returns the newest of
-// the ledger g and its predecessors that has a part with entry 1, or zero if all begin with a
-// snapshot. The error wraps ErrNoPredecessor if the search reaches a predecessor that has no such
-// part and no snapshot either.
+// the ledger g and its predecessors that has a part with entry 1, or zero if there is none, as when
+// all begin with a snapshot. The error wraps ErrNoPredecessor if the search reaches a predecessor
+// that has no such part and no snapshot either.
 func Origin(ctx context.Context, at objects.Store, g *juno.Genesis) (none juno.ClusterID, _ error) {
 	isFirst := func(_ *Listing, p Part) bool { return p.From == 1 }
 	for p := g; p != nil; p = p.Predecessor() {

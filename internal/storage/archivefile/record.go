@@ -55,7 +55,8 @@ type Record struct {
 }
 
 // Ancestor is an earlier timeline, and the last entry of its folder that counts. That entry
-// normally ends a file. Its hash is zero if the log of the record's writer had dropped the entry.
+// normally ends a file. Its hash is zero if the writer that chose it as a branch point no longer
+// had the position in its log.
 type Ancestor struct {
 	// Writer is zero for the ledger's first timeline.
 	Writer lineage.Writer

@@ -86,7 +86,8 @@ func (t *Timeline) isOfWriter(marker string) bool {
 }
 
 // Locate returns the real name of the object for a name in Listing.Markers. A listing shows a
-// writer's markers as if they were in the ledger's folder, but they are in the timeline's own.
+// writer's markers as if they were in the ledger's folder, but they are in the timeline's own. The
+// writers that it takes from the record need not have an object there.
 func (t *Timeline) Locate(marker string) string {
 	if !t.isOfWriter(marker) {
 		return marker

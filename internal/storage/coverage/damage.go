@@ -14,7 +14,8 @@ import (
 
 // isDamaged reports whether a file fails to decode. The objects of a bucket are written whole, so
 // they are never read. A file in a folder is read only if it has entries that the log has dropped,
-// and if it is suspect: modified since the last survey, empty, or damaged in that survey.
+// and if it is suspect: at least as new as the newest file of the last survey, empty, or damaged in
+// that survey.
 func (s *survey) isDamaged(ctx context.Context, p archivefile.Part) (bool, error) {
 	if s.folder == "" {
 		return false, nil

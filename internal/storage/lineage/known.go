@@ -37,7 +37,8 @@ type Known struct {
 	Seen bool `json:"seen,omitempty"`
 	// Resumed is the writer that an operator has resumed since the directory was copied.
 	Resumed string `json:"resumed,omitempty"`
-	// Fence is the writer whose fence file or promotion record has fenced the directory.
+	// Fence is the writer whose fence file or promotion record has fenced the directory. It is a
+	// placeholder if a change of membership has overruled the directory's order.
 	Fence string `json:"fence,omitempty"`
 	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
 	// directory:

@@ -71,7 +71,7 @@ func (g *Guard) Readmit(failure error) error {
 // once more whether the directory may write, records a new writer if one is needed, and removes the
 // mark of a copy.
 func (g *Guard) Begin(last juno.Index) error {
-	// From now until its first comparison, a cluster's node defers its deadlines.
+	// From now until its first comparison, a cluster's node with an archive defers its deadlines.
 	g.comparing.Store(g.Archive != "" && !g.Alone())
 	if g.Archive == "" && g.address() != "" {
 		// The "archive" setting is empty, but a fence from some archive is stored. The start has
@@ -125,8 +125,8 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error 
 		after = c.withTakeover(before, first, next == fence)
 	}
 	if intent.Has(Resume | Promote) {
-		// The order is written before the writers. After a crash in between, it names no writer of
-		// the directory, and so is not in force.
+		// The order is written before the writers. After a crash in between, an order for a new
+		// writer names no writer of the directory, and so is not in force.
 		order := g.newOrder(c, before, after[len(after)-1], intent.Has(Promote))
 		if err := order.Write(g.FS, g.Dir); err != nil {
 			return err

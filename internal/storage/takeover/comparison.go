@@ -45,10 +45,11 @@ type Comparison struct {
 	// fencedBy is the writer whose promotion record or signed fence file fences the directory, or
 	// zero. It is a placeholder if overruled is set.
 	fencedBy lineage.Writer
-	// lost says that the archive once had the entries of that writer, and has lost them.
+	// lost says that the archive once had the entries of that writer, and that either it has lost
+	// them or the log has another entry in place of the first.
 	lost bool
-	// resumed is the writer that an earlier comparison has found to be resumed since the directory
-	// was copied, or zero.
+	// resumed is the writer that this or an earlier comparison has found to be resumed since the
+	// directory was copied, or zero.
 	resumed lineage.Writer
 	// successor is the ledger that has superseded this one, or zero.
 	successor juno.ClusterID

@@ -49,7 +49,7 @@ func Outdated(fsys vfs.FS, dir string) string {
 }
 
 // hasLeft reports whether an operator has changed a directory's "archive" setting since k was
-// stored. That ends the fence in k.
+// stored, so that k no longer applies to it. That ends the fence in k.
 func hasLeft(path string, k lineage.Known) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {

@@ -8,7 +8,8 @@ type Outlook int
 
 // The outlooks.
 const (
-	// Writes means that the write is admitted.
+	// Writes means that the write is admitted, or that it first tries to append later entries of
+	// the archive that are not proven yet. A copy is refused if that attempt fails.
 	Writes Outlook = iota
 	// CatchesUp means that the directory first appends the archive's later entries.
 	CatchesUp

@@ -15,7 +15,8 @@ func (c *Comparison) promote(dir string) string {
 	return fmt.Sprintf("juno promote %s --archive %s", dir, c.archive)
 }
 
-// abandon returns the command that keeps the directory's history, whatever the archive has.
+// abandon returns the command that keeps the directory's history, and gives up the archive's other
+// entries.
 func (c *Comparison) abandon() string { return c.promote(c.dir) + " --abandon" }
 
 // keep is the remedy that keeps the directory's history and gives up the archive's. A cluster has

@@ -140,7 +140,7 @@ func needsRecord(
 		// outranked the directory's.
 		return true
 	}
-	// A resume continues the present timeline, and a promotion begins a new one. There are two
+	// A resume normally continues the present timeline. A promotion begins a new one, with two
 	// exceptions. If the promoted directory has begun the archive itself, there is no other writer
 	// to replace. And an archive that is not configured, such as one for an auditor, gets a record
 	// only if its entries conflict with the log (see Resolve).
@@ -158,9 +158,9 @@ func (s *search) obeyTimeline(ctx context.Context) {
 			s.fencedBy = w
 		}
 	}
-	// signs says that the directory's next round would sign a record. That record would be
-	// overruled if the log lacked a change of membership that the archive has. juno promote needs
-	// the archive's memberships too, for checkSigner.
+	// signs says that the directory's next round may sign a record. That record would be overruled
+	// if the log lacked a change of membership that the archive has. juno promote needs the
+	// archive's memberships too, for checkSigner.
 	signs := s.order.Writer.First > 0 && (s.Fork > 0 || s.awaitsRecord())
 	if !signs && !s.guard.Intent.Has(Promote) {
 		return

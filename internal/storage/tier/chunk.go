@@ -140,7 +140,7 @@ func (b *builder) finish() []byte {
 }
 
 // checkProof returns an error unless a record is a commit certificate of the position at. It
-// verifies the signatures only if signatures is set.
+// verifies the certificate's kind and signatures only if signatures is set.
 func checkProof(o *Options, r *juno.Record, at juno.Pos, signatures bool) error {
 	c, err := juno.ParseProof(r.Bytes)
 	if err == nil && c.Pos != at {

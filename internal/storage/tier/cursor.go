@@ -20,7 +20,7 @@ const frameProofBytesMax = 64 << 20
 
 // file is a file of the archive, with the entries [From, To). At first both bounds come from its
 // name. If State is set, the file begins with a snapshot, and From is raised once a cursor has
-// found the first entry after it. To is lowered if cut is set.
+// looked for an entry that the snapshot replaces. To is lowered if cut is set.
 type file struct {
 	archivefile.Part
 	// cut says that the file belongs to a predecessor of this ledger, and goes on with entries that

@@ -56,7 +56,8 @@ import (
 
 const (
 	// spanEntries is the distance between the regular anchors, which are at its multiples. Where
-	// these anchors are known, a read of one entry hashes a span of at most that many entries.
+	// these anchors are known, the span that must be hashed to prove one entry has at most that
+	// many entries.
 	spanEntries = 16 << 10
 	// retryAfter is how long reads return the error of a slow fetch that could not reach the
 	// archive, without fetching again. Queries would otherwise queue up behind an archive that is

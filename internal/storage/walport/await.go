@@ -33,8 +33,9 @@ func AwaitProof(log *wal.Log, held juno.Pos) (proven juno.Index, err error) {
 	}
 }
 
-// OpenUnverified opens a log for reading without hashing its entries. It passes the log's own last
-// position as wal.Options.Held, since only the entries after that position are verified.
+// OpenUnverified opens a log for reading without hashing the entries before its last segment. It
+// passes the log's own last position as wal.Options.Held, since an earlier segment is verified only
+// if it ends after that position.
 func OpenUnverified(fsys vfs.FS, dir string, g *juno.Genesis) (*wal.Log, error) {
 	r, err := wal.OpenReader(fsys, dir, g.ID())
 	if err != nil {

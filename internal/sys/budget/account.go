@@ -59,7 +59,7 @@ type Account struct {
 	client   *Client
 	until    context.Context
 	// shared is the limit of the client or the process that caused the latest refusal. It is 0 if
-	// there was none, or if the statement's own limit caused it.
+	// there was none, or if the statement's own limit or the end of its context caused it.
 	shared int64
 }
 

@@ -43,7 +43,8 @@ const (
 func (l Limit) String() string { return [...]string{"memory", "connections", "size"}[l] }
 
 // CodeFull is the code of a Refusal because of Size. Unlike the other limits, this one does not
-// clear by waiting, so a program must be able to tell it from them.
+// clear by waiting, except for the retry of an earlier write. So a program must be able to tell it
+// from them.
 const CodeFull = "E-FULL"
 
 // Refusal refuses or ends a caller because of a Limit. It is a juno.ErrBusy.

@@ -5,7 +5,8 @@ import (
 	"runtime"
 )
 
-// Client holds the resources that the statements of one client key share.
+// Client holds the resources that the statements of one client key share. In a server of several
+// books, each book has one too.
 type Client struct {
 	// Running has a slot for each statement that is computing. When these are all taken, a further
 	// statement may run for a short time in a slot of Quick, so that a short query need not wait

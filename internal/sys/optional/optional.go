@@ -31,8 +31,8 @@ import (
 
 // ModeValidator is a consensus.Validator that knows whether its entries have halted the ledger.
 type ModeValidator interface {
-	// Halted reports whether the ledger is halted after the last entry, and the nonce of the
-	// juno.ModeChange that halted or resumed it.
+	// Halted reports whether the ledger is halted after the last entry, and the nonce of the newest
+	// juno.ModeChange that halted, resumed or upgraded it.
 	Halted() (halted bool, nonce uint64)
 }
 

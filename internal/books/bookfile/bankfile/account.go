@@ -88,7 +88,8 @@ func (f *File) Select(name string) (*Account, error) {
 }
 
 // isProven reports whether every statement has an opening and a closing balance. Interim reports at
-// the end need none, if their rows are in the currency of the first opening balance.
+// the end that follow another statement and have no closing balance are exempt, if their rows are
+// in the currency of the first opening balance.
 func isProven(all []*statement) bool {
 	n := len(all)
 	for n > 1 && all[n-1].interim && all[n-1].closing == nil && all[0].opening != nil &&

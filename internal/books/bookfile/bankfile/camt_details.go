@@ -98,7 +98,8 @@ func readCharges(r *Row, e *element) {
 	r.tag("charges", strings.Join(others, ", "))
 }
 
-// includedCharges returns the charges of e that are included in its amount.
+// includedCharges returns the charges of e that are included in its amount, if they are debits in
+// the given currency.
 func includedCharges(e *element, currency string) juno.Amount {
 	r := Row{Currency: currency}
 	readCharges(&r, e)

@@ -3,9 +3,10 @@
 // and then account.go.
 //
 // [Detect] finds the format, and [Format.Read] parses a decoded text into statements with rows. A
-// reader opens no file and resolves no XML entity, and it names the fields of a row that it does
-// not keep. [File.Select] then joins the statements of one account, and checks them against their
-// balances. A fault is an error in the file, and a note is a warning for the user.
+// reader opens no file and resolves no XML entity that the text declares, and it names the fields
+// of a row that it does not keep. [File.Select] then joins the statements of one account, and
+// checks them against their balances. A fault is an error in the file, and a note is a warning for
+// the user.
 //
 // A final statement covers whole days. An interim one (a report or a notification) is sent earlier,
 // and lists payments that the final statement lists again. A report can come in several messages,

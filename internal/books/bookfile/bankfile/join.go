@@ -36,7 +36,8 @@ func (s *statement) locate(err error) error {
 	return err
 }
 
-// continues reports whether s opens with the balance with which before closes. before can be nil.
+// continues reports whether s opens with the balance with which before closes. before can be nil. A
+// statement does not continue itself.
 func (s *statement) continues(before *statement) bool {
 	return before != nil && before != s && s.opening != nil && before.closing != nil &&
 		s.opening.Currency == before.closing.Currency &&
@@ -154,7 +155,8 @@ func paymentOf(r *Row) payment {
 
 // dropRepeats removes the rows that an earlier file or report has too, and the statements that lose
 // all their rows. But if a statement continues the one before it, its rows are further payments,
-// even if they are equal to earlier ones.
+// even if they are equal to earlier ones. So is a row without an id whose equal is only in the same
+// file, or is on an earlier page of a report that is not cumulative.
 func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	if f.joined {
 		orderWithinDays(all)

@@ -174,8 +174,9 @@ func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
 // directives, none of which could be a row of a table. A Beancount file counts too, so that Read
 // can refuse it by name.
 func Detect(head string) bool {
-	// dated says that the last unindented line has a date, and tabbed that a tab follows that date.
-	// declared says that there was a directive, and tabular that one looks like a row of a table.
+	// dated says that the last unindented line, apart from comments and empty lines, has a date,
+	// and tabbed that a tab follows that date. declared says that there was a directive, and
+	// tabular that one looks like a row of a table.
 	dated, tabbed, declared, tabular := false, false, false, false
 	for line := range strings.Lines(head) {
 		text := strings.TrimSpace(line)
