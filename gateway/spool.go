@@ -32,8 +32,9 @@ var (
 // unknown length by closing the connection. So a CSV file whose query fails at row 9,001 would look
 // like a complete file of 9,000 rows.
 //
-// A response that cannot be held is streamed, and package serve resets its connection if it fails.
-// A length is better, because a TCP relay in between may turn a reset into an orderly close.
+// A response that cannot be held is streamed. If it fails, package serve resets its connection, or
+// under TLS sends an invalid record. A length is better, because a TCP relay in between may turn a
+// reset into an orderly close.
 type spool struct {
 	http.ResponseWriter
 	gateway   *Gateway

@@ -24,7 +24,8 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	r, err := s.submit(ctx, w)
 	e, ok := errors.AsType[*transaction.Error](err)
-	// A refusal without an index was found before the command reached the log.
+	// A refusal without an index is not in the log: it was found before the command was sent, or it
+	// reports a replay as a duplicate.
 	isLoggedRefusal := ok && e.Refusal != nil && e.Refusal.Index != 0
 	if isLoggedRefusal && len(w.Returning) == 0 && !s.format.forPeople() {
 		// Programs read the outcome of a logged command from the output.

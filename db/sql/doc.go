@@ -47,9 +47,9 @@
 //     the head. Its present is the last of these, or else the head. Their log indexes are
 //     provisional, because another writer may take them. The tables of evidence, such as log and
 //     commands, vouch for a commit and never show them.
-//   - In the files pending*.go, "pending" means those uncommitted writes. In tables_pending.go it
-//     means a pending entry, a journal entry that reserves money until it is captured (paid), is
-//     voided or expires at its deadline.
+//   - In the files pending*.go, except pending_due.go, "pending" means those uncommitted writes. In
+//     pending_due.go and tables_pending.go it means a pending entry, a journal entry that reserves
+//     money until it is captured (paid), is voided or expires at its deadline.
 //   - It computes only while it has a slot, and a lane is a set of such slots (lane.go).
 //
 // The engine:
@@ -84,7 +84,8 @@
 // # Parameters
 //
 // A statement has parameters of one style, ? or ?1 and $1 or :name, @name and $name, wherever an
-// expression may stand, after AS OF too. PostgreSQL's dialect has only $1. Each parameter needs an
+// expression may stand, after AS OF too. But the default dialect refuses a parameter as a whole key
+// of GROUP BY, ORDER BY or DISTINCT ON. PostgreSQL's dialect has only $1. Each parameter needs an
 // argument ([juno.Arg]). Each argument needs a parameter, unless the statement's settings declare
 // its type. The error names the one that is missing or left over. A value never becomes a part of
 // the text or of a plan, but an error or a warning may quote it.

@@ -112,8 +112,9 @@ func (h *Head) Above(other *Head) bool {
 	return outranks(h.Certificate, other.Certificate)
 }
 
-// Contradicts returns ErrFork if the certificates alone show that h lacks an entry that other has
-// committed. The caller ensures that other is not above h.
+// Contradicts returns ErrFork if an epoch that has ended in both heads ends at different positions,
+// if h.Pos is before other.Committed, or if h.Pos or h.Committed has the index of other.Committed
+// and another hash. It does not detect other forks. The caller ensures that other is not above h.
 func (h *Head) Contradicts(other *Head) error {
 	for i := range min(len(h.Epochs), len(other.Epochs)) {
 		if a, b := h.Epochs[i].Certificate.Pos, other.Epochs[i].Certificate.Pos; a != b {

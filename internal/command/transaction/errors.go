@@ -127,7 +127,7 @@ func refusedItem(it *item, o juno.Outcome) *Error {
 	return e
 }
 
-// refusal returns the outcome of a command that is refused without being sent.
+// refusal returns the outcome for a refusal that is not in the log.
 func refusal(code juno.Code, format string, args ...any) juno.Outcome {
 	return juno.Outcome{Result: juno.Result{
 		Status: juno.StatusRefused, Code: code, Message: fmt.Sprintf(format, args...),

@@ -71,7 +71,8 @@ func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, at juno.Pos, end
 	return nil
 }
 
-// having returns the files that have an entry, in descending order of their first entries.
+// having returns the files that have an entry, in descending order of the first entries in their
+// names.
 func (l *listing) having(index juno.Index) (all []*file) {
 	i := sort.Search(len(l.files), func(i int) bool { return l.firsts[i] > index })
 	for i--; i >= 0 && l.ends[i] > index; i-- {
