@@ -25,8 +25,7 @@ func parseNumber(t *testing.T, text string) number {
 	return n
 }
 
-// notesOf returns the path of a release's notes in the module.
-func notesOf(n number) string { return fmt.Sprintf("docs/releases/%d.%d", n[0], n[1]) + ".md" }
+func (n number) String() string { return fmt.Sprintf("%d.%d.%d", n[0], n[1], n[2]) }
 
 // allNumbers returns the numbers of the releases, and then that of the working tree.
 func allNumbers(t *testing.T) (all []number) {
@@ -38,15 +37,19 @@ func allNumbers(t *testing.T) (all []number) {
 	return append(all, parseNumber(t, next))
 }
 
-// The numbers rise, each has its notes, and the manual names the commit of each release.
+// The numbers rise, the changelog has each, and the manual names the commit of each release.
 func TestReleaseNumbers(t *testing.T) {
 	all := allNumbers(t)
+	changelog := readLines(t, filepath.Join(moduleRoot, "CHANGELOG.md"))
 	for i, n := range all {
 		if i > 0 && slices.Compare(n, all[i-1]) <= 0 {
 			t.Errorf("%v follows %v: raise internal/cli/release/VERSION", n, all[i-1])
 		}
-		if _, err := os.Stat(filepath.Join(moduleRoot, notesOf(n))); err != nil {
-			t.Error(err)
+		begins := func(line string) bool {
+			return line == "## "+n.String() || strings.HasPrefix(line, "| ["+n.String()+"]")
+		}
+		if !slices.ContainsFunc(changelog, begins) {
+			t.Errorf("CHANGELOG.md has neither a section nor a row for release %v", n)
 		}
 	}
 	page := readLines(t, filepath.Join(moduleRoot, "docs/UPGRADING.md"))
