@@ -3,8 +3,7 @@
 //	last, err := archive.Update(ctx, &archive.Options{Ledger: ledger, ID: id, To: store})
 //	err = archive.Read(ctx, store, id, receiver, nil)
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read update.go first, which writes an archive. Then read.go reads one, and held.go checks which
 // entries a node may drop from its log.

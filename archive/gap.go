@@ -8,17 +8,15 @@ import (
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
-	"juno/internal/sys/inside"
 )
 
 // This file handles gaps among the entries that the ledger has dropped from its log. The ledger
 // cannot fill such a gap. Its new entries still need a copy, so the archiver continues after the
 // gap.
 
-// InternalTrack makes Update and Held pass every complete listing to a tracker. A gap among the old
-// entries that the tracker reports is then no error, if the archiver may continue after it. It is
-// for Juno's own programs.
-func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
+// Track makes Update and Held pass every complete listing to a tracker. A gap among the old
+// entries that the tracker reports is then no error, if the archiver may continue after it.
+func (o *Options) Track(t *coverage.Tracker) { o.tracker = t }
 
 // survey passes a complete listing to the tracker, if there is one. dropped is the last entry that
 // the ledger has dropped from its log.

@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/internal/storage/archivefile"
-	"juno/internal/sys/inside"
 )
 
 // listedFor is how often a round lists everything. Other rounds usually list only the end of the
@@ -54,10 +53,9 @@ func listingNear(end juno.Index, at time.Time) listing {
 	return listing{from: end - min(end, listedParts), end: end, listed: at}
 }
 
-// InternalResume takes the archive as complete up to entry number last at the given time. On that
-// day, the next listing then begins near that entry. If last is 0, it lists everything. It is for
-// Juno's own programs.
-func (o *Options) InternalResume(_ inside.Key, last juno.Index, at time.Time) {
+// Resume takes the archive as complete up to entry number last at the given time. On that
+// day, the next listing then begins near that entry. If last is 0, it lists everything.
+func (o *Options) Resume(last juno.Index, at time.Time) {
 	o.listing = listingNear(last, at)
 }
 

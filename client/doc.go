@@ -105,9 +105,8 @@
 // also do so in a long atomic batch, which picks its numbers far ahead without reserving them. Each
 // command of Submit carries a tag of its Client, so the ledger can distinguish it from the other
 // program's command. Once f+1 voters report that the number is taken or too old, the command is
-// signed again under a new number, up to submit.RenumberMax times. That does not happen after the
-// deprecated SetNext. SubmitAt identifies a command by its number and text alone, whoever sent it
-// first.
+// signed again under a new number, up to submit.RenumberMax times. SubmitAt identifies a command by
+// its number and text alone, whoever sent it first.
 //
 // # What it does not do
 //

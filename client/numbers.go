@@ -33,10 +33,9 @@ func (c *Client) hasFreshNumbers() bool {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	// The number is known in three cases: the caller counts (SetNext), a number was allocated or
-	// checked within numbersIdle, or this is the first use and a quorum has reported its numbers
-	// that recently.
-	return c.callerCounts || c.next != 0 && now.Sub(c.numbered) <= numbersIdle ||
+	// The number is known in two cases: a number was allocated or checked within numbersIdle, or
+	// this is the first use and a quorum has reported its numbers that recently.
+	return c.next != 0 && now.Sub(c.numbered) <= numbersIdle ||
 		c.next == 0 && c.findNext(now.Add(-numbersIdle))
 }
 
@@ -94,15 +93,9 @@ func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 }
 
 // takeFar is like take, for an atomic batch that is too long to share the window with other
-// commands. Unless the caller counts (SetNext), its numbers are not reserved in the directory, and
-// begin far beyond the next unused one; see submit.FarAhead.
+// commands. Its numbers are not reserved in the directory, and begin far beyond the next unused
+// one; see submit.FarAhead.
 func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
-	c.mu.Lock()
-	counted := c.callerCounts
-	c.mu.Unlock()
-	if counted {
-		return c.take(ctx, n)
-	}
 	// Taking no numbers returns the next unused one, and leaves it free.
 	next, err := c.take(ctx, 0)
 	if err != nil {
@@ -120,12 +113,6 @@ func (c *Client) takeBy(
 ) (juno.RequestID, error) {
 	c.mu.Lock()
 	from := c.next
-	if c.callerCounts {
-		c.next += juno.RequestID(n)
-		c.mu.Unlock()
-		_, err := take(ctx, from+juno.RequestID(n), 0) // keeps other programs away from them
-		return from, err
-	}
 	c.mu.Unlock()
 	first, err := take(ctx, from, n)
 	if err == nil {
@@ -177,7 +164,7 @@ func (c *Client) findNext(since time.Time) bool {
 	}
 	honest := reported[at]
 	next := max(1, min(reported[len(reported)-1], honest+requestsAhead, submit.NumbersEnd))
-	if next > c.next && !c.callerCounts {
+	if next > c.next {
 		if c.cfg.NumbersSpread > 0 && next < submit.NumbersEnd-c.cfg.NumbersSpread {
 			next += rand.N(c.cfg.NumbersSpread)
 		}

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/command/submit"
-	"juno/internal/sys/inside"
 )
 
 const (
@@ -41,17 +40,16 @@ type keySource struct {
 	dialer func(juno.PrivateKey) Dial
 }
 
-// InternalFollowKey makes a client from Connect switch to the new key when a rotation puts one into
+// FollowKey makes a client from Connect switch to the new key when a rotation puts one into
 // its directory. It is only for Juno's own servers, because reading a key may ask for a passphrase.
-func (c *Client) InternalFollowKey(inside.Key) {
+func (c *Client) FollowKey() {
 	if c.source.name != "" && !c.following.Swap(true) {
 		go c.followKey() // Close does not wait for a passphrase
 	}
 }
 
-// InternalKey returns the key that signs, and an error if the nodes refuse it. It is for Juno's own
-// servers.
-func (c *Client) InternalKey(inside.Key) (juno.PrivateKey, error) {
+// SigningKey returns the key that signs, and an error if the nodes refuse it.
+func (c *Client) SigningKey() (juno.PrivateKey, error) {
 	return c.credential.Load().key, c.keyProblem()
 }
 

@@ -108,13 +108,10 @@ func (c *Client) submit(
 	run = submit.Rekeying(run, func(refused bool) juno.PublicKey {
 		return c.keyAfter(ctx, refused)
 	})
-	c.mu.Lock()
-	chosen := first != 0 || c.callerCounts
-	c.mu.Unlock()
 	// The tag tells the ledger whether a command of another session with the same number and text
 	// is a retry (chosen numbers) or a different command (automatic ones). See package calltag.
 	tag := calltag.Chosen(c.session)
-	if !chosen {
+	if first == 0 {
 		tag = calltag.Automatic(c.session)
 		run = submit.Renumbering(ctx, run, func(failed juno.RequestID) { c.skip(ctx, failed) })
 	}

@@ -3,8 +3,7 @@
 // carries out the writes and sends that it asks for, and answers clients. Applications use the
 // packages embedded, server and client, which are built on this one.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read loop.go first, and then node.go. docs/PROTOCOL.md explains the protocol. Names such as N16
 // or Y5 are rules of docs/SPECIFICATION.md.

@@ -17,7 +17,6 @@ import (
 	"juno/internal/storage/held"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/walport"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -30,10 +29,10 @@ func Backup(from, to string) (*Directory, juno.Index, error) {
 	return backupOn(vfs.OS{}, from, to)
 }
 
-// InternalBackup is like Backup, and calls progress with the number of bytes of the log and the
+// BackupWithProgress is like Backup, and calls progress with the number of bytes of the log and the
 // snapshots written so far.
-func InternalBackup(
-	_ inside.Key, from, to string, progress func(bytes int64),
+func BackupWithProgress(
+	from, to string, progress func(bytes int64),
 ) (*Directory, juno.Index, error) {
 	return backupCounting(vfs.OS{}, &countingFS{FS: vfs.OS{}, progress: progress}, from, to)
 }

@@ -66,5 +66,4 @@
 //
 // It does not decide which key is valid: the log does. [Directory.Lock] keeps other processes from
 // opening the ledger for writing, but reading the genesis, the keys and the settings needs no lock.
-// Functions that take an inside.Key are only for Juno's own programs.
 package datadir

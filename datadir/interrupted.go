@@ -6,21 +6,20 @@ import (
 
 	"juno"
 	"juno/internal/storage/interim"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
-// InternalBeginImport is like Begin, but keeps the state that an interrupted import has computed.
+// BeginImport is like Begin, but keeps the state that an interrupted import has computed.
 // An import, such as a restore, fills a new directory from a copy of the history, and replays that
 // to compute the state. The kept state may belong to any history, so the caller must compare it
 // with the log.
-func InternalBeginImport(_ inside.Key, path string, genesis *juno.Genesis) (*Directory, error) {
+func BeginImport(path string, genesis *juno.Genesis) (*Directory, error) {
 	return beginOn(vfs.OS{}, path, genesis, interim.WholeName)
 }
 
-// InternalSuspend is like Abandon, but keeps a computed state for the next import. The directory
+// Suspend is like Abandon, but keeps a computed state for the next import. The directory
 // then stays unfinished.
-func (d *Directory) InternalSuspend(inside.Key) error {
+func (d *Directory) Suspend() error {
 	m := d.unfinished
 	_, err := d.fsys.Stat(filepath.Join(d.Path, interim.WholeName))
 	if m == nil || err != nil {

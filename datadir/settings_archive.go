@@ -8,18 +8,14 @@ import (
 	"strings"
 
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 )
 
 // trailingComment matches " # nightly" after a value.
 var trailingComment = regexp.MustCompile(`\s+#.*`)
 
-// InternalRelativeArchive returns the text of the setting archive if that is a relative path, and
-// otherwise "". Unlike Settings.Archive, it stays the same when the directory is moved. It is for
-// Juno's own programs.
-func (d *Directory) InternalRelativeArchive(
-	_ inside.Key, lookup func(string) (string, bool),
-) string {
+// RelativeArchive returns the text of the setting archive if that is a relative path, and
+// otherwise "". Unlike Settings.Archive, it stays the same when the directory is moved.
+func (d *Directory) RelativeArchive(lookup func(string) (string, bool)) string {
 	s, err := d.writtenSettings(lookup)
 	if err != nil || filepath.IsAbs(s.Archive) || strings.Contains(s.Archive, "://") {
 		return ""

@@ -4,8 +4,7 @@
 //	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, ID: id, To: store, Key: &key})
 //	report, err := dataset.Verify(ctx, store, dataset.Checks{Pinned: id})
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //

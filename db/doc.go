@@ -1,8 +1,7 @@
 // Package db applies the committed log to the state, keeps the state at every index, and supplies
 // the rows of the SQL tables.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read ledger.go first, for the types. Then follow an entry through apply.go, projector.go,
 // project.go and point.go. open.go has the start of a ledger, and its recovery after a crash.
@@ -89,8 +88,7 @@
 // A reader's store is the temporary store of a program that reads a directory without writing to it
 // (reader_state.go). A temporary ledger executes entries for an audit, and answers no queries
 // (temporary.go). A scrub rereads the files of a running ledger to find damage (scrub.go). A log is
-// shortened if it has dropped its oldest entries. Functions whose names begin with Internal are
-// exported only for Juno's own packages: no application can make their argument inside.Key.
+// shortened if it has dropped its oldest entries.
 //
 // # What a crash leaves
 //

@@ -2,29 +2,26 @@ package db
 
 import (
 	"juno"
-	"juno/internal/sys/inside"
 )
 
-// InternalSample asks for a sample, which is the state hash after the newest applied entry, without
+// Sample asks for a sample, which is the state hash after the newest applied entry, without
 // waiting for it. Nodes exchange samples to notice that their states differ. The projector calls
 // report when it has reached that entry, unless the entry is inside an atomic batch, its position
-// cannot be read, or the ledger stops first. Only the goroutine that applies entries may call
-// InternalSample. It is for Juno's own programs.
-func (l *Ledger) InternalSample(_ inside.Key, report func(juno.Pos, juno.Hash)) {
+// cannot be read, or the ledger stops first. Only the goroutine that applies entries may call it.
+func (l *Ledger) Sample(report func(juno.Pos, juno.Hash)) {
 	select {
 	case l.projector.queue <- &batch{sample: report}:
 	case <-l.stopped:
 	}
 }
 
-// InternalBeginCheckpoint asks for a sync point at exactly the newest applied entry, which must not
+// BeginCheckpoint asks for a sync point at exactly the newest applied entry, which must not
 // be inside a client's batch. Unlike Checkpoint it does not wait, so that further entries can be
-// applied meanwhile. Only the goroutine that applies entries may call it. It is for Juno's own
-// programs.
+// applied meanwhile. Only the goroutine that applies entries may call it.
 //
 // The function wait returns when the sync point is durable, or when the ledger has failed. Any
 // goroutine may call it, once, even during or after Close.
-func (l *Ledger) InternalBeginCheckpoint(inside.Key) (wait func() (Point, error)) {
+func (l *Ledger) BeginCheckpoint() (wait func() (Point, error)) {
 	r := &request{point: true, upto: l.Applied(), reply: make(chan reply, 1)}
 	select {
 	case l.projector.queue <- &batch{point: r}:
@@ -40,9 +37,8 @@ func (l *Ledger) InternalBeginCheckpoint(inside.Key) (wait func() (Point, error)
 	}
 }
 
-// InternalReject stops a ledger whose state is known to be wrong, as damage does. It is for Juno's
-// own programs.
-func (l *Ledger) InternalReject(_ inside.Key, cause error) {
+// Reject stops a ledger whose state is known to be wrong, as damage does.
+func (l *Ledger) Reject(cause error) {
 	_ = l.fail(l.store.FailDamaged(cause))
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/sys/inside"
 )
 
 // checkPoint checks that a ledger has a sync point whose elements are those of the model.
@@ -39,7 +38,7 @@ func TestBegunCheckpointIsExactAndDurable(t *testing.T) {
 	}
 	for at := juno.Index(30); at < 120; at += 60 {
 		mustApply(t, l, w.log.entries[l.Applied():at]...)
-		wait := l.InternalBeginCheckpoint(inside.Key{})
+		wait := l.BeginCheckpoint()
 		for i := at; i < at+30; i++ {
 			mustApply(t, l, w.log.entries[i])
 		}
@@ -59,7 +58,7 @@ func TestCloseCompletesABegunCheckpoint(t *testing.T) {
 	w.someEntries(60, rand.New(rand.NewSource(4)).Intn)
 	l := mustOpen(t, w.options(t.TempDir()))
 	mustApply(t, l, w.log.entries[:30]...)
-	wait := l.InternalBeginCheckpoint(inside.Key{})
+	wait := l.BeginCheckpoint()
 	mustApply(t, l, w.log.entries[30:]...)
 	if err := l.Close(); err != nil {
 		t.Fatal(err)

@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 )
 
@@ -100,7 +99,7 @@ func (l *Ledger) beginCheckpoint(pos juno.Pos) (k *begunCheckpoint, err error) {
 		// From here on, a state that replaces this one gets a sync point at pos too, unless it
 		// begins after pos.
 		l.backfill.noteCheckpoint(pos.Index)
-		k = &begunCheckpoint{pos, v, v.state.InternalBeginCheckpoint(inside.Key{})}
+		k = &begunCheckpoint{pos, v, v.state.BeginCheckpoint()}
 		return nil
 	})
 	return k, err

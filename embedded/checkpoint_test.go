@@ -12,7 +12,6 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/storage/walport"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testcluster"
 	"juno/snapshot"
 )
@@ -112,7 +111,7 @@ func TestCheckpointOfARejectedStateComesFromTheRebuiltOne(t *testing.T) {
 				return db.Point{Pos: pos, StateHash: juno.Hash{1}}, syncPointErr
 			}
 			must(t, l, "operator", pay(3)...)
-			l.db().InternalReject(inside.Key{}, errors.New("the voters have another hash"))
+			l.db().Reject(errors.New("the voters have another hash"))
 			if got, made, err := l.completeCheckpoint(k); got != want || !made || err != nil {
 				t.Errorf("the checkpoint has %s, %t, %v; want %s", got, made, err, want)
 			}

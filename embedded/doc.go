@@ -140,5 +140,4 @@
 //   - A receipt proves one entry, or the result of one query, to somebody without the ledger. An
 //     answer in a receipt is a node's signature on the result of the entry.
 //   - A witness is a third party that cosigns the history, so that a fork can be detected.
-//   - A function with a parameter of type inside.Key can be called only by Juno's own programs.
 package embedded

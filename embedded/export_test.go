@@ -12,7 +12,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/sys/inside"
 )
 
 // ledgerWithRules is newLedger with a given rules version.
@@ -105,7 +104,7 @@ func TestAnExportReportsItsProgress(t *testing.T) {
 	}
 	for _, whole := range []bool{true, false} {
 		var elements, written, total int
-		_, err := l.Internal(inside.Key{}).ExportTo(t.Context(), io.Discard, whole,
+		_, err := l.Internal().ExportTo(t.Context(), io.Discard, whole,
 			func(done, _ int) { elements = done }, func(n, of int) { written, total = n, of })
 		if err != nil || written != total || total < accounts || (elements == 0) != whole {
 			t.Errorf("whole %t: a snapshot of %d elements, %d of %d written, %v", whole, elements,

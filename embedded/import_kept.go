@@ -10,7 +10,6 @@ import (
 	"juno"
 	"juno/db"
 	"juno/internal/storage/walport"
-	"juno/internal/sys/inside"
 )
 
 // Executing the entries takes most of an import's time, so the state of an interrupted import is
@@ -96,7 +95,7 @@ func (i *importer) keptPoints(l *Ledger) (points []db.Point, err error) {
 
 // pointAt returns the sync point at an index, or db.ErrNoPoint.
 func pointAt(s *db.Ledger, at juno.Index) (db.Point, error) {
-	p, found, err := s.InternalPointAt(inside.Key{}, at)
+	p, found, err := s.PointAt(at)
 	if err == nil && !found {
 		err = fmt.Errorf("%w: %d", db.ErrNoPoint, at)
 	}

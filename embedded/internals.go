@@ -14,14 +14,13 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 )
 
 // internals is a Ledger with the methods that only Juno's own programs use.
 type internals struct{ l *Ledger }
 
-// Internal is for Juno's own programs, and may change in any release.
-func (l *Ledger) Internal(inside.Key) internals { return internals{l} }
+// Internal returns the methods that only Juno's own programs use. They may change in any release.
+func (l *Ledger) Internal() internals { return internals{l} }
 
 // Node returns the ledger's node; nil if it runs none.
 func (i internals) Node() Node { return i.l.node }

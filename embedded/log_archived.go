@@ -11,7 +11,6 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/health"
-	"juno/internal/sys/inside"
 	"juno/objects"
 	"juno/vfs"
 	"juno/wal"
@@ -103,15 +102,15 @@ func (l *clusterLog) consultArchive(ctx context.Context) {
 // note does the work of consultArchive. The caller holds r.reading.
 func (r *readBack) note(ctx context.Context) error {
 	// The first call opens the archive. The tracker gets each complete listing of it, and
-	// InternalResume lets Held continue after the entries that are already known to be archived.
+	// Resume lets Held continue after the entries that are already known to be archived.
 	if r.options.To == nil {
 		store, err := objects.Open(r.settings.Archive, vfs.OS{})
 		if err != nil {
 			return err
 		}
 		r.options.Ledger, r.options.ID, r.options.To = r, r.cluster, store
-		r.options.InternalTrack(inside.Key{}, r.coverage)
-		r.options.InternalResume(inside.Key{}, r.log.archived(), time.Now())
+		r.options.Track(r.coverage)
+		r.options.Resume(r.log.archived(), time.Now())
 	}
 	after, to, err := archive.Held(ctx, &r.options)
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
-	"juno/internal/sys/inside"
 	"juno/wal"
 )
 
@@ -40,7 +39,7 @@ type confirmation struct {
 // needed.
 func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 	// The log drops only whole segments, so last may be before index.
-	last := l.wal().InternalDroppable(inside.Key{}, index+1)
+	last := l.wal().Droppable(index + 1)
 	if last <= l.Start().Index || !l.confirms() {
 		return index
 	}
@@ -118,8 +117,8 @@ func (l *clusterLog) readBackUpTo(ctx context.Context, last juno.Index) (err err
 	if o.To, err = archivefile.Open(tracker.Address()); err != nil {
 		return err
 	}
-	o.InternalTrack(inside.Key{}, tracker)
-	o.InternalResume(inside.Key{}, last, time.Now())
+	o.Track(tracker)
+	o.Resume(last, time.Now())
 	after, to, err := archive.Held(ctx, &o)
 	if held := max(after, to.Index); err == nil && held < last {
 		return fmt.Errorf("%s has no intact file with entry %d; run juno archive", o.To, held+1)

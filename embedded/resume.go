@@ -9,16 +9,13 @@ import (
 	"juno"
 	"juno/db/state"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 )
 
-// InternalOpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
+// OpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
 // copy the writer. intent names the step, and is takeover.Ordinary for other subcommands. With
 // takeover.Prepare the directory is checked and catches up with the archive as at a start, but no
 // node starts.
-func InternalOpenFor(
-	_ inside.Key, intent takeover.Intent, path string, o Options,
-) (*Ledger, error) {
+func OpenFor(intent takeover.Intent, path string, o Options) (*Ledger, error) {
 	o.intent, o.ReadOnly = intent, intent.Has(takeover.Prepare)
 	return Open(path, o)
 }

@@ -13,7 +13,6 @@ import (
 	"juno/db"
 	"juno/internal/health/statecheck"
 	"juno/internal/storage/rejection"
-	"juno/internal/sys/inside"
 )
 
 const (
@@ -113,7 +112,7 @@ func (l *Ledger) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Resul
 		return s.ApplySome(entries)
 	}
 	if statecheck.BeginsPeriod(c.executedTime, &entries[0], samplePeriod) {
-		s.InternalSample(inside.Key{}, l.noteSample)
+		s.Sample(l.noteSample)
 	}
 	for i := len(entries) - 1; i > 0; i-- {
 		if statecheck.BeginsPeriod(entries[i-1].Time, &entries[i], samplePeriod) {

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/db"
 	"juno/internal/health"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testcluster"
 	"juno/vfs"
 )
@@ -30,7 +29,7 @@ func TestBackgroundFailureOfTheStateStopsTheNode(t *testing.T) {
 		// The outcome does not matter: the entry is in the log either way.
 		_, _ = c.Submit(t.Context(), []string{"CreateAccount b"}, juno.Single, nil)
 		testcluster.Await(t, "the failure of the state", func() bool { return l.db().Err() != nil })
-		if err := l.Internal(inside.Key{}).Verdict().Reads; !errors.Is(err, health.ErrStopped) {
+		if err := l.Internal().Verdict().Reads; !errors.Is(err, health.ErrStopped) {
 			t.Errorf("reads are refused with %v", err)
 		}
 		select {

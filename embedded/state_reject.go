@@ -11,7 +11,6 @@ import (
 	"juno/db"
 	"juno/internal/health"
 	"juno/internal/health/statecheck"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 )
 
@@ -88,7 +87,7 @@ func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause err
 	l.backfill.control.Lock()
 	// A repair that held the lock has replaced the view, so the view is loaded only now.
 	old := l.view.Load()
-	old.state.InternalReject(inside.Key{}, cause)
+	old.state.Reject(cause)
 	snapshots, _ := l.listSnapshots() // the scrub reports what cannot be read
 	for _, s := range snapshots {
 		hashes[s.Index] = juno.Hash{}

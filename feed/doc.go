@@ -1,8 +1,7 @@
 // Package feed carries the entries of a ledger to another system, such as a webhook or a stream of
 // NATS, each at least once and in order.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Terms
 //

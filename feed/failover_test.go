@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sys/inside"
 )
 
 // staleGateway serves some books with the warning of a stale node. If it is unfit, it refuses a
@@ -55,7 +54,7 @@ func TestOnceAtAStaleGateway(t *testing.T) {
 		o.Source.URL = staleGateway(stale, c.unfit)
 		o.Warn = func(text string) { warnings.WriteString(text + "\n") }
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
-		err := InternalRun(ctx, inside.Key{}, o, others)
+		err := RunWithSources(ctx, o, others)
 		if err != nil || ctx.Err() != nil || sink.newest != c.newest ||
 			!strings.Contains(warnings.String(), c.warning) {
 			t.Errorf("%s: delivered %d entries (%v, %v), want %d and a warning with %q:\n%s", name,

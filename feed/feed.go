@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 	"juno/internal/text/redact"
 	"juno/vfs"
 )
@@ -91,11 +90,11 @@ type feed struct {
 
 // Run delivers entries until ctx ends, which is no error, or until a failure is permanent. With
 // Options.Once it also ends when it has delivered the entries.
-func Run(ctx context.Context, o Options) error { return InternalRun(ctx, inside.Key{}, o, nil) }
+func Run(ctx context.Context, o Options) error { return RunWithSources(ctx, o, nil) }
 
-// InternalRun is Run with further gateways of the same ledger, which are tried in turn when one
-// fails. It is for Juno's own programs, and may change in any release.
-func InternalRun(ctx context.Context, _ inside.Key, o Options, others []Source) error {
+// RunWithSources is Run with further gateways of the same ledger, which are tried in turn when one
+// fails.
+func RunWithSources(ctx context.Context, o Options, others []Source) error {
 	if o.EntriesMax <= 0 {
 		o.EntriesMax = entriesMaxDefault
 	}

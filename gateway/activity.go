@@ -8,7 +8,6 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 )
 
 var (
@@ -24,9 +23,9 @@ var (
 	}
 )
 
-// InternalUseRegistry makes the gateway share the registry of running sessions with another port.
-// It must be called before the first request, and is for Juno's own programs.
-func (g *Gateway) InternalUseRegistry(_ inside.Key, r *activity.Registry) { g.registry = r }
+// UseRegistry makes the gateway share the registry of running sessions with another port.
+// It must be called before the first request.
+func (g *Gateway) UseRegistry(r *activity.Registry) { g.registry = r }
 
 // register lists a request in the registry of sessions, where an administrator can see and cancel
 // it, until done is called. Routes that need no token, and scrapes of the metrics, are not listed.

@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"slices"
 	"time"
-
-	"juno/internal/sys/inside"
 )
 
 var errUnavailable = &problem{
@@ -13,10 +11,10 @@ var errUnavailable = &problem{
 	Hint: "Nothing was sent. The gateway's log says why, and it keeps trying to open the ledger.",
 }
 
-// InternalNewBook is New for a book with the given name, which is empty if the process serves only
+// NewBook is New for a book with the given name, which is empty if the process serves only
 // one ledger. With a nil ledger, the gateway answers 503 to the admitted requests that need a
-// ledger. It is for Juno's own programs.
-func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gateway {
+// ledger.
+func NewBook(name string, ledger Ledger, o Options) *Gateway {
 	if ledger != nil {
 		return newGateway(name, ledger, o)
 	}
@@ -52,9 +50,8 @@ func (g *Gateway) serveWithoutLedger(routes []route) {
 	g.handler = mux
 }
 
-// InternalKnows reports whether the gateway's tokens have a line for the sender of a request. It is
-// for Juno's own programs.
-func (g *Gateway) InternalKnows(_ inside.Key, r *http.Request) bool {
+// KnowsToken reports whether the gateway's tokens have a line for the sender of a request.
+func (g *Gateway) KnowsToken(r *http.Request) bool {
 	given := g.credentialOf(r)
 	if r.Method == http.MethodPost && r.URL.Path == "/token" {
 		r.Body = http.MaxBytesReader(nil, r.Body, formBytesMax)

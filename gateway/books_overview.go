@@ -10,15 +10,12 @@ import (
 	"juno/gateway/explorer"
 	"juno/internal/access/scope"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 )
 
-// InternalNewOverview returns the routes of a process that serves several books: its probes, and
+// NewOverview returns the routes of a process that serves several books: its probes, and
 // for the operators' tokens the metrics of all books. The budget own counts the connections that
-// belong to no book. The function is for Juno's own programs.
-func InternalNewOverview(
-	_ inside.Key, operators *Tokens, own *budget.Book, books func() []*Gateway,
-) http.Handler {
+// belong to no book.
+func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) http.Handler {
 	g := &Gateway{options: Options{Tokens: operators}, budget: own}
 	process := prometheus.NewRegistry()
 	process.MustRegister(runtimeCollectors()...)

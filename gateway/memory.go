@@ -8,7 +8,6 @@ import (
 
 	"juno/internal/access/caller"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 )
 
 // These estimates of memory follow measurements of the live heap.
@@ -23,9 +22,9 @@ const (
 	batchFactor = 4
 )
 
-// InternalUseBudget makes the requests take their memory from the budget of a book. It must be
-// called before the first request, and is for Juno's own programs.
-func (g *Gateway) InternalUseBudget(_ inside.Key, b *budget.Book) {
+// UseBudget makes the requests take their memory from the budget of a book. It must be
+// called before the first request.
+func (g *Gateway) UseBudget(b *budget.Book) {
 	g.budget = b
 	if b != nil {
 		g.spooled = b.Spooled()

@@ -4,13 +4,11 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-
-	"juno/internal/sys/inside"
 )
 
-// InternalNoteInvalid records whether the last change of the token file was refused, for the metric
-// juno_token_file_invalid. It is for Juno's own programs.
-func (t *Tokens) InternalNoteInvalid(_ inside.Key, invalid bool) {
+// NoteInvalid records whether the last change of the token file was refused, for the metric
+// juno_token_file_invalid.
+func (t *Tokens) NoteInvalid(invalid bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.invalid = invalid
@@ -41,7 +39,7 @@ func (c tokenCollector) Collect(to chan<- prometheus.Metric) {
 	invalid := c.tokens.invalid
 	c.tokens.mu.Unlock()
 	to <- prometheus.MustNewConstMetric(tokensInvalid, prometheus.GaugeValue, yes(invalid))
-	if _, earliest := c.tokens.InternalValid(inside.Key{}); !earliest.IsZero() {
+	if _, earliest := c.tokens.ValidLogins(); !earliest.IsZero() {
 		to <- prometheus.MustNewConstMetric(tokenExpiry, prometheus.GaugeValue,
 			time.Until(earliest).Seconds())
 	}

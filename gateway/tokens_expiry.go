@@ -8,7 +8,6 @@ import (
 
 	"juno/internal/access/caller"
 	"juno/internal/command/journal"
-	"juno/internal/sys/inside"
 )
 
 // cutExpiry removes until=TIME from the words before a line's role. It returns that time, or the
@@ -31,9 +30,9 @@ func cutExpiry(words []string) (until time.Time, rest []string, _ error) {
 // has no monotonic reading.
 func (t token) expired() bool { return !t.until.IsZero() && !time.Now().Before(t.until) }
 
-// InternalValid returns all tokens that have not expired, and the earliest time at which one of
-// them will, or the zero time if none will. It is for Juno's own programs.
-func (t *Tokens) InternalValid(inside.Key) (valid []Login, earliest time.Time) {
+// ValidLogins returns all tokens that have not expired, and the earliest time at which one of
+// them will, or the zero time if none will.
+func (t *Tokens) ValidLogins() (valid []Login, earliest time.Time) {
 	for _, one := range t.current() {
 		if one.expired() {
 			continue

@@ -9,8 +9,7 @@
 // A [Store] is one such directory or bucket prefix. This file has the interfaces, and directory.go
 // and bucket.go have the two implementations.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Guarantees
 //

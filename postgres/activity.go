@@ -9,14 +9,13 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
-	"juno/internal/sys/inside"
 )
 
 var errTerminated = fail("57P01", "terminating connection due to administrator command")
 
-// InternalUseRegistry makes the server share the registry of running sessions with another port. It
-// must be called before Serve, and is for Juno's own programs.
-func (s *Server) InternalUseRegistry(_ inside.Key, r *activity.Registry) { s.registry = r }
+// UseRegistry makes the server share the registry of running sessions with another port. It
+// must be called before Serve.
+func (s *Server) UseRegistry(r *activity.Registry) { s.registry = r }
 
 // register enters the session into the registry, which gives it its process id.
 func (s *session) register() {

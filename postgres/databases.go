@@ -4,27 +4,25 @@ import (
 	"cmp"
 	"context"
 	"iter"
-
-	"juno/internal/sys/inside"
 )
 
 // errUnavailable refuses the users of a server without a ledger. Pools retry after this SQLSTATE.
 var errUnavailable = fail("57P03", "the ledger is not open").
 	advise("The gateway's log says why. It keeps trying to open it.")
 
-// InternalRoute makes the server hand each connection, after TLS and the startup message, to the
+// Route makes the server hand each connection, after TLS and the startup message, to the
 // server of its database. An unknown database then fails like a wrong password. It must be called
-// before Serve, and is for Juno's own programs.
-func (s *Server) InternalRoute(_ inside.Key, databases iter.Seq2[string, *Server]) {
+// before Serve.
+func (s *Server) Route(databases iter.Seq2[string, *Server]) {
 	s.databases = databases
 	// A connection that matches no database stays with this server. Its logins are empty but not
 	// nil, so it asks for a password and accepts none.
 	s.SetLogins(map[string]Login{})
 }
 
-// InternalUseContext gives the values of a context to all sessions. It must be called before the
-// first session begins, and is for Juno's own programs.
-func (s *Server) InternalUseContext(_ inside.Key, ctx context.Context) {
+// UseContext gives the values of a context to all sessions. It must be called before the
+// first session begins.
+func (s *Server) UseContext(ctx context.Context) {
 	s.life, s.stop = context.WithCancelCause(ctx)
 }
 
@@ -34,7 +32,7 @@ func databaseName(parameters map[string]string) string {
 	return cmp.Or(parameters["database"], parameters["user"])
 }
 
-// databaseOf returns the server that InternalRoute gives a connection to, or nil.
+// databaseOf returns the server that Route gives a connection to, or nil.
 func (s *Server) databaseOf(parameters map[string]string) *Server {
 	if s.databases == nil {
 		return nil

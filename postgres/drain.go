@@ -1,11 +1,8 @@
 package postgres
 
-import "juno/internal/sys/inside"
-
-// InternalDrain begins a graceful shutdown: an idle session ends now, and a busy one after its next
-// ReadyForQuery. It returns at once, and the caller must call Close later. It is for Juno's own
-// programs.
-func (s *Server) InternalDrain(inside.Key) {
+// Drain begins a graceful shutdown: an idle session ends now, and a busy one after its next
+// ReadyForQuery. It returns at once, and the caller must call Close later.
+func (s *Server) Drain() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.draining.Store(true)
@@ -19,7 +16,7 @@ func (s *Server) InternalDrain(inside.Key) {
 // nextMessage reads a message. During a drain it returns errClosing instead, unless the session is
 // busy: then the client may send the rest of its messages, up to the next ReadyForQuery.
 //
-// busy is set before draining is read for the second time. So either InternalDrain sees that the
+// busy is set before draining is read for the second time. So either Drain sees that the
 // session is busy and leaves it alone, or the session sees the drain and begins nothing.
 func (s *session) nextMessage() (kind byte, body []byte, err error) {
 	if s.busy.Load() {

@@ -5,7 +5,6 @@ import (
 
 	"juno"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 )
 
 // These estimates of memory follow measurements of the live heap.
@@ -42,9 +41,9 @@ type memory struct {
 	statements int // the estimate for the prepared statements
 }
 
-// InternalUseBudget makes the sessions take their memory from the budget of a book. It must be
-// called before Serve, and is for Juno's own programs.
-func (s *Server) InternalUseBudget(_ inside.Key, b *budget.Book) { s.budget = b }
+// UseBudget makes the sessions take their memory from the budget of a book. It must be
+// called before Serve.
+func (s *Server) UseBudget(b *budget.Book) { s.budget = b }
 
 // openMemory enters an authenticated session into the budget.
 func (s *session) openMemory() {

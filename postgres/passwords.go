@@ -5,16 +5,14 @@ import (
 	"crypto/rand"
 
 	"github.com/xdg-go/scram"
-
-	"juno/internal/sys/inside"
 )
 
 // A user has two passwords while its token is rotated. SCRAM announces one salt before the client
 // proves anything, so their verifiers must share it.
 
-// InternalVerifierBeside is Verifier for a user's second password. It reuses the salt and the
-// iterations of the verifier other. It is for Juno's own programs.
-func InternalVerifierBeside(_ inside.Key, other, password string) (string, error) {
+// VerifierBeside is Verifier for a user's second password. It reuses the salt and the
+// iterations of the verifier other.
+func VerifierBeside(other, password string) (string, error) {
 	c, err := readVerifier(other)
 	if err != nil {
 		return "", err
@@ -22,10 +20,10 @@ func InternalVerifierBeside(_ inside.Key, other, password string) (string, error
 	return verifierWith(password, c.KeyFactors)
 }
 
-// InternalUsable returns the logins of one user that a single SCRAM exchange can check, and the
+// UsableLogins returns the logins of one user that a single SCRAM exchange can check, and the
 // ones without a verifier. It drops a login whose salt or iterations differ from the first
-// verifier's. It is for Juno's own programs.
-func InternalUsable(_ inside.Key, logins []Login) (usable []Login, _ error) {
+// verifier's.
+func UsableLogins(logins []Login) (usable []Login, _ error) {
 	var first scram.KeyFactors
 	for _, l := range logins {
 		if l.Verifier != "" {

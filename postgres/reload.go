@@ -9,7 +9,6 @@ import (
 
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
-	"juno/internal/sys/inside"
 )
 
 // errRevoked ends a session whose login has changed. Pools reconnect after this SQLSTATE.
@@ -27,12 +26,12 @@ func (s *Server) SetLogins(logins map[string]Login) {
 	for name, login := range logins { // order: each by itself
 		all[name] = []Login{login}
 	}
-	s.InternalSetLogins(inside.Key{}, all)
+	s.SetLoginLists(all)
 }
 
-// InternalSetLogins is SetLogins for users that may have several passwords. Each user's logins must
-// have passed through InternalUsable. It is for Juno's own programs.
-func (s *Server) InternalSetLogins(_ inside.Key, logins map[string][]Login) {
+// SetLoginLists is SetLogins for users that may have several passwords. Each user's logins must
+// have passed through UsableLogins.
+func (s *Server) SetLoginLists(logins map[string][]Login) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.logins.Store(&logins)

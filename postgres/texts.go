@@ -43,7 +43,7 @@ func (k textKey) read(
 	if err == nil {
 		r.Default(k.with)
 		p.shift = r.Shift()
-		p.statement, err = reader.InternalReadFor(r.Text, func() uint8 {
+		p.statement, err = reader.ReadMetered(r.Text, func() uint8 {
 			p.rules = new(rules())
 			return *p.rules
 		}, meter)

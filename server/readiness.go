@@ -8,7 +8,6 @@ import (
 	"juno"
 	"juno/cluster/wire"
 	"juno/internal/health"
-	"juno/internal/sys/inside"
 )
 
 // readinessEvery is how often a node checks its own readiness.
@@ -19,7 +18,7 @@ const readinessEvery = time.Second
 func (s *Server) watchReadiness(ctx context.Context) {
 	reached := newReachedBy(s.journal)
 	for tick := time.Tick(readinessEvery); ; {
-		r, links := s.Ledger.Internal(inside.Key{}).ReadinessReport(), linksOf(s.net.Endpoint())
+		r, links := s.Ledger.Internal().ReadinessReport(), linksOf(s.net.Endpoint())
 		s.observeReadiness(r, links)
 		reached.observe(r.Node, s.Address(), s.Ledger.Membership(), links)
 		select {
@@ -44,7 +43,7 @@ func (s *Server) observeReadiness(r *juno.NodeReport, links map[juno.NodeID]wire
 	case r.Reachable && r.Stalled == "":
 		r.Stalled = unheard(r, s.Ledger.Membership(), links)
 	}
-	s.Ledger.Internal(inside.Key{}).ObserveReadiness(r)
+	s.Ledger.Internal().ObserveReadiness(r)
 }
 
 // linksOf returns the connections of an endpoint by member. A nil endpoint has none.

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 )
 
@@ -24,7 +23,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r.Inbound = e.Inbound()
 	r.Work.Signed += s.serving().Signed()
 	links := linksOf(e)
-	engine, _ := s.Ledger.Internal(inside.Key{}).Node().(optional.LinkedNode)
+	engine, _ := s.Ledger.Internal().Node().(optional.LinkedNode)
 	for i := range r.Peers {
 		p := &r.Peers[i]
 		link := links[p.Node]

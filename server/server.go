@@ -3,8 +3,7 @@
 // cluster/zmq and cluster/tls), and answers clients (package cluster/rpc). It is separate from
 // package embedded, because an embedded ledger needs no network.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read server.go first. The file transport.go keeps the connections in step with the membership,
 // and watch.go logs the changes of the node's status.

@@ -2,8 +2,7 @@
 // ledger commands, SQL and the shell's own commands. It reaches the ledger only through the
 // interface [Ledger] and its optional extensions, such as [Cluster].
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read options.go first, then session.go. An assembler (input.go) collects lines of input into
 // units: one SQL statement, one ledger command or one shell command. The session runs each unit,

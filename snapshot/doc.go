@@ -1,8 +1,7 @@
 // Package snapshot stores signed copies of the whole replicated state, and exports and imports
 // ledgers as single files.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //

@@ -8,7 +8,6 @@ import (
 	"iter"
 
 	"juno"
-	"juno/internal/sys/inside"
 )
 
 // recordBytesMax bounds a record: a certificate, or a membership with one.
@@ -42,15 +41,12 @@ type Cargo struct {
 // must make the file durable. The iterators may reuse the memory of entries and records. After an
 // error, the output has no end frame, and Import refuses it.
 func Export(ctx context.Context, w io.Writer, c Cargo) error {
-	return InternalExport(ctx, inside.Key{}, w, c, func(uint64) {})
+	return ExportWithProgress(ctx, w, c, func(uint64) {})
 }
 
-// InternalExport is like Export, and reports to progress how many elements and entries it has
-// written. The parameter of type inside.Key keeps applications from calling it, because only Juno's
-// own packages can import that type.
-func InternalExport(
-	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
-) error {
+// ExportWithProgress is like Export, and reports to progress how many elements and entries it has
+// written.
+func ExportWithProgress(ctx context.Context, w io.Writer, c Cargo, progress func(n uint64)) error {
 	magic := exportMagic
 	// Genesis.Contracts is the version of the rules with which the ledger began.
 	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {

@@ -2,8 +2,7 @@
 // implementations: the real file system, one in memory that can simulate a power failure, and a
 // wrapper that injects errors into either. Read vfs.go first.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //

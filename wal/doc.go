@@ -1,8 +1,7 @@
 // Package wal implements the write-ahead log, which is the authoritative copy of a ledger. The
 // ledger's state can be rebuilt by executing the log's entries.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //

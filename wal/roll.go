@@ -6,7 +6,6 @@ import (
 	"io/fs"
 
 	"juno"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -324,9 +323,8 @@ func (l *Log) closeClean() error {
 	return nil
 }
 
-// InternalDroppable returns the index that Start would have after Drop(before). It is for Juno's
-// own programs.
-func (l *Log) InternalDroppable(_ inside.Key, before juno.Index) juno.Index {
+// Droppable returns the index that Start would have after Drop(before).
+func (l *Log) Droppable(before juno.Index) juno.Index {
 	v := l.view.Load()
 	return v.segments[v.oldestFor(before)-v.segments[0].number()].header.base.Index
 }

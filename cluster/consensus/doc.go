@@ -3,8 +3,7 @@
 // of its own. The program around it, called the host, supplies those. The hosts are package cluster
 // and the simulator, package sim.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read docs/PROTOCOL.md first, and then core.go. The names of rules in the comments, such as N5, E3
 // and Y3, are defined in docs/SPECIFICATION.md.

@@ -2,8 +2,7 @@
 // encodings, and implements the server side on top of the interface Ledger. Applications use
 // package client, which implements the other side.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read frame.go first for the list of messages, and then server.go.
 //

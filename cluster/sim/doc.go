@@ -2,8 +2,7 @@
 // break them. It is a test tool, and not for applications. Read run.go first, and then world.go and
 // node.go.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Terms of the protocol
 //

@@ -3,8 +3,7 @@
 // moves the frames. This package authenticates the keys (identity.go) and delimits the frames
 // (channel.go).
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Keys
 //

@@ -5,8 +5,7 @@
 // cluster/zmq and cluster/tls encrypt them. Package wiretest has the tests that every transport
 // must pass. Applications use these packages through the packages server and client.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side.
 //

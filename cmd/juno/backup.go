@@ -14,7 +14,6 @@ import (
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -51,7 +50,7 @@ func setupBackup(set *flag.FlagSet) cli.Action {
 func backup(ctx context.Context, c cli.Console, words []string) error {
 	warnOfRemote(c, words[1])
 	progress := phases{console: c}
-	d, last, err := datadir.InternalBackup(inside.Key{}, words[0], words[1], func(bytes int64) {
+	d, last, err := datadir.BackupWithProgress(words[0], words[1], func(bytes int64) {
 		progress.report("MiB copied", int(bytes>>20), 0)
 	})
 	progress.stop()

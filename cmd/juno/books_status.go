@@ -17,7 +17,6 @@ import (
 	"juno/internal/health"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -102,7 +101,7 @@ func checkBook(
 		return 0, false, err
 	}
 	last = log.Head().Index
-	_, full = backend.IsFull(log, log.Internal(inside.Key{}).Settings().SizeBytesMax)
+	_, full = backend.IsFull(log, log.Internal().Settings().SizeBytesMax)
 	if err := log.Close(); err != nil {
 		return last, full, err
 	}

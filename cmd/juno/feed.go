@@ -13,7 +13,6 @@ import (
 	"juno/feed"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 	"juno/internal/text/textfile"
 )
 
@@ -93,7 +92,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		o.Source = sources[0]
-		return feed.InternalRun(ctx, inside.Key{}, o, sources[1:])
+		return feed.RunWithSources(ctx, o, sources[1:])
 	}
 }
 

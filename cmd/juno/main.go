@@ -13,8 +13,8 @@
 //     state, and serves to reach a cluster. The flag --connect names one. In the code, that flag
 //     is often called far, and the connection k.
 //   - A reader is a ledger that is opened without the directory's lock, for queries only. It sees
-//     newer entries only after a Refresh. Ledger.Internal, with an inside.Key, gives access to the
-//     methods that applications must not call.
+//     newer entries only after a Refresh. Ledger.Internal gives access to the methods that
+//     applications must not call.
 //   - A cluster's voters commit entries by a quorum, and its observers only replicate them. At most
 //     f voters may be Byzantine. The membership lists the nodes and the administrators, and each
 //     change of it begins an epoch. juno-comet is another program, which runs a node with CometBFT.

@@ -22,7 +22,6 @@ import (
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -178,7 +177,7 @@ func (p *promotion) run(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	err = ledger.Internal(inside.Key{}).CheckWritable()
+	err = ledger.Internal().CheckWritable()
 	if err == nil {
 		err = p.publish(ctx, ledger)
 	}
@@ -241,7 +240,7 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 		warnTo(p.c)(problem)
 	}
 	// Ask for a confirmation if a recovery has replaced this ledger.
-	if text := ledger.Internal(inside.Key{}).Guard().Last().Superseded(); text != "" {
+	if text := ledger.Internal().Guard().Last().Superseded(); text != "" {
 		if err := confirmTakeover(p.c, text); err != nil {
 			return o, nil, err
 		}
@@ -270,7 +269,7 @@ func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
 		return false, err
 	}
 	own := halt.State{Halted: halted, Number: number}
-	guard := ledger.Internal(inside.Key{}).Guard()
+	guard := ledger.Internal().Guard()
 	state, err := guard.Last().NewestHalt(ctx, own, ledger.Membership())
 	return state.Halted, err
 }
@@ -287,7 +286,7 @@ func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, er
 
 // publish runs the round that stores the promotion record, and archives the first entries.
 func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error {
-	guard := ledger.Internal(inside.Key{}).Guard()
+	guard := ledger.Internal().Guard()
 	var failure error
 	// The guard compares the directory with the archive. It does so again after the round, because
 	// only the archive shows whether the record was stored.

@@ -13,7 +13,6 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/storage/storefault"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
@@ -189,6 +188,6 @@ func TestRoundFencesRunningPrimaryWithoutSetting(t *testing.T) {
 		t.Fatalf("the old primary's round: exit code %d\n%s", code, text)
 	}
 	testcluster.Await(t, "the fence", func() bool {
-		return east.Internal(inside.Key{}).Guard().CheckWrite() != nil
+		return east.Internal().Guard().CheckWrite() != nil
 	})
 }

@@ -15,7 +15,6 @@ import (
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
-	"juno/internal/sys/inside"
 	"juno/shell"
 	"juno/snapshot"
 	"juno/verify"
@@ -257,7 +256,7 @@ func restoreOnce(
 	// Keep the computed state if the restore is interrupted, so that a repeated command continues
 	// with it. That is impossible for a sandbox, because each attempt gives it another identity.
 	if !o.Sandbox {
-		o.Import.InternalResumable(inside.Key{})
+		o.Import.Resumable = true
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()

@@ -14,7 +14,6 @@ import (
 	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 )
 
 var resumeVerb = cli.Verb{
@@ -105,7 +104,7 @@ func resumeDirectory(
 		return err
 	}
 	halted = ledger.Status().Halted
-	err = errors.Join(ledger.Internal(inside.Key{}).CheckWritable(), ledger.Close())
+	err = errors.Join(ledger.Internal().CheckWritable(), ledger.Close())
 	if err != nil {
 		return err
 	}
@@ -173,7 +172,7 @@ func resumeUnopened(
 		fmt.Fprintf(c.Out, "deadlines are not held in %s; nothing was changed\n", path)
 		return nil
 	}
-	guard := reader.Internal(inside.Key{}).Guard()
+	guard := reader.Internal().Guard()
 	guard.Check(ctx)
 	// Without a refresh, the archive could seem to be ahead of the running primary.
 	if err := reader.Refresh(); err != nil {

@@ -12,7 +12,6 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 	"juno/shell"
 )
 
@@ -152,7 +151,7 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
-	exporter, progress := ledger.Internal(inside.Key{}), phases{console: c}
+	exporter, progress := ledger.Internal(), phases{console: c}
 	snapshotting, writing := progress.of("writing a snapshot"), progress.of("exporting")
 	if !isPipeOrDevice(c, file) {
 		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)

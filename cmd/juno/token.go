@@ -18,7 +18,6 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/cli"
 	"juno/internal/command/journal"
-	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -151,7 +150,7 @@ func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error)
 	}
 	for _, other := range others {
 		if other.Name == name && postgres.CheckVerifier(other.Verifier) == nil {
-			return postgres.InternalVerifierBeside(inside.Key{}, other.Verifier, token)
+			return postgres.VerifierBeside(other.Verifier, token)
 		}
 	}
 	return postgres.Verifier(token)
@@ -201,7 +200,7 @@ func readLogins(path string) ([]gateway.Login, error) {
 	if err != nil {
 		return nil, err
 	}
-	valid, _ := tokens.InternalValid(inside.Key{})
+	valid, _ := tokens.ValidLogins()
 	return valid, nil
 }
 

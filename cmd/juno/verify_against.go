@@ -15,7 +15,6 @@ import (
 	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -201,7 +200,7 @@ func (v *verifyCall) withAgainst(
 func withArchived(
 	ctx context.Context, c cli.Console, shortened *embedded.Ledger, o embedded.ImportOptions,
 ) (_ *embedded.Ledger, done func() error, _ error) {
-	g := shortened.Internal(inside.Key{}).Guard()
+	g := shortened.Internal().Guard()
 	source, err := salvage.Open(ctx, g.Dir, g.Ledger, warnTo(c))
 	if err != nil || g.Archive == "" {
 		return nil, nil, err

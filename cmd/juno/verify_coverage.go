@@ -7,7 +7,6 @@ import (
 
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 )
 
 // checkCoverage fails if the archive has lost entries that a directory has dropped from its log. A
@@ -21,7 +20,7 @@ func checkCoverage(ctx context.Context, c cli.Console, path string) error {
 		return nil
 	}
 	defer log.Close()
-	tracker := log.Internal(inside.Key{}).Coverage()
+	tracker := log.Internal().Coverage()
 	// The limit 0 lists the whole archive, however many files it has.
 	if err := tracker.Ask(ctx, log.Dropped(), 0); err != nil {
 		warnTo(c)("the archive was not checked: " + err.Error())

@@ -1,8 +1,7 @@
 // Package hopper is the language of contracts: small, typed, strict and functional, written in
 // s-expressions. docs/HOPPER.md teaches it.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //

@@ -1,8 +1,7 @@
 // Package sql executes SQL queries over the ledger: over every table, at any point in time,
 // with exact arithmetic.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
 // Read engine.go first, then table.go, which shows how a table is defined. In the files tables*.go,

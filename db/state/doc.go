@@ -2,8 +2,7 @@
 // balances, currencies, keys and request windows, and whether an entry is valid in the log at all.
 // It reads no clock and no disk: the same log gives the same bytes on every node.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read machine.go first. payment.go then shows how money moves, journal.go how a journal command is
 // executed, and prefix.go how an entry is validated before it is appended.

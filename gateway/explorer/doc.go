@@ -1,8 +1,7 @@
 // Package explorer is the web UI of a ledger. The gateway serves its pages beside the API, and does
 // any authentication of the reader before it calls this package.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // # Pages
 //

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/embedded"
-	"juno/vfs"
 )
 
 // sampleBooks has one command on each line, after its commit time and the name of its client. The
@@ -30,7 +30,7 @@ func createSampleBooks(ctx context.Context, path string) error {
 // createBooks creates a ledger from lines in the format of sampleBooks.
 func createBooks(ctx context.Context, path, lines string) (err error) {
 	created := time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
-	_, err = embedded.Create(vfs.OS{}, path, embedded.CreateOptions{
+	_, err = datadir.Create(path, datadir.Options{
 		Clients: []string{"cora", "ben", "sam"}, Created: juno.Millis(created),
 	})
 	if err != nil {

@@ -21,7 +21,6 @@ import (
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -60,7 +59,7 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
 	// Only a Local backend lists the queries of the client protocol in the book's registry.
 	if node, ok := ledger.(*backend.Local); ok {
-		node.Internal(inside.Key{}).Registry().Store(&b.registry)
+		node.Internal().Registry().Store(&b.registry)
 	}
 	if disk, ok := ledger.(backend.Disk); ok {
 		b.size.disk = disk
@@ -138,16 +137,16 @@ func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 		o.Hosts = strings.Split(b.options.Hosts, ",")
 	}
 	if b.backend == nil {
-		return gateway.InternalNewBook(inside.Key{}, b.name, nil, o)
+		return gateway.NewBook(b.name, nil, o)
 	}
 	o.Sign, o.ParseWrite, o.NumbersSpread = b.httpSigner(), sql.ParseWrite, client.NumbersSpread
 	o.Parquet, o.QueryReceipt = b.parquet, backend.Guard(b.backend).QueryReceipt
 	if b.options.Postgres != "" {
 		o.Postgres = b.traffic.Report
 	}
-	g := gateway.InternalNewBook(inside.Key{}, b.name, b.logged(backend.Gateway(b.backend)), o)
-	g.InternalUseRegistry(inside.Key{}, &b.registry)
-	g.InternalUseBudget(inside.Key{}, b.budget)
+	g := gateway.NewBook(b.name, b.logged(backend.Gateway(b.backend)), o)
+	g.UseRegistry(&b.registry)
+	g.UseBudget(b.budget)
 	return g
 }
 
@@ -169,9 +168,9 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		RequireTLS:   b.options.RequireTLS,
 		Transactions: string(b.options.Transactions),
 	})
-	sessions.InternalUseRegistry(inside.Key{}, &b.registry)
-	sessions.InternalUseBudget(inside.Key{}, b.budget)
-	sessions.InternalUseContext(inside.Key{}, b.context(context.Background()))
+	sessions.UseRegistry(&b.registry)
+	sessions.UseBudget(b.budget)
+	sessions.UseContext(b.context(context.Background()))
 	return sessions
 }
 

@@ -10,7 +10,6 @@ import (
 	"juno/gateway"
 	"juno/internal/access/proxy"
 	"juno/internal/serve/bookroot"
-	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -35,7 +34,7 @@ var styleFile = regexp.MustCompile(`^/static/[a-z.]+\.(css|js|svg)$`)
 func (s *Server) prepareRoutes() http.Handler {
 	if s.options.Postgres != "" {
 		s.sessions = s.newSessions(s.access.postgresTLS())
-		s.sessions.InternalRoute(inside.Key{}, func(yield func(string, *postgres.Server) bool) {
+		s.sessions.Route(func(yield func(string, *postgres.Server) bool) {
 			for name, b := range *s.books.served.Load() {
 				if !yield(name, b.sessions) {
 					return
@@ -49,7 +48,7 @@ func (s *Server) prepareRoutes() http.Handler {
 	if s.access.tokens != nil {
 		operators = s.access.tokens
 	}
-	overview := gateway.InternalNewOverview(inside.Key{}, operators.tokens, s.budget,
+	overview := gateway.NewOverview(operators.tokens, s.budget,
 		s.books.gateways)
 	return router{s.books, s.drain.guard(overview), s.drain.guard(s.newGateway(nobody))}
 }
@@ -98,7 +97,7 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r = r.WithContext(b.context(r.Context()))
-	if !b.gateway.InternalKnows(inside.Key{}, r) {
+	if !b.gateway.KnowsToken(r) {
 		t.unknown.ServeHTTP(w, r)
 		return
 	}

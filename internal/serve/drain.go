@@ -12,7 +12,6 @@ import (
 
 	"juno"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 )
 
 const (
@@ -104,7 +103,7 @@ func (b *book) retire() {
 func (b *book) beginDrain() {
 	b.drain.begun.Store(true)
 	if b.sessions != nil {
-		b.sessions.InternalDrain(inside.Key{})
+		b.sessions.Drain()
 	}
 }
 

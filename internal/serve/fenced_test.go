@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 )
 
 // Applications resend everything but refused commands after a failover, so a fenced node must not
@@ -25,7 +24,7 @@ func TestFenceIsTheServersFault(t *testing.T) {
 	signature, path := key.Sign([]byte("juno fence 1\n"+name)), filepath.Join(archive, name)
 	w.must(os.MkdirAll(filepath.Dir(path), 0o700))
 	w.must(os.WriteFile(path, signature[:], 0o600))
-	w.ledger.Internal(inside.Key{}).Guard().Check(t.Context())
+	w.ledger.Internal().Guard().Check(t.Context())
 
 	w.wantHTTP("app", "CreateAccount b", http.StatusServiceUnavailable)
 	const insert = "INSERT INTO accounts (name) VALUES ('b')"

@@ -19,7 +19,6 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testcluster"
 )
 
@@ -46,8 +45,8 @@ func BenchmarkAccounting(b *testing.B) {
 		must(err)
 		defer servers[i].Close()
 	}
-	servers[0].gateway.InternalUseBudget(inside.Key{}, nil)
-	servers[0].sessions.InternalUseBudget(inside.Key{}, nil)
+	servers[0].gateway.UseBudget(nil)
+	servers[0].sessions.UseBudget(nil)
 	must(paySQL(b, servers[0], `CALL CreateCurrency USD 2; CALL Open "shop" floor none; `+
 		`CALL Open "till"`, 1))
 

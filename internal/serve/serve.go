@@ -19,7 +19,6 @@ import (
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/network"
 )
 
@@ -142,7 +141,7 @@ func (s *Server) warnOfLimitedKey() {
 	if !remote || s.access.tokens == nil {
 		return
 	}
-	valid, _ := s.access.tokens.tokens.InternalValid(inside.Key{})
+	valid, _ := s.access.tokens.tokens.ValidLogins()
 	if !slices.ContainsFunc(valid, func(l gateway.Login) bool { return l.Limit == "" }) {
 		return
 	}

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/gateway"
 	"juno/internal/serve/bookroot"
-	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -54,7 +53,7 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 	// exchange uses only one salt, so some of them may be unusable on that port.
 	users, _ := logins(tokens)
 	for name, own := range users {
-		usable, err := postgres.InternalUsable(inside.Key{}, own)
+		usable, err := postgres.UsableLogins(own)
 		if err != nil && f.options.Postgres != "" {
 			return fmt.Errorf("tokens: %s: %w", name, err)
 		}
@@ -93,9 +92,9 @@ func (f *tokenFile) admit(tokens *gateway.Tokens) {
 		return
 	}
 	for name, own := range users {
-		users[name], _ = postgres.InternalUsable(inside.Key{}, own) // setTokens has checked them
+		users[name], _ = postgres.UsableLogins(own) // setTokens has checked them
 	}
-	f.sessions.InternalSetLogins(inside.Key{}, users)
+	f.sessions.SetLoginLists(users)
 }
 
 // attach makes the tokens the users of a PostgreSQL server, from now on.
@@ -107,7 +106,7 @@ func (f *tokenFile) attach(sessions *postgres.Server) {
 // poll runs after every check of the file. It records for the metrics whether the last reload has
 // failed, and revokes the tokens that have expired.
 func (f *tokenFile) poll(log *slog.Logger) {
-	f.tokens.InternalNoteInvalid(inside.Key{}, f.failed)
+	f.tokens.NoteInvalid(f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
 		f.admit(f.tokens)
 		log.Warn("a token has expired", "event", "token_expired", "file", f.paths[0],
@@ -117,7 +116,7 @@ func (f *tokenFile) poll(log *slog.Logger) {
 
 // logins returns the valid tokens as users with passwords, and when the next one expires.
 func logins(tokens *gateway.Tokens) (map[string][]postgres.Login, time.Time) {
-	valid, expiry := tokens.InternalValid(inside.Key{})
+	valid, expiry := tokens.ValidLogins()
 	users := make(map[string][]postgres.Login)
 	for _, l := range valid {
 		users[l.Name] = append(users[l.Name], postgres.Login{

@@ -14,7 +14,6 @@ import (
 
 	"juno"
 	"juno/gateway"
-	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -118,7 +117,7 @@ func TestTwoSecretsForOneName(t *testing.T) {
 	w.wantHTTP("next", "", http.StatusOK)
 	w.wantSQL(w.session("shop"), "SELECT 1", "") // the other salt locks nobody out
 	stored, _ := verifiers.Load("shop")
-	beside := second(postgres.InternalVerifierBeside(inside.Key{}, stored.(string),
+	beside := second(postgres.VerifierBeside(stored.(string),
 		secret("next")))
 	for _, next := range []string{second("", nil), beside} {
 		w.reload("tokens", first+next, "reloaded")

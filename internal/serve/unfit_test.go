@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 )
 
 // New entries go to the new primary, so a follower or a writer must not wait at the old one.
@@ -24,7 +23,7 @@ func TestFencedNodeSendsClientsElsewhere(t *testing.T) {
 	signature, path := key.Sign([]byte("juno fence 1\n"+name)), filepath.Join(archive, name)
 	w.must(os.MkdirAll(filepath.Dir(path), 0o700))
 	w.must(os.WriteFile(path, signature[:], 0o600))
-	w.ledger.Internal(inside.Key{}).Guard().Check(t.Context())
+	w.ledger.Internal().Guard().Check(t.Context())
 
 	response := w.request("app", "/v1/entries?from=1000&follow=1", nil)
 	defer response.Body.Close()

@@ -42,12 +42,11 @@ func (d *Dialect) Read(text string) (*Statement, error) {
 // ReadFor is Read for a ledger of any rules version. It calls rules only if the parameters or the
 // result columns of the statement depend on that version.
 func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
-	return d.InternalReadFor(text, rules, nil)
+	return d.ReadMetered(text, rules, nil)
 }
 
-// InternalReadFor is ReadFor with a meter, which may be nil, for the memory that reading takes. It
-// is for Juno's own programs.
-func (d *Dialect) InternalReadFor(
+// ReadMetered is ReadFor with a meter, which may be nil, for the memory that reading takes.
+func (d *Dialect) ReadMetered(
 	text string, rules func() uint8, meter resolve.Meter,
 ) (*Statement, error) {
 	first := &parser{contracts: d.contracts, rules: rules, meter: meter}

@@ -19,7 +19,7 @@ import (
 // Juno 0.2.0 passed the queries of PostgreSQL clients on to SQLite, and programs written for it
 // rely on forms that only SQLite accepts. So if PostgreSQL's rules refuse a query, or it would fail
 // when it runs, it is read a second time and translated into the dialect juno, which follows
-// SQLite. If that fails too, the result of the first attempt stands. Dialect.InternalReadFor makes
+// SQLite. If that fails too, the result of the first attempt stands. Dialect.ReadMetered makes
 // both attempts, and chooses between them.
 
 // sqliteStates are the SQLSTATEs that such a form can cause: errors of syntax, names, types,

@@ -9,7 +9,6 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/sys/inside"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -55,10 +54,8 @@ func NewStates(m *verify.Memberships, log interface {
 	return s, nil
 }
 
-// InternalStates is like NewStates, but takes the checkpoint certificates directly.
-func InternalStates(
-	_ inside.Key, m *verify.Memberships, all []*juno.CheckpointCertificate,
-) *States {
+// StatesOf is like NewStates, but takes the checkpoint certificates directly.
+func StatesOf(m *verify.Memberships, all []*juno.CheckpointCertificate) *States {
 	s := &States{m, make(map[juno.Index]*juno.CheckpointCertificate)}
 	for _, k := range all {
 		s.checkpoints[k.Index] = k

@@ -23,8 +23,7 @@
 // key of $ops satisfies. With Runner.Base, account-status and account-ceiling are errors. The
 // prelude always runs before the file. [Runner] in script.go is the entry point.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
-// working, but it gets no new ones.
+// This package is not for applications (docs/CLIENTS.md#go-packages).
 package script
 
 import (

@@ -48,7 +48,7 @@ type Extension struct {
 var _ relay.Receiver = (*Extension)(nil)
 
 // NewExtension returns a receiver for the entries that follow the position after in the log
-// own. The caller must make the audit continue from that position, with Audit.InternalContinue,
+// own. The caller must make the audit continue from that position, with Audit.Continue,
 // and must call Discard in the end.
 func NewExtension(
 	fsys vfs.FS, dir *datadir.Directory, own *wal.Log, after juno.Pos, o files.Options,

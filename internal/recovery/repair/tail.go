@@ -178,7 +178,7 @@ func (r *Repairer) stageTail(
 		return x, err
 	}
 	// The audit starts at the end of the log, whose entries count as verified.
-	x.Audit.InternalContinue(&executor.Copy{Start: tip, Head: tip, Verified: tip})
+	x.Audit.Continue(&executor.Copy{Start: tip, Head: tip, Verified: tip})
 	gap, err := salvage.Longest(ctx, sources, x)
 	err = x.Conclude(err)
 	if gap != nil {

@@ -18,7 +18,6 @@ import (
 	"juno/archive"
 	"juno/embedded"
 	"juno/internal/storage/copymark"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -132,7 +131,7 @@ func TestRoundsAndUpdatesListOnlyTheEnd(t *testing.T) {
 		round := &archive.Options{
 			Ledger: l, ID: l.Directory().Genesis.ID(), To: must(objects.Open(agedBucket, vfs.OS{})),
 		}
-		round.InternalResume(inside.Key{}, end.Index, time.Now().UTC().AddDate(0, 0, -days))
+		round.Resume(end.Index, time.Now().UTC().AddDate(0, 0, -days))
 		last := must(archive.Update(t.Context(), round))
 		_, to, err := archive.Held(t.Context(), round)
 		whole := pages.Load() > older/1000

@@ -17,7 +17,6 @@ import (
 	"juno/db/state"
 	"juno/embedded"
 	"juno/internal/storage/copymark"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/vfs"
@@ -47,7 +46,7 @@ type outcome struct {
 // finish runs a restore to its end, and returns how many entries it has executed.
 func finish(t *testing.T, path string, o Options) (got outcome, executed int, warnings string) {
 	t.Helper()
-	o.Import.InternalResumable(inside.Key{})
+	o.Import.Resumable = true
 	o.Import.Open.Progress = func(done, _ int) { executed = done }
 	o.Warn = func(text string) { warnings += text + "\n" }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
@@ -65,7 +64,7 @@ func interrupt(t *testing.T, path string, o Options, entries int) (executed int)
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	o.Import.InternalResumable(inside.Key{})
+	o.Import.Resumable = true
 	o.Import.Open.Progress = func(done, _ int) {
 		if executed = done; done >= entries && ctx.Err() == nil {
 			_ = os.CopyFS(path+"-killed", os.DirFS(path)) // the store may remove a file meanwhile
@@ -210,7 +209,7 @@ func interruptAtTheEnd(t *testing.T, path string, o Options) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	o.Import.InternalResumable(inside.Key{})
+	o.Import.Resumable = true
 	o.Inspect = func(*embedded.Ledger) error {
 		cancel()
 		return ctx.Err()
@@ -252,7 +251,7 @@ func TestAContinuedRestoreChecksWhatItDoesNotExecute(t *testing.T) {
 	interruptAtTheEnd(t, path, from(b.path, 0))
 	refused := from(b.path, 0)
 	refused.Import.Known = juno.Pos{Index: 3, Hash: juno.Hash{1}}
-	refused.Import.InternalResumable(inside.Key{})
+	refused.Import.Resumable = true
 	if _, err := Run(t.Context(), path, refused); !errors.Is(err, embedded.ErrNotProven) {
 		t.Errorf("a source without the known entry: %v", err)
 	}

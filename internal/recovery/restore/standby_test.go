@@ -10,7 +10,6 @@ import (
 
 	"juno/db/state"
 	"juno/embedded"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -60,7 +59,7 @@ func TestANewStandbyRefusesWhatVerifyRefuses(t *testing.T) {
 		want := must(files.Export(t.Context(), export, files.Options{})).Problem()
 		o := from(export, 0)
 		o.Import.Update = true
-		o.Import.InternalResumable(inside.Key{})
+		o.Import.Resumable = true
 		_, err := Run(t.Context(), path, o)
 		if !strings.HasPrefix(want, check+":") || !errors.Is(err, embedded.ErrNotProven) ||
 			err.Error() != "import: not proven: "+want {

@@ -7,7 +7,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/walport"
-	"juno/internal/sys/inside"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -66,7 +65,7 @@ func Continues(log *wal.Log, p juno.Pos) error {
 
 // proves reports whether a state is proven by its manifest, or by one of some checkpoints.
 func proves(m *verify.Memberships, of *snapshot.Manifest, all []*juno.CheckpointCertificate) bool {
-	_, err := files.InternalStates(inside.Key{}, m, all).Prove(of)
+	_, err := files.StatesOf(m, all).Prove(of)
 	return err == nil
 }
 

@@ -36,7 +36,6 @@ import (
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 	"juno/objects"
 	"juno/shell"
 	"juno/vfs"
@@ -111,7 +110,7 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 
 // readFrom makes later rounds read the entries from this opening of the directory.
 func (a *Archiver) readFrom(ledger *embedded.Ledger) {
-	a.ledger, a.o.Ledger, a.guard = ledger, ledger, ledger.Internal(inside.Key{}).Guard()
+	a.ledger, a.o.Ledger, a.guard = ledger, ledger, ledger.Internal().Guard()
 }
 
 // Round adds the new entries to the archive. After an error it may be called again.

@@ -11,7 +11,6 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -97,8 +96,8 @@ func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) erro
 // previous round has ended. It writes nothing, and does not check a copy. An archive that cannot be
 // listed is no error here, because the ledger's report names that outage.
 func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
-	address := ledger.Internal(inside.Key{}).Guard().Archive
-	tracker := ledger.Internal(inside.Key{}).Coverage()
+	address := ledger.Internal().Guard().Archive
+	tracker := ledger.Internal().Coverage()
 	if address == "" || tracker.Last().Reached == 0 || backend.IsCopy(ledger.Directory().Path) {
 		return nil
 	}

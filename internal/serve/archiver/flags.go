@@ -13,7 +13,6 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -144,7 +143,7 @@ func (f *Flags) hasArchivedTakeover(
 ) bool {
 	log, err := backend.OpenLog(o, dir.Path)
 	if err == nil {
-		c := log.Internal(inside.Key{}).Guard().Compare(ctx, f.address)
+		c := log.Internal().Guard().Compare(ctx, f.address)
 		if errors.Join(c.Err, log.Close()) == nil {
 			return c.HasTakeover(w)
 		}

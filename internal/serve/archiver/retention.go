@@ -10,7 +10,6 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/storage/coverage"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -27,7 +26,7 @@ func (a *Archiver) checkRegular() bool {
 			FS: vfs.OS{}, Dir: a.to.dir, Archive: a.to.address, LogKept: a.to.settings.LogKept,
 			Stores: func() bool { return true },
 		}
-		a.o.InternalTrack(inside.Key{}, a.tracker)
+		a.o.Track(a.tracker)
 	}
 	return objection == ""
 }
@@ -48,7 +47,7 @@ func (a *Archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
 	if len(lost) > 0 {
 		fmt.Fprintf(a.output.Results, "%s are given up\n", lost)
 	}
-	a.o.InternalResume(inside.Key{}, 0, time.Now()) // only a complete listing shows a gap
+	a.o.Resume(0, time.Now()) // only a complete listing shows a gap
 	return a.update(ctx)
 }
 

@@ -8,7 +8,6 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 )
 
 // certifyTail lets a round archive everything that a stopped single node has acknowledged. Such a
@@ -21,7 +20,7 @@ func (a *Archiver) certifyTail(ctx context.Context) error {
 		// The node runs in this process, and writes its certificates when the round asks for them.
 		return nil
 	}
-	ledger, dir := a.ledger.Internal(inside.Key{}), a.to.dir
+	ledger, dir := a.ledger.Internal(), a.to.dir
 	certified, err := a.ledger.Certified(ctx)
 	last := ledger.Acknowledged()
 	// Nothing is to be done if every acknowledged entry has a certificate. If the directory is in

@@ -13,7 +13,6 @@ import (
 	"juno/internal/command/typed"
 	"juno/internal/query"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -89,7 +88,7 @@ func (l *Local) copyFacts() []juno.Fact {
 	if !IsBackup(dir.Path) {
 		return nil
 	}
-	outlook, _ := l.Internal(inside.Key{}).Guard().FirstWrite(false)
+	outlook, _ := l.Internal().Guard().FirstWrite(false)
 	text := "a backup, passive until its first write or juno resume"
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
@@ -99,7 +98,7 @@ func (l *Local) copyFacts() []juno.Fact {
 		text = "a backup, passive: it refuses to write"
 	} else if outlook == takeover.WaitsForResume {
 		text = "a backup, passive until juno resume"
-	} else if l.Internal(inside.Key{}).Guard().Archive != "" {
+	} else if l.Internal().Guard().Archive != "" {
 		text += "; in a failover, juno promote makes it the primary"
 	}
 	return []juno.Fact{juno.TextFact("copy", text)}

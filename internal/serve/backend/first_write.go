@@ -7,7 +7,6 @@ import (
 	"juno/embedded"
 	"juno/internal/query/nearby"
 	"juno/internal/storage/takeover"
-	"juno/internal/sys/inside"
 )
 
 // startsFirst reports whether the node of a reader's directory must start before a query of a
@@ -22,7 +21,7 @@ func startsFirst(ctx context.Context, reader *embedded.Ledger) (starts, behind b
 	if !writes || !reader.ReadOnly() {
 		return false, false
 	}
-	guard := reader.Internal(inside.Key{}).Guard()
+	guard := reader.Internal().Guard()
 	// Only the single voter of a ledger takes over, and never a node of a cluster. A directory
 	// that is not a copy is compared with the archive only if the statement signs the rows of
 	// its query, and there is an archive that may be ahead.

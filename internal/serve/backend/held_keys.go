@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/command/submit"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -88,7 +87,7 @@ func (l heldLedger) Submit(
 	ctx context.Context, op juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey,
 ) (_ juno.Outcome, err error) {
 	d := l.session.dir
-	c := d.ledger.Internal(inside.Key{}).Client(l.session.name, key, d.writer)
+	c := d.ledger.Internal().Client(l.session.name, key, d.writer)
 	if op.Request, err = c.Reserve(ctx, 1); err != nil {
 		return juno.Outcome{}, err
 	}

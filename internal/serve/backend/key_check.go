@@ -6,7 +6,6 @@ import (
 	"juno"
 	"juno/internal/command/submit"
 	"juno/internal/keys/keyfile"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 )
 
@@ -22,13 +21,13 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	switch b := b.(type) {
 	case *Local:
 		return func() (juno.PrivateKey, error) {
-			return b.Internal(inside.Key{}).ClientKey(client)
+			return b.Internal().ClientKey(client)
 		}, nil
 	case *Standby:
 		key, err := b.dir.ClientKey(client)
 		return func() (juno.PrivateKey, error) { return b.clientKey(client, key) }, err
 	case *Remote:
-		return func() (juno.PrivateKey, error) { return b.InternalKey(inside.Key{}) }, nil
+		return func() (juno.PrivateKey, error) { return b.SigningKey() }, nil
 	}
 	return nil, nil
 }
@@ -39,7 +38,7 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateKey, error) {
 	o := s.current.Load()
 	if o.prefix == nil {
-		return o.Internal(inside.Key{}).ClientKey(client)
+		return o.Internal().ClientKey(client)
 	}
 	public, err := s.dir.ClientPublic(client)
 	if r, _ := o.prefix.Keyring().Lookup(public.ID()); r.Until != 0 {

@@ -10,7 +10,6 @@ import (
 	"juno/embedded"
 	"juno/internal/query"
 	"juno/internal/storage/copymark"
-	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 	"juno/vfs"
 )
@@ -37,7 +36,7 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 	path, head := reader.Directory().Path, reader.Head()
 	shown := "Queries show them expired or captured, as the next write will record them. " +
 		"Receipts, exports and audit packages have them as pending until then. " +
-		"To record them now, " + reader.Internal(inside.Key{}).OverdueRemedy()
+		"To record them now, " + reader.Internal().OverdueRemedy()
 	if IsCopy(path) {
 		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending. "+
 			"Its first write will expire or capture them", path, head.Time)

@@ -8,7 +8,6 @@ import (
 	"juno"
 	"juno/client"
 	"juno/embedded"
-	"juno/internal/sys/inside"
 	"juno/verify"
 )
 
@@ -78,7 +77,7 @@ func (p *peers) connect(ctx context.Context) *client.Client {
 	if p.client == nil && !p.closed {
 		p.client, _ = client.Connect(ctx, p.path, client.Options{Software: p.software})
 		if p.client != nil {
-			p.client.InternalFollowKey(inside.Key{})
+			p.client.FollowKey()
 		}
 	}
 	return p.client

@@ -10,7 +10,6 @@ import (
 	"juno/client"
 	"juno/internal/health"
 	"juno/internal/health/diagnosis"
-	"juno/internal/sys/inside"
 )
 
 const (
@@ -78,7 +77,7 @@ func newTracker(c tracked) *tracker {
 // because their callers ask for the head and wait for entries. Call it once, before k is shared.
 func (k *Remote) Track() {
 	k.tracker = newTracker(k.Client)
-	k.InternalFollowKey(inside.Key{})
+	k.FollowKey()
 }
 
 // Head implements Backend. With Track it waits until the head includes the acknowledged writes, but

@@ -8,7 +8,6 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/health/diagnosis"
-	"juno/internal/sys/inside"
 )
 
 // Status implements Backend: one line for each node.
@@ -85,7 +84,7 @@ func (k *Remote) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r.DeadlinesHeld = state.DeadlinesHeld
 	// If the nodes refuse the gateway's key, they are reachable, and the key is why writes
 	// stall.
-	if _, err := k.InternalKey(inside.Key{}); err != nil {
+	if _, err := k.SigningKey(); err != nil {
 		r.Reachable, r.Stalled = true, err.Error()
 	}
 	return r, nil

@@ -10,7 +10,6 @@ import (
 	"juno/db"
 	"juno/internal/command/outcome"
 	"juno/internal/health"
-	"juno/internal/sys/inside"
 	"juno/wal"
 )
 
@@ -18,7 +17,7 @@ import (
 const refusedKeyPoll = time.Second
 
 // Verdict implements Backend.
-func (l *Local) Verdict() health.Verdict { return l.Internal(inside.Key{}).Verdict() }
+func (l *Local) Verdict() health.Verdict { return l.Internal().Verdict() }
 
 // Verdict implements Backend. Without Track nobody watches the cluster, and nothing is refused.
 func (k *Remote) Verdict() health.Verdict {

@@ -7,7 +7,6 @@ import (
 
 	"juno/internal/command/transaction"
 	"juno/internal/health/diagnosis"
-	"juno/internal/sys/inside"
 )
 
 // WithWriteTimeout returns a context that ends after limit, with a cause that wraps
@@ -30,7 +29,7 @@ func AwaitWritable(ctx context.Context, b Backend) error {
 	case *Remote:
 		for !diagnosis.Health(b.Members(), b.recentNodes(ctx)).Quorum {
 			// Waiting does not help if the nodes refuse the gateway's key.
-			if _, err := b.InternalKey(inside.Key{}); err != nil {
+			if _, err := b.SigningKey(); err != nil {
 				return err
 			}
 			select {

@@ -8,7 +8,6 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/query"
-	"juno/internal/sys/inside"
 )
 
 // readerKey is the context key under which AsReader stores the juno.KeyID of the session's key.
@@ -18,7 +17,7 @@ type readerKey struct{}
 // of pg_stat_activity) until its rows are closed. The session has the client's name but no token,
 // so a token of the same name is not enough to see it. The registry is nil if nothing shows it.
 func (p *Port) listedQuery(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	registry := p.ledger.Internal(inside.Key{}).Registry().Load()
+	registry := p.ledger.Internal().Registry().Load()
 	if registry == nil {
 		return p.ledger.Query(ctx, q)
 	}

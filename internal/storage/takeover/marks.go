@@ -13,7 +13,6 @@ import (
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
-	"juno/internal/sys/inside"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -56,7 +55,7 @@ func hasLeft(path string, k lineage.Known) bool {
 		return false
 	}
 	settings, err := dir.Settings(os.LookupEnv)
-	relative := dir.InternalRelativeArchive(inside.Key{}, os.LookupEnv)
+	relative := dir.RelativeArchive(os.LookupEnv)
 	return err == nil && !appliesTo(k, settings.Archive, relative)
 }
 

@@ -11,7 +11,6 @@ import (
 	"juno/client"
 	"juno/client/api"
 	"juno/embedded"
-	"juno/internal/sys/inside"
 )
 
 // dataTypes adds the types that a function takes, returns or yields.
@@ -93,7 +92,6 @@ func TestArgumentsAndResultsSurviveJSON(t *testing.T) {
 		delete(types, reflect.TypeOf(handle).Elem())
 	}
 	delete(types, reflect.TypeFor[juno.PrivateKey]()) // a secret must not be written
-	delete(types, reflect.TypeFor[inside.Key]())      // no application has one
 	for typ := range types {
 		t.Run(typ.String(), func(t *testing.T) {
 			want := reflect.New(typ)

@@ -19,7 +19,6 @@
 //     except the cases in testdata/idioms.txt.
 //   - Words on exports (docs.go): a package comment for every package, a doc comment for every
 //     exported identifier.
-//   - Public (public.go): no type of an internal package in what a package offers to programs.
 //   - Banned words (words.go): unfinished work, sleeping tests, paths of one machine.
 //   - Package rows (packages.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the

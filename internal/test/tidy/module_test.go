@@ -143,7 +143,6 @@ func TestDocs(t *testing.T) {
 	report(t, PackageDocs(m.sources))
 	for _, s := range m.sources {
 		report(t, Docs(s))
-		report(t, Public(s))
 	}
 }
 

@@ -282,36 +282,6 @@ func TestDocsRule(t *testing.T) {
 	}
 }
 
-func TestPublicRule(t *testing.T) {
-	const text = `package wal
-import "juno/internal/vfs"
-import files "juno/internal/other"
-type Options struct {
-	FS vfs.FS
-	fs vfs.FS
-}
-type file struct { F vfs.File }
-type Reader interface { Read(files.Name) }
-func Open(fs vfs.FS) {}
-func open(fs vfs.FS) {}
-func (f *file) Get() vfs.File { return f.F }
-func Fine(o Options) { var x vfs.FS; _ = x }
-func InternalOpen(vfs.FS) vfs.File
-func InternalGet(string) vfs.File
-`
-	want := []int{5, 9, 10, 15}
-	var got []int
-	for _, fault := range Public(parse(t, "wal/a.go", text)) {
-		got = append(got, fault.Line)
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("faults in lines %v, want %v", got, want)
-	}
-	if faults := Public(parse(t, "internal/x/a.go", text)); len(faults) != 0 {
-		t.Errorf("an internal package: %v", faults)
-	}
-}
-
 func TestPackageDocsRule(t *testing.T) {
 	more := strings.Repeat("\n// And more.", packageDocLinesMin-1) + "\n"
 	for _, test := range []struct {

@@ -23,7 +23,6 @@ import (
 	"juno/internal/health/statecheck"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 	"juno/internal/test/testcluster"
 	"juno/server"
 	"juno/vfs"
@@ -270,7 +269,7 @@ func (f *fleet) follow(first, second juno.NodeID) *atomic.Uint64 {
 		Warn: func(text string) { f.Log(text) },
 	}
 	ended, others := make(chan error), []feed.Source{source(second)}
-	go func() { ended <- feed.InternalRun(f.Context(), inside.Key{}, o, others) }()
+	go func() { ended <- feed.RunWithSources(f.Context(), o, others) }()
 	f.Cleanup(func() { f.check(<-ended) })
 	return &sink.newest
 }
