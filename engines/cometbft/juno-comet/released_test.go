@@ -15,7 +15,7 @@ import (
 	"juno/internal/test/testcluster/servers"
 )
 
-// Each chain was stored by a release, with make-comet.sh beside it. Its sink has received 30, a
+// Each chain was stored by a release, with make.sh beside it. Its sink has received 30, a
 // hold of 7 is open, and node 4 was killed before the last payments.
 const (
 	releasedChains    = "../../../internal/test/compat/testdata/*/comet.tar.gz"
@@ -29,9 +29,13 @@ func TestReleasedChains(t *testing.T) {
 	}
 	for _, chain := range chains {
 		t.Run(filepath.Base(filepath.Dir(chain)), func(t *testing.T) {
-			w := &town{t: t, dir: filepath.Join(t.TempDir(), "books")}
-			w.check(exec.Command("tar", "xzf", chain, "--no-same-owner", "-C",
-				filepath.Dir(w.dir)).Run())
+			top := t.TempDir()
+			w := &town{t: t, dir: filepath.Join(top, "comet"), sink: "shop", currency: "USD"}
+			w.check(exec.Command("tar", "xzf", chain, "--no-same-owner", "-C", top).Run())
+			// The chains up to 0.8.0 have other names.
+			if _, err := os.Stat(w.dir); err != nil {
+				w = &town{t: t, dir: filepath.Join(top, "books")}
+			}
 			w.moveReleased(testcluster.Address(t, 2*validators))
 			w.StartAll()
 			w.client = w.connect("bank")

@@ -78,6 +78,8 @@ type town struct {
 	runAs   string // the value of asProgram for nodes that start from now on
 	wires   []*wire
 	client  *client.Client
+	// sink and currency name the balance that the payments add to. Empty means sink and XXX.
+	sink, currency string
 
 	mu    sync.Mutex
 	acked [workers]int
@@ -144,7 +146,18 @@ func (w *town) reset(i int, words ...string) {
 // initNodes is called. first is the first of the ports that are free for them, two for each.
 func createTown(t *testing.T, size int, clients ...string) (w *town, first string) {
 	t.Helper()
-	w = &town{t: t, dir: filepath.Join(t.TempDir(), "books"), runAs: asValidator}
+	w, places := planTown(t, size)
+	o := datadir.Options{Home: w.dir, Open: true, Clients: clients, Admins: []string{"a"}}
+	if _, err := datadir.CreateCluster(places, o); err != nil {
+		t.Fatal(err)
+	}
+	return w, places[0].Address
+}
+
+// planTown returns a town whose directories do not exist yet, and where its nodes will be.
+func planTown(t *testing.T, size int) (*town, []datadir.Place) {
+	t.Helper()
+	w := &town{t: t, dir: filepath.Join(t.TempDir(), "books"), runAs: asValidator}
 	w.Processes = servers.NewProcesses(t, w.dir, nil, func(id juno.NodeID, path string) *exec.Cmd {
 		c := exec.Command(cmp.Or(w.program, os.Args[0]), "start", path)
 		if address := w.gateways[id]; address != "" {
@@ -157,7 +170,7 @@ func createTown(t *testing.T, size int, clients ...string) (w *town, first strin
 		return c
 	})
 	t.Cleanup(func() { servers.KillAll(w.Processes) })
-	first = testcluster.Address(t, 2*size)
+	first := testcluster.Address(t, 2*size)
 	var places []datadir.Place
 	for i := range size {
 		address, err := cometbft.NextPort(first, i)
@@ -167,11 +180,7 @@ func createTown(t *testing.T, size int, clients ...string) (w *town, first strin
 		w.Add(w.path(i))
 		places = append(places, datadir.Place{Path: w.path(i), Address: address})
 	}
-	o := datadir.Options{Home: w.dir, Open: true, Clients: clients, Admins: []string{"a"}}
-	if _, err := datadir.CreateCluster(places, o); err != nil {
-		t.Fatal(err)
-	}
-	return w, first
+	return w, places
 }
 
 func townClients() []string {
@@ -374,7 +383,8 @@ func (w *town) examine(i int) string {
 		w.t.Fatal(err)
 	}
 	defer l.Close()
-	balance, err := l.Balance(w.t.Context(), "sink", "XXX", l.Head().Index)
+	sink, currency := cmp.Or(w.sink, "sink"), cmp.Or(w.currency, "XXX")
+	balance, err := l.Balance(w.t.Context(), sink, currency, l.Head().Index)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -1,14 +1,19 @@
 #!/bin/bash
-# make.sh BINARY DIR: writes the data of a set of fixtures into DIR, which must not exist.
+# make.sh BINARY DIR [PART...]: writes the data of a set of fixtures into DIR. Without a PART, it writes all parts,
+# and DIR must not exist. Some parts depend on timing, so name a part to repeat it if it fails on a busy machine.
 # docs/releases/README.md has the next step. The keys in the fixtures are for tests only.
-# Nine loopback ports from PORT (24501) on are used.
+# Nine loopback ports from PORT (24501) on are used. A juno-comet beside BINARY adds a chain, on the ports 24601 to 24608.
 set -euo pipefail
-juno=$(realpath "$1"); mkdir "$2"; out=$(realpath "$2"); port=${PORT:-24501}
-work=$(mktemp -d); cd "$work"
+juno=$(realpath "$1"); mkdir ${3:+-p} "$2"; dir=$(realpath "$2"); port=${PORT:-24501}
+shift 2
+# Some files name an archive by its absolute path. The tests put their own folder in the place of the one in origin.txt,
+# so a part that is repeated must use that folder again.
+if [ -e "$dir/origin.txt" ]; then work=$(<"$dir/origin.txt"); mkdir "$work"; else work=$(realpath "$(mktemp -d)"); fi
+echo "$work" >"$dir/origin.txt"; cd "$work"; out=$work/out; mkdir "$out"
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
-has() { "$juno" help "$1" &>/dev/null; }
 as() { local who=$1 a=(); shift; for t; do a+=(-c "$t"); done; "$juno" shell "${at[@]}" --as "$who" "${a[@]}"; }
 refused() { if as "$@"; then exit 1; fi; }
+rules() { if [[ $("$juno" help init 2>&1) == *'  --rules'* ]]; then echo "--rules=$1"; fi; } # if it can still write them
 value() { "$juno" shell "${at[@]}" --format csv -c "$1" | tail -1; }
 history() {
 	as bank 'CreateCurrency USD 2' 'CreateCurrency JPY 0' 'CreateCurrency GOLD any' 'CreateAccount Zürich Tax Office'
@@ -26,55 +31,56 @@ history() {
 	"$juno" key rotate "${at[@]}" --as alice
 	"$juno" key new "${at[@]}" carol --as bank
 	"$juno" shell "${at[@]}" --as carol --request 1001 -c 'CreateAccount carol'
-	if has hopper; then
-		"$juno" hopper deploy "${at[@]}" hold --as bank
-		as alice '(hold.place! "h1" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 50))' \
-			'(hold.place! "open" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 5))'
-		as bob '(hold.capture! "h1" 30 (as-owner "bob"))'
-		refused alice '(do (transfer! "alice" "bob" "USD" 5) (transfer! "alice" "bob" "USD" 9000))'
-	fi
+	"$juno" hopper deploy "${at[@]}" hold --as bank
+	as alice '(hold.place! "h1" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 50))' \
+		'(hold.place! "open" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 5))'
+	as bob '(hold.capture! "h1" 30 (as-owner "bob"))'
+	refused alice '(do (transfer! "alice" "bob" "USD" 5) (transfer! "alice" "bob" "USD" 9000))'
 }
-# Some files name an archive by its absolute path. The tests put their own directory in the place of /srv/example.
 pack() {
-	find "$1" -type f \( -name 'archive*' -o -name juno.conf \) -exec sed -i "s|$work|/srv/example|g" {} +
-	if grep -rlF "$work" "$1"; then exit 1; fi
 	tar --owner=0 --group=0 --sparse -czf "$out/$1.tar.gz" "$1"
 }
 
-at=(single)
-"$juno" init single --clients bank,alice,bob
-history
-"$juno" snapshot create single
-if has archive; then "$juno" archive single --to archive; fi
-as alice 'after the snapshot##CODEtransfer(alice->carol, 1.50 USD)'
-"$juno" receipt single 17 -o "$out/receipt.json"
-"$juno" snapshot export single "$out/tail.juno"
-"$juno" snapshot export single "$out/whole.juno" --whole
-if has archive; then "$juno" archive single --to archive; pack archive; fi
-if has dataset; then "$juno" dataset single --to dataset; pack dataset; fi
-pack single
+single() {
+	at=(single)
+	"$juno" init single --clients bank,alice,bob
+	history
+	"$juno" snapshot create single
+	"$juno" archive single --to archive
+	as alice 'after the snapshot##CODEtransfer(alice->carol, 1.50 USD)'
+	"$juno" receipt single 17 -o "$out/receipt.json"
+	"$juno" snapshot export single "$out/tail.juno"
+	"$juno" snapshot export single "$out/whole.juno" --whole
+	"$juno" archive single --to archive
+	pack archive
+	"$juno" dataset single --to dataset
+	pack dataset
+	pack single
+}
 
 # Four voters at the end: node5 has taken the place of node4, and node2 has another key.
-at=(--connect cluster)
-"$juno" init cluster --nodes 4 --clients bank,alice,bob --checkpoint-every 20 --listen "127.0.0.1:$port"
-for n in 1 2 3 4; do "$juno" server cluster/node$n &>node$n.log & done
-history
-"$juno" node add cluster cluster/node5 --address "127.0.0.1:$((port + 4))"
-"$juno" server cluster/node5 --listen "127.0.0.1:$((port + 4))" &>node5.log &
-sleep 8
-"$juno" node promote cluster 5
-"$juno" node rotate cluster/node2 --connect cluster
-sleep 5
-"$juno" node remove cluster 4
-as alice 'batch test:20 transfer(alice->carol, 0.10 USD)'
-last=$(as alice 'last epoch##CODEtransfer(alice->carol, 1.50 USD)' | sed -E 's/ok, entry ([0-9]+).*/\1/')
-"$juno" receipt --connect cluster "$last" -o "$out/cluster-receipt.json"
-sleep 4
-kill $(jobs -p); wait
-rm -r cluster/node4
-pack cluster
-"$juno" snapshot export cluster/node1 "$out/cluster-whole.juno" --whole
-"$juno" snapshot export cluster/node1 "$out/cluster-tail.juno"
+cluster() {
+	at=(--connect cluster)
+	"$juno" init cluster --nodes 4 --clients bank,alice,bob --checkpoint-every 20 --listen "127.0.0.1:$port"
+	for n in 1 2 3 4; do "$juno" server cluster/node$n &>node$n.log & done
+	history
+	"$juno" node add cluster cluster/node5 --address "127.0.0.1:$((port + 4))"
+	"$juno" server cluster/node5 --listen "127.0.0.1:$((port + 4))" &>node5.log &
+	sleep 8
+	"$juno" node promote cluster 5
+	"$juno" node rotate cluster/node2 --connect cluster
+	sleep 5
+	"$juno" node remove cluster 4
+	as alice 'batch test:20 transfer(alice->carol, 0.10 USD)'
+	last=$(as alice 'last epoch##CODEtransfer(alice->carol, 1.50 USD)' | sed -E 's/ok, entry ([0-9]+).*/\1/')
+	"$juno" receipt --connect cluster "$last" -o "$out/cluster-receipt.json"
+	sleep 4
+	kill $(jobs -p); wait
+	rm -r cluster/node4
+	pack cluster
+	"$juno" snapshot export cluster/node1 "$out/cluster-whole.juno" --whole
+	"$juno" snapshot export cluster/node1 "$out/cluster-tail.juno"
+}
 
 # Rules version 3: journal entries, an idempotency key, column blocks, protected keys, a query receipt.
 books() {
@@ -382,7 +388,7 @@ copies() {
 	local point
 	pay() { echo "debit \"cash\" $1 USD, credit \"shop\" $1 USD"; }
 	mkdir copies
-	"$juno" init original --clients bank --rules 4
+	"$juno" init original --clients bank $(rules 4)
 	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
 		"Post ref \"old\" pending until \"2199-01-01T00:00:00Z\" $(pay 3), $(pay 4)"
 	"$juno" upgrade original
@@ -416,7 +422,7 @@ parties() {
 	}
 	cosign() { "$juno" shell south --as south --with "parties/$1.deal" -c "$(<"parties/$1.txt")"; }
 	submit() { "$juno" shell parties --as north --with "parties/$1.deal"; }
-	"$juno" init parties --clients bank,north,south,kiosk --rules 5 --checkpoint-every 20
+	"$juno" init parties --clients bank,north,south,kiosk $(rules 5) --checkpoint-every 20
 	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "cash" kind asset floor none' 'Open "seller"' \
 		'Open "north" owner "north"' 'Open "south" owner "south"' 'Open "kiosk" owner "kiosk"' 'SetScope "kiosk" "kiosk"' \
 		"Post ref \"top-up\" date 2026-05-01 $(pay cash north 1000), debit \"cash\" 100 EUR, credit \"south\" 100 EUR"
@@ -629,8 +635,9 @@ indexes() {
 }
 
 # Each record of a takeover. In "lost", the archive has lost the takeover's entries, and only the signed fence-WRITER-HASH tells.
-# In "late", the original's last round came after the resume, which left fence-WRITER. In both, "old" has not looked yet.
-# In "routine", the original itself was resumed, and "backup" has stored that; its archive is deleted.
+# In "late", the original's last round came after the resume, which left fence-WRITER and a timeline.
+# In both, "old" has not looked yet. In "routine", the original itself was resumed, and "backup" has stored that;
+# its archive is deleted.
 fences() {
 	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-08-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
 	local name
@@ -657,8 +664,8 @@ fences() {
 	pay late/new two 2
 	pay late/old stray 70000
 	"$juno" archive late/old --to late/vault
-	if "$juno" archive late/new --to late/vault; then exit 1; fi
-	ls late/vault/*/fence-*-resumed
+	"$juno" archive late/new --to late/vault
+	ls late/vault/*/{fence,promotion}-*-resumed
 	cp -a late/old late/told
 	if pay late/told more 4; then exit 1; fi
 	grep '"fence"' late/told/archive.known
@@ -793,11 +800,150 @@ units() {
 	pack units
 }
 
-if has import; then books; fi
-if has recover; then consortium; fi
-if has audit; then payments; tiered; fi
-if [[ $("$juno" help restore 2>&1) == *--hold-deadlines* ]]; then quarters; copies; fi
-if [[ $("$juno" help restore 2>&1) == *--sandbox* ]]; then parties; sites; fi
-if [[ $("$juno" help shell 2>&1) == *--cancel* ]]; then halts; memories; joins; fi
-if [[ $("$juno" help token 2>&1) == *--until* ]]; then indexes; fences; losses; unfinished; tenants; units; fi
-chmod 644 "$out"/*
+# An archive with two timelines after the first. "west" has replaced "east", whose payment "stray" is abandoned, and
+# "north" has replaced "west". Only "east" has stored its fence. "standby" lacks the last payment.
+failover() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-09-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	round() { # A service that archives also records the entry that every later round must find.
+		"$juno" gateway "$1" --archive vault --listen "127.0.0.1:$port" &>../gateway.log &
+		curl -sSf --retry 120 --retry-delay 1 --retry-all-errors "http://127.0.0.1:$port/readyz"
+		kill $!; wait $!
+	}
+	mkdir failover; cd failover
+	at=(east)
+	"$juno" init east --clients bank
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+	pay east one 1
+	echo 'archive = ../vault' >>east/juno.conf
+	round east
+	"$juno" restore vault west --update --keys east
+	"$juno" resume west
+	pay west two 2
+	pay east stray 70000
+	"$juno" archive east --to vault
+	"$juno" archive west --to vault
+	if "$juno" status east; then exit 1; fi
+
+	"$juno" restore vault north --update --keys west
+	pay west three 4
+	"$juno" archive west --to vault
+	"$juno" promote north
+	pay north four 8
+	round north
+	"$juno" restore vault standby --update --follow --keys north --every 1s &>../standby.log &
+	until grep 'has the whole archive' ../standby.log; do kill -0 $!; sleep 1; done
+	kill $!; wait $!
+	pay north five 16
+	"$juno" archive north --to vault
+	ls vault/*/promotion-{1,2}-* vault/timelines/*/*/*.juno north/{order,timeline} standby/COPY
+	grep '"setting"' east/archive.known
+	grep '"reached"' north/archive.coverage
+	grep crc32c north/{writers,order,timeline}
+	cd ..
+	pack failover
+}
+
+# A root whose token files are bound to their ledgers, its archive, and a backup of all books. "north" has paid once more
+# since the backup. The file "secrets" has a line for each book: its name and the secret of its token.
+estate() {
+	local name
+	mkdir -p estate/root; cd estate
+	for name in north south; do
+		at=(root/$name)
+		"$juno" init root/$name --clients app
+		as app 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+			"Post ref \"one\" memo \"$name\" debit \"cash\" 5 USD, credit \"shop\" 5 USD"
+		echo "$name $("$juno" token web submit 2>&1 >>root/$name/tokens | sed -n '1s/.* //p')" >>secrets
+		grep '^# juno: tokens of ledger' root/$name/tokens
+	done
+	"$juno" backup --books root backup
+	at=(root/north)
+	as app 'Post ref "two" debit "cash" 2 USD, credit "shop" 2 USD'
+	"$juno" archive --books root --to vault
+	ls {root,backup}/north/backup.round
+	cd ..
+	pack estate
+}
+
+# Daily sums and the index of tags in sorted files, imported refunds, and writes with conditions. Each request is kept in
+# requests/, in the order in which it was sent, beside its answer. The last commands follow the snapshot.
+# The query of older-name-receipt.json takes "available" for its alias, and not for the column.
+conditions() {
+	at=(conditions)
+	local n=0 version
+	"$juno" init conditions --clients bank
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "till" kind asset floor none' 'Open "sales" kind income' \
+		'Open "ann"' 'Open "shop"' 'Post ref "top-up" date 2026-09-01 debit "cash" 200 USD, credit "ann" 200 USD' \
+		"INSERT INTO transfers (source, target, amount, currency, reference, date, tags)
+		SELECT 'till', 'sales', n, 'USD', 's' || n, '2026-09-' || (10 + n % 20), json_object('lane', 'l' || (n % 50))
+		FROM generate_series(1, 600) AS s(n)" >/dev/null
+	printf '%s\n' payment_id,date,source,target,amount,currency,refund_of pay-1,2026-09-02,ann,shop,40.00,USD, \
+		pay-2,2026-09-02,ann,shop,9.00,USD, back-1,2026-09-03,shop,ann,30.00,USD,pay-1 back-2,2026-09-03,shop,ann,9.00,USD,pay-2 \
+		again-2,2026-09-04,ann,shop,4.00,USD,back-2 >conditions/orders.csv
+	"$juno" import conditions conditions/orders.csv --payments wallets --columns refund_of=reverses
+
+	version=$(value "SELECT count(*) FROM postings WHERE account = 'ann'")
+	mkdir conditions/requests
+	"$juno" token till submit 2>&1 >>conditions/tokens | sed -n '1s/.* //p' >conditions/secret
+	"$juno" gateway conditions --listen "127.0.0.1:$port" --tokens conditions/tokens --sign-as bank &>gateway.log &
+	entry() { # the name's field, the amount, the condition
+		printf '{%s,"postings":[{"account":"ann","debit":"%s","currency":"USD"},{"account":"shop","credit":"%s","currency":"USD"}],' "$1" "$2" "$2"
+		printf '"expect":[{"account":"ann","currency":"USD",%s}]}' "$3"
+	}
+	send() { # the route, a text that the answer must have, the body, and an idempotency key if it has one
+		local file=conditions/requests/$((++n))-$1${4:+-$4}
+		echo "$3" >"$file.json"
+		curl -sS --retry 60 --retry-delay 1 --retry-connrefused -H "Authorization: Bearer $(<conditions/secret)" \
+			${4:+-H "Idempotency-Key: $4"} --json "@$file.json" "http://127.0.0.1:$port/v1/$1?balances=1" >"$file.answer"
+		grep "$2" "$file.answer"
+	}
+	send journal '"applied"' "$(entry '"reference":"versioned"' 10 "\"version\":$version")"
+	send journal '"applied"' "$(entry '"reference":"bounded"' 20 '"balance_min":"150","balance_max":"160"')"
+	send pending '"applied"' "$(entry '"reference":"held","until":"2199-01-01T00:00:00Z"' 30 '"available_min":"120"')"
+	send batches '"applied"' "{\"entries\":[$(entry '"reference":"first"' 1 '"balance_min":"150"'),$(entry '"reference":"second"' 50 '"balance_max":"110"')]}"
+	send journal '"replayed":true' "$(entry '"reference":"versioned"' 10 "\"version\":$((version + 4))")"
+	send journal E-CONFLICT "$(entry '"reference":"stale"' 1 "\"version\":$version")"
+	send journal E-REQUIRE "$(entry '"reference":"too-much"' 1 '"balance_min":"500"')"
+	send journal E-REFERENCE "$(entry '"reference":"bounded"' 20 '"balance_min":"1"')"
+	send journal '"applied"' "$(entry '"memo":"no reference"' 2 '"balance_min":"103"')" paid
+	send batches '"applied"' "{\"entries\":[$(entry '"memo":"a"' 1 '"balance_min":"102"'),$(entry '"memo":"b"' 1 '"balance_min":"101"')]}" both
+	kill $!; wait
+	"$juno" snapshot create conditions
+	as bank 'Post ref "late" date 2026-09-12 tag "lane" "l7" debit "till" 1000 USD, credit "sales" 1000 USD' \
+		'Assert "cash" 200 USD on 2026-09-01'
+	ls conditions/state/*.day conditions/state/*.tag
+	"$juno" receipt conditions "$(value "SELECT log_index FROM journal WHERE reference = 'bounded'")" -o "$out/conditions-receipt.json"
+	"$juno" receipt conditions -o "$out/older-name-receipt.json" \
+		--query "SELECT name, balance AS available FROM accounts WHERE available > 100 AND name = 'ann'"
+	"$juno" snapshot export conditions "$out/conditions-whole.juno" --whole
+	pack conditions
+}
+
+# Four validators of juno-comet. Node 4 is killed before the last payments.
+comet() {
+	at=(--connect comet)
+	local n
+	"$juno" init comet --nodes 4 --clients bank --listen 127.0.0.1:24601
+	"$comet" init comet --apart 4
+	for n in 1 2 3 4; do "$comet" start comet/node$n &>comet$n.log & done
+	"$juno" status "${at[@]}" --wait 3m
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+		'Post ref "held" pending until "2199-01-01T00:00:00Z" debit "cash" 7 USD, credit "shop" 7 USD' \
+		'many test:20 transfer(cash->shop, 1 USD)' >/dev/null
+	"$juno" status "${at[@]}" --wait 3m
+	kill -KILL $!
+	as bank 'many test:10 transfer(cash->shop, 1 USD)' >/dev/null
+	sleep 5
+	kill $(jobs -pr); wait
+	rm -f comet/node*/socket
+	pack comet
+}
+
+comet=$(dirname "$juno")/juno-comet
+if [ $# = 0 ]; then
+	set -- single cluster books consortium payments tiered quarters copies parties sites halts memories joins \
+		indexes fences losses unfinished tenants units failover estate conditions
+	if [ -x "$comet" ]; then set -- "$@" comet; fi
+fi
+for part; do "$part"; mv "$out"/* "$dir"; done
+chmod 644 "$dir"/*
