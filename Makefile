@@ -45,7 +45,7 @@ PREFIX ?= /usr/local
 # The commit that `make check` and `check-changed` compare with: the branch's upstream, or else main.
 BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
 # The commit of the last release.
-LAST_RELEASE = $(lastword $(shell grep -E '^\[[0-9a-f]+\]' internal/sql/schema/releases.txt | tr -d '[]'))
+LAST_RELEASE = $(firstword $(shell tail -n 1 internal/test/compat/testdata/releases.txt))
 # The packages of `make test-slow`, `test-long`, `race-all`, `fuzz` and `vet-darwin`, such as ./wal;
 # empty: all.
 PACKAGES ?=
@@ -59,7 +59,7 @@ SEEDS ?= 1000
 # How long a node is away in `make heal`.
 AWAY ?= 25s
 # The commit that `make upgrade` begins with.
-FROM ?= HEAD~1
+FROM ?= $(LAST_RELEASE)
 # How the nodes of `make chaos` reach each other: zmq or tls; empty: as by default.
 TRANSPORT ?=
 # How long `make worst-case` lasts.
@@ -176,16 +176,15 @@ build-tests: setup
 test-mutants: setup
 	go run ./internal/test/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
-build-libzmq-tests: build-libzmq
+build-libzmq-tests: build-libzmq build-last-release
 	CGO_ENABLED=1 go vet -tags libzmq $(LIBZMQ)
 	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) -c -o bin/zmq.test ./cluster/zmq
-	.ci/test build ./internal/test/compat
 
 # These tests mostly wait for timeouts, so they run in four processes at once.
 # Test both ZeroMQ implementations under the race detector, and a cluster of both.
 test-libzmq: build-libzmq-tests
 	trap wait EXIT; \
-	.ci/test one ./internal/test/compat -test.run TestLibzmqMixedCluster -libzmq $(CURDIR)/bin/juno-libzmq & \
+	$(COMPAT) -test.run TestLibzmq -libzmq $(CURDIR)/bin/juno-libzmq & \
 	cd cluster/zmq; printf -- '-test.%s\n' run=TestConformance run=LibzmqConformance skip=Conformance | \
 		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
 	wait $$!
@@ -253,28 +252,25 @@ test-engines: build-engines-tests
 # Upgrade a chain of the last release one node at a time, under load.
 compat-engines: build-engines-tests
 	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LAST_RELEASE) | tar -x -C "$$old" && \
-		go -C "$$old/engines/cometbft" build -mod=mod -o "$$old/juno-comet" ./juno-comet && \
+		go -C "$$old" build -o bin/ ./cmd/juno && \
+		go -C "$$old/engines/cometbft" build -mod=mod -o "$$old/bin/" ./juno-comet && \
 		cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v \
-		-test.run TestRollingUpgrade -released "$$old/juno-comet"
+		-test.run TestRollingUpgrade -released "$$old/bin"
 
-# These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
-COMPILING = ^Test(API|Execution|GoPrograms|ReleasedPrograms)$$
 COMPAT = .ci/test one ./internal/test/compat -releases
 
-compat: compat-source build-libzmq ## test against the releases: data, Go API, and their programs with today's
+# TestExecution is left to compat-earlier, because it compiles.
+compat: build-last-release ## test the stored data of all releases, and the programs of the last with today's
 	@.ci/setup python
-	$(COMPAT) -libzmq $(CURDIR)/bin/juno-libzmq -test.skip '$(COMPILING)|TestLibzmqMixedCluster'
+	$(COMPAT) -test.skip '^TestExecution$$'
 
-compat-source: setup-cc
-	$(COMPAT) -test.run '$(COMPILING)'
+# Build the last release from the Git history.
+build-last-release: setup
+	$(COMPAT) -test.run '^TestReleasedProgram$$'
 
-# The stored data of all releases, and the programs of only the last.
-compat-last: compat-source-last
-	@.ci/setup python
-	$(COMPAT) -last -test.skip '$(COMPILING)'
-
-compat-source-last: setup
-	$(COMPAT) -last -test.run '$(COMPILING)'
+# Compare random logs with the releases from 0.4.0 on, and continue what their programs store.
+compat-earlier: setup
+	$(COMPAT) -earlier -test.run '^Test(Execution|ImportJobsOfReleases|CosigningFileOfAnEarlierRelease)$$'
 
 # The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.
 build vet vet-darwin lint peers test-mutants build-race build-libzmq build-engines-tests: export GOGC = 400
@@ -424,11 +420,11 @@ forge: setup
 	GOGC=400 $(REMEMBER) test -count=1 -timeout 0 -v -run 'TestForger$$' ./verify/forge \
 		-mutations $(FORGERIES) -from $(SEED)
 
-# Upgrade a cluster under load, node by node, from commit FROM (make upgrade FROM=HEAD~5).
-upgrade: setup-cc
+# Upgrade a cluster under load, node by node, from the last release or another commit (make upgrade FROM=HEAD~5).
+upgrade: setup
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
 	git archive $(FROM) | tar -x -C "$$old"; \
-	CGO_ENABLED=1 go -C "$$old" build -o before ./cmd/juno; \
+	go -C "$$old" build -o before ./cmd/juno; \
 	go test -count=1 -v -run 'TestRollingUpgrade$$' ./internal/test/chaos -before "$$old/before"
 
 # Measure what it costs clients that a node was away for AWAY (make heal AWAY=5m).

@@ -5,26 +5,33 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"juno"
 )
 
-var released = flag.String("released", "", "juno-comet of an earlier release")
+var released = flag.String("released", "", "a directory with juno and juno-comet of a release")
 
 // TestRollingUpgrade replaces the program of one node at a time under load, and takes one back.
+// The release creates the ledger.
 func TestRollingUpgrade(t *testing.T) {
 	if *released == "" {
 		t.Skip("only with -released: make compat-engines")
 	}
-	w, _ := createTown(t, validators, townClients()...)
-	w.check(exec.Command(*released, "init", w.dir, "--apart", fmt.Sprint(validators)).Run())
-	w.program = *released
+	old := filepath.Join(*released, "juno-comet")
+	w, places := planTown(t, validators)
+	w.check(exec.Command(filepath.Join(*released, "juno"), "init", w.dir, "--open",
+		"--nodes", fmt.Sprint(validators), "--clients", strings.Join(townClients(), ","),
+		"--listen", places[0].Address).Run())
+	w.check(exec.Command(old, "init", w.dir, "--apart", fmt.Sprint(validators)).Run())
+	w.program = old
 	w.StartAll()
 	w.client = w.connect("bank")
 	stop := w.startWorkers()
 	defer stop()
-	for i, program := range []string{os.Args[0], os.Args[0], os.Args[0], os.Args[0], *released} {
+	for i, program := range []string{os.Args[0], os.Args[0], os.Args[0], os.Args[0], old} {
 		id := juno.NodeID(i%validators + 1)
 		w.Stop(id)
 		w.awaitPayments(10)

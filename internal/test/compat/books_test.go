@@ -1,13 +1,11 @@
 package compat
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,18 +33,11 @@ func TestBooks(t *testing.T) {
 		verifies(t, dir, want.Ledger, want.State)
 		replays(t, []string{dir, "--as", "bank"}, `Post ref "inv-18" date 2026-01-15 `+
 			`debit "assets:bank" 5 USD, credit "income:sales" 5 USD`)
+		now.run(t, "upgrade", dir)
 		got := now.try(t, "import", dir, filepath.Join(dir, "statement.csv"), "--as", "bank",
 			"--account", "assets:bank", "--currency", "USD")
 		if !strings.Contains(got.stdout+got.stderr, "0 added, 2 known") {
 			t.Errorf("the statement was imported again: %+v", got)
-		}
-		got = now.try(t, "import", dir, "--as", "bank", "--undo", "0")
-		refusal := "--undo needs rules version 4"
-		if r.opens("64830f6") {
-			refusal = `no import "0"`
-		}
-		if got.code != 1 || !strings.Contains(got.stderr, refusal) {
-			t.Errorf("an undo under the release's rules: %+v", got)
 		}
 		pay := exec.CommandContext(t.Context(), string(now), "shell", dir, "--as", "dora", "-c",
 			"transfer(dora->alice, 1 USD)")
@@ -71,15 +62,9 @@ func keepsIdempotencyKeys(t *testing.T, url string) {
 // postWithKey requires a part of the HTTP status, the outcome's status and whether it is a replay.
 func postWithKey(t *testing.T, url, key, body, want string) {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), "POST", url, strings.NewReader(body))
-	check(t, err)
-	req.Header.Set("Content-Type", "application/json")
-	req.Header.Set("Idempotency-Key", key)
-	resp, err := (&http.Client{Timeout: patience}).Do(req)
-	check(t, err)
-	var o row
-	check(t, errors.Join(json.NewDecoder(resp.Body).Decode(&o), resp.Body.Close()))
-	if !strings.Contains(fmt.Sprintln(resp.StatusCode, o["status"], o["replayed"]), want) {
+	status, text := request(t, "POST", url, body, "Idempotency-Key", key)
+	o := decodeAll[row](t, text)[0]
+	if !strings.Contains(fmt.Sprintln(status, o["status"], o["replayed"]), want) {
 		t.Errorf("key %s, %s: got %v, want %s", key, body, o, want)
 	}
 }
@@ -125,7 +110,29 @@ func TestRecoveredCluster(t *testing.T) {
 		sameRows(t, c.as("bank"), r.expected(t, "recovered-expected.json"))
 		replays(t, c.as("bank"), `Post ref "before" debit "cash" 100 USD, credit "eve" 100 USD`)
 		current(t).shell(t, c.as("eve"), "transfer(eve->cash, 1 USD)")
+		if slices.Contains(outdated, r) {
+			upgradeConsortium(t, c)
+		}
 		c.stop(t, 1, 2, 3, 4)
 		verifies(t, c.node(2), want.Ledger, "")
 	})
+}
+
+// upgradeConsortium raises the rules of the fixture recovered, which three of its administrators
+// must sign, and for which every voter must answer.
+func upgradeConsortium(t *testing.T, c *cluster) {
+	now, signed := current(t), filepath.Join(t.TempDir(), "upgrade")
+	by := func(admin string, flags ...string) []string {
+		return append([]string{"upgrade", "--connect", c.dir, "--by", admin}, flags...)
+	}
+	now.refuses(t, "1 of 3 signatures", by("ann")...)
+	now.run(t, by("ann", "--sign-only", signed)...)
+	now.run(t, by("ben", "--with", signed, "--sign-only", signed)...)
+	c.stop(t, 4)
+	now.refuses(t, "does not answer", by("cem", "--with", signed)...)
+	c.start(t, now, 4)
+	c.status(t, now)
+	if got := now.run(t, by("cem", "--with", signed)...); !strings.Contains(got, "upgraded to") {
+		t.Errorf("juno upgrade: %s", got)
+	}
 }

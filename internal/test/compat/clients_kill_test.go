@@ -41,7 +41,7 @@ for (let n = 0; n < 10; n++) {
 // Old and new libraries share a key. After every twelfth command the gateway is killed, its answer
 // is lost, and the gateway of the other release takes over.
 func TestLibrariesPayOnceUnderKills(t *testing.T) {
-	r := releases[len(releases)-1]
+	r := lastRelease
 	programs, dir := []program{r.program(t), current(t)}, filepath.Join(t.TempDir(), "books")
 	programs[0].run(t, "init", dir, "--clients", "bank")
 	programs[0].run(t, "shell", dir, "-c",
@@ -78,9 +78,8 @@ func TestLibrariesPayOnceUnderKills(t *testing.T) {
 			gateway.Kill()
 			gateway = programs[kills%2].serve(t, address, "gateway", dir)
 		case <-done:
-			got := askHTTP(t, "http://"+address,
-				"SELECT count(*) AS n, count(DISTINCT reference) AS named FROM transfers")
-			sameAnswer(t, "payments", got, answer{{"n", "named"}, {80, 40}})
+			hasRows(t, "http://"+address,
+				"SELECT count(*), count(DISTINCT reference) FROM transfers", "[[80,40]]")
 			return
 		}
 	}

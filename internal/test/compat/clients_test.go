@@ -1,16 +1,15 @@
 package compat
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-)
 
-// withLibraries are the releases that have Python and TypeScript clients.
-var withLibraries = releases[1:]
+	"juno"
+)
 
 // newRulesLedgers returns a new ledger and an upgraded one. In both alice holds money, and has
 // received a journal entry.
@@ -44,19 +43,18 @@ func runIn(t *testing.T, source, library string, args ...string) string {
 const useGatewayJS = `
 import { readFileSync } from "node:fs";
 import { Ledger, readKey, verify } from "./juno.js";
-const [url, file, from] = process.argv.slice(1);
+const [url, file] = process.argv.slice(1);
 const ledger = await Ledger.open(url, { key: readKey(readFileSync(file, "utf8")) });
 const paid = await ledger.send("transfer(alice->bob, 1 USD)");
 console.log(paid.status, verify(await ledger.receipt(paid.index), ledger.hash)[3].split(":")[0]);
-for await (const entry of ledger.follow(Number(from))) if (entry.index === paid.index) break;
+for await (const entry of ledger.follow(1)) if (entry.index === paid.index) break;
 `
 
-// The Python and TypeScript clients of a release pay, verify receipts and follow the log on
+// The Python and TypeScript clients of the last release pay, verify receipts and follow the log on
 // ledgers of the newest rules version.
-func TestReleasedLibrariesOnNewRules(t *testing.T) { eachOf(t, withLibraries, useLibraries) }
-
-func useLibraries(t *testing.T, r release) {
-	source := r.source(t)
+func TestReleasedLibrariesOnNewRules(t *testing.T) {
+	t.Parallel()
+	source := lastRelease.source(t)
 	script, err := filepath.Abs("testdata/use_gateway.py")
 	check(t, err)
 	for _, dir := range newRulesLedgers(t) {
@@ -67,33 +65,23 @@ func useLibraries(t *testing.T, r release) {
 			t.Errorf("Python on %s:\n%s", dir, got)
 		}
 		got = runIn(t, source, "typescript", "node", "--input-type=module", "-e", useGatewayJS,
-			url, key, followFrom(r, dir))
+			url, key)
 		if got != "applied proven\n" {
 			t.Errorf("TypeScript on %s:\n%s", dir, got)
 		}
 	}
 }
 
-// The Python client of a release pays once for each call, beside atomic batches under its key.
+// The Python client of the last release pays once for each call, beside atomic batches under its
+// key.
 func TestReleasedLibrariesShareAKey(t *testing.T) {
-	eachOf(t, withBooks, func(t *testing.T, r release) {
-		source, now, dir := r.source(t), current(t), newRulesLedgers(t)[0]
-		script, err := filepath.Abs("testdata/share_key.py")
-		check(t, err)
-		url := now.gateway(t, dir, "--sign-as", "alice")
-		runIn(t, source, "python", "python3", script, url, string(now), dir)
-		got := askHTTP(t, url, "SELECT count(*) AS n FROM transfers WHERE amount = 0.01")
-		sameAnswer(t, "payments", got, answer{{"n"}, {400}})
-	})
-}
-
-// followFrom returns the first entry that the client of a release can follow. That of eb8a9c4
-// refuses key changes, from its own gateway too, and the upgraded ledger has its last in entry 47.
-func followFrom(r release, dir string) string {
-	if r == "eb8a9c4" && filepath.Base(dir) == "single" {
-		return "48"
-	}
-	return "1"
+	t.Parallel()
+	source, now, dir := lastRelease.source(t), current(t), newRulesLedgers(t)[0]
+	script, err := filepath.Abs("testdata/share_key.py")
+	check(t, err)
+	url := now.gateway(t, dir, "--sign-as", "alice")
+	runIn(t, source, "python", "python3", script, url, string(now), dir)
+	hasRows(t, url, "SELECT count(*) FROM transfers WHERE amount = 0.01", "[[400]]")
 }
 
 // Today's clients follow the whole log of a release, with its key changes.
@@ -106,47 +94,15 @@ func TestLibrariesFollowKeyChanges(t *testing.T) {
 import itertools, sys, juno
 print(sum(e["type"] == "key" for e in itertools.islice(juno.Ledger(sys.argv[1]).follow(1), 60)))
 `
-	dir := release("eb8a9c4").unpack(t, "single")
+	dir := release("eb8a9c4").upgraded(t, "single")
 	url, key := current(t).gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
 	if got := runIn(t, moduleRoot, "python", "python3", "-c", python, url); got != "2\n" {
 		t.Errorf("Python found %q key changes, want 2", got)
 	}
 	got := runIn(t, moduleRoot, "typescript", "node", "--input-type=module", "-e", useGatewayJS,
-		url, key, "1")
+		url, key)
 	if got != "applied proven\n" {
 		t.Errorf("TypeScript: %s", got)
-	}
-}
-
-// The Python package, its single file and the TypeScript module have every released name.
-func TestLibrariesKeepTheirNames(t *testing.T) { eachOf(t, withLibraries, keepNames) }
-
-func keepNames(t *testing.T, r release) {
-	source := r.source(t)
-	const python = `
-import sys, types
-sys.path.insert(0, sys.argv[1])
-import juno, juno_export
-for scope in (juno, juno.Ledger, juno.Reader, juno_export):
-    for name in dir(scope):
-        value = getattr(scope, name, None)
-        imported = str(getattr(value, "__module__", "")).startswith("cryptography")
-        if name[0] != "_" and not imported and not isinstance(value, types.ModuleType):
-            print(f"{scope.__name__}.{name}")
-`
-	const js = `import * as juno from "./juno.js";
-console.log([...Object.keys(juno), ...Object.keys(juno.formats)].join("\n"));`
-	for _, args := range [][]string{
-		{"python", "python3", "-c", python, "."},
-		{"python", "python3", "-c", python, "src"},
-		{"typescript", "node", "--input-type=module", "-e", js},
-	} {
-		now := strings.Fields(runIn(t, moduleRoot, args[0], args[1:]...))
-		for _, name := range strings.Fields(runIn(t, source, args[0], args[1:]...)) {
-			if !slices.Contains(now, name) {
-				t.Errorf("%s in %.3s lacks %s", args[0], args[len(args)-1], name)
-			}
-		}
 	}
 }
 
@@ -158,6 +114,7 @@ func TestVerifiersOnNewRules(t *testing.T) {
 	}
 	t.Parallel()
 	now, upgrades := current(t), 0
+	upgrade := fmt.Sprint("upgrade to rules version ", juno.RulesVersion())
 	proves := func(python, file string) {
 		for _, got := range []string{
 			runIn(t, moduleRoot, "python", "python3", python, "verify", file),
@@ -173,7 +130,7 @@ func TestVerifiersOnNewRules(t *testing.T) {
 		now.run(t, "snapshot", "export", dir, file, "--whole")
 		proves("juno_export.py", file)
 		for line := range strings.Lines(now.run(t, "log", dir)) {
-			if strings.Contains(line, "upgrade to rules version 6") {
+			if strings.Contains(line, upgrade) {
 				upgrades++
 				receipt := now.run(t, "receipt", dir, strings.Fields(line)[0])
 				check(t, os.WriteFile(file, []byte(receipt), 0o600))

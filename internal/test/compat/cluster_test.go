@@ -17,7 +17,7 @@ import (
 
 // cluster is a ledger whose nodes are processes on loopback. Each node may run another program:
 //
-//	old := release("ddd072e").program(t)
+//	old := lastRelease.program(t)
 //	c := newCluster(t, old)
 //	c.start(t, old, 1, 2, 3, 4)
 //	old.shell(t, c.as("alice"), "CreateAccount alice")

@@ -2,6 +2,7 @@ package compat
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -21,6 +22,25 @@ func TestRestoreOfBackup(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "restored")
 		current(t).run(t, "restore", backup, dir, "--hold-deadlines")
 		hasBalance(t, dir, "shop", "70001")
+	})
+}
+
+// A release's backup stays passive under maintenance, and takes over when it is resumed.
+func TestTakeoverOfBackup(t *testing.T) {
+	eachOf(t, withQuarters, func(t *testing.T, r release) {
+		now, vault := current(t), t.TempDir()
+		backup := r.copyOf(t, "backup", r.facts(t).Backup)
+		now.run(t, "scrub", backup)
+		now.run(t, "snapshot", "create", backup)
+		if status := now.try(t, "status", backup); !strings.Contains(status.stdout, "passive") {
+			t.Errorf("status: %+v", status)
+		}
+		hasBalance(t, backup, "shop", "70001")
+		now.run(t, "resume", backup)
+		now.run(t, "archive", backup, "--to", vault)
+		restored := filepath.Join(t.TempDir(), "restored")
+		now.run(t, "restore", vault, restored, "--keys", backup)
+		hasBalance(t, restored, "shop", "70901")
 	})
 }
 

@@ -149,6 +149,8 @@ func TestCluster(t *testing.T) {
 		}
 		sameRows(t, c.as("bank"), r.expected(t, "cluster-expected.json"))
 		acceptsWrites(t, r, "--connect", c.dir)
+		current(t).run(t, "upgrade", "--connect", c.dir)
+		current(t).shell(t, c.as("bank"), openAndPost...)
 		c.stop(t, fixtureNodes...)
 		verifies(t, c.node(2), want.Ledger, "")
 	})

@@ -1,16 +1,18 @@
-// Package compat tests that this version keeps the promises of docs/UPGRADING.md to every release.
-// It has tests only.
+// Package compat tests the two promises of docs/UPGRADING.md. It has tests only.
 //
-// Without flags the tests use what the releases left in testdata: their ledgers must open, verify
-// and replay to the same results and state hashes, their flags, routes, JSON fields and SQL
-// columns must still exist, and their queries must give the recorded results.
+// Whatever any release has stored must open. Without flags, the tests use what the releases left
+// in testdata: their ledgers must open, verify, replay to the same results and state hashes, and
+// take further commands.
 //
-// With -releases (make compat) they also build the releases from the Git history, compare the Go
-// API, and run released programs against current ones. Import jobs must give the same amounts and
-// exit codes with both.
+// The programs of the last release must keep working. The Go names that the manual shows must
+// compile. With -releases (make compat), the tests also build the last release from the Git
+// history, and run its nodes, clients and libraries together with the current ones.
 //
-// With -libzmq (make test-libzmq, make compat) they run the program that links libzmq beside the
-// static one and the releases.
+// With -earlier (make compat-earlier), they also build earlier releases, which then store more than
+// testdata has: random logs, imports and a partly signed command.
+//
+// With -libzmq (make test-libzmq), they run the program that links libzmq beside the static one and
+// the last release.
 //
 // internal/test/compat/testdata/README.md says how to record a corrected result, and
 // docs/releases/README.md how to record a release.

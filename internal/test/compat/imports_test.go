@@ -25,9 +25,9 @@ type importJob struct {
 	said  string // by those steps
 }
 
-func newImportJob(t *testing.T, p program, flags ...string) *importJob {
+func newImportJob(t *testing.T, p program) *importJob {
 	j := &importJob{T: t, dir: t.TempDir()}
-	p.run(t, slices.Concat([]string{"init"}, j.books(), flags)...)
+	p.run(t, "init", j.books()[0])
 	p.shell(t, j.books(), "CreateCurrency USD 2", `Open "assets:bank" kind asset floor none`,
 		`Open "costs" kind expense floor none`)
 	return j
@@ -94,40 +94,31 @@ func importJobs(
 	})
 }
 
-// underRules5 precedes a job's outcome under rules version 5, if that differs.
-const underRules5 = "under rules version 5:\n"
-
 // No state hash covers the importer, so its jobs are compared by amounts and exit codes.
 func TestImportJobs(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	now := current(t)
-	newest, rules5 := newImportJob(t, now), newImportJob(t, now, "--rules", "5")
+	empty := newImportJob(t, now)
 	importJobs(t, func(t *testing.T, d *datadriven.TestData, steps []string, says string) string {
-		j := newest.copy(t).run(now, steps...)
+		j := empty.copy(t).run(now, steps...)
 		got := j.outcome(now)
 		if !strings.Contains(j.said, says) {
 			t.Errorf("%s: want %q in\n%s", d.Pos, says, j.said)
 		}
 		j.repeat(d, steps[len(steps)-1])
-		if other := rules5.copy(t).run(now, steps...).outcome(now); other != got {
-			got += underRules5 + other
-		}
 		return got
 	})
 }
 
-// Each release runs the jobs under its own rules version.
+// Each release runs the jobs under its own rules version, and this version recognizes the rows that
+// the release has stored.
 func TestImportJobsOfReleases(t *testing.T) {
 	testenv.Long(t)
 	eachOf(t, withMatching, func(t *testing.T, r release) {
 		empty := newImportJob(t, r.program(t))
 		importJobs(t, func(t *testing.T, d *datadriven.TestData, steps []string, _ string) string {
-			want, other, differs := strings.Cut(d.Expected, underRules5)
-			if differs && releasedRules[r] == 5 {
-				want = other
-			}
-			empty.copy(t).compare(d, r, steps, want)
+			empty.copy(t).compare(d, r, steps, d.Expected)
 			return d.Expected
 		})
 	})
@@ -143,11 +134,13 @@ func (j *importJob) compare(d *datadriven.TestData, r release, steps []string, w
 		j.Errorf("%s: %s gives\n%sand this version\n%s", d.Pos, releasedNumbers[r], got, want)
 	}
 	if agrees {
+		now.run(j.T, "upgrade", upgraded.books()[0])
 		if got := upgraded.run(now, steps[last]).outcome(now); got != want {
 			j.Errorf("%s: after %s:\n%s%s", d.Pos, releasedNumbers[r], got, upgraded.said)
 		}
 	}
 	if agrees || !d.HasArg("completed") {
+		now.run(j.T, "upgrade", j.books()[0])
 		j.repeat(d, steps[last])
 	}
 }

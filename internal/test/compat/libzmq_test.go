@@ -75,22 +75,21 @@ func TestLibzmqMixedCluster(t *testing.T) {
 	}
 }
 
-// A release's nodes are replaced by nodes over libzmq. Its client and a current one over libzmq
-// work with the mixture, and with the new nodes alone.
-func TestLibzmqWithReleases(t *testing.T) {
+// The last release's nodes are replaced by nodes over libzmq. Its client and a current one over
+// libzmq work with the mixture, and with the new nodes alone.
+func TestLibzmqWithLastRelease(t *testing.T) {
 	library := withLibzmq(t)
-	eachRelease(t, func(t *testing.T, r release) {
-		old := r.program(t)
-		c := newCluster(t, old)
-		c.start(t, old, 1, 2, 3, 4)
-		openAccounts(t, old, c)
-		balance := 0
-		for _, replaced := range [][]int{{1, 2}, {3, 4}} {
-			c.start(t, library, replaced...)
-			for _, client := range []program{old, library} {
-				useCluster(t, client, c, balance, old, library)
-				balance += paidPerUse
-			}
+	t.Parallel()
+	old := lastRelease.program(t)
+	c := newCluster(t, old)
+	c.start(t, old, 1, 2, 3, 4)
+	openAccounts(t, old, c)
+	balance := 0
+	for _, replaced := range [][]int{{1, 2}, {3, 4}} {
+		c.start(t, library, replaced...)
+		for _, client := range []program{old, library} {
+			useCluster(t, client, c, balance, old, library)
+			balance += paidPerUse
 		}
-	})
+	}
 }

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"juno"
@@ -26,10 +25,9 @@ var (
 )
 
 // A receipt needs only two signatures, so the rows of both versions are also compared directly.
-func TestMixedClusterSignsAuditQueries(t *testing.T) { eachOf(t, withPayments, signAuditQueries) }
-
-func signAuditQueries(t *testing.T, r release) {
-	old, now := r.program(t), current(t)
+func TestMixedClusterSignsAuditQueries(t *testing.T) {
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
 	books := audit.Books{Seed: 1, Entries: 4500, Holds: true}
 	c, _ := mixedBooks(t, old, now, books.Commands())
 	everyday, _ := books.Everyday()
@@ -62,10 +60,9 @@ func signAuditQueries(t *testing.T, r release) {
 	}
 }
 
-func TestMixedClusterAgreesOnJoins(t *testing.T) { eachOf(t, releases[4:], agreeOnJoins) }
-
-func agreeOnJoins(t *testing.T, r release) {
-	old, now := r.program(t), current(t)
+func TestMixedClusterAgreesOnJoins(t *testing.T) {
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
 	books := audit.Books{Seed: uint64(*mixedSeed), Entries: 50, Holds: true}
 	c, bank := mixedBooks(t, old, now, append(books.Commands(), audit.JoinedCommands()...))
 	rng, texts := rand.New(rand.NewSource(*mixedSeed)), make([]string, *mixedJoins)
@@ -87,11 +84,8 @@ func agreeOnJoins(t *testing.T, r release) {
 	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
 	uncompared, planned := 0, 0
 	isUncompared := func(err error) bool {
-		// Release 0.5.0 refuses most conditions on the tables of a parenthesized join.
-		const unsupported = "a reference to this table from within a nested join"
 		return errors.Is(err, errBothRefuse) || errors.Is(err, errNewlyAnswered) ||
-			errors.Is(err, ties.ErrOrder) ||
-			r == "d5df7d8" && strings.Contains(err.Error(), unsupported)
+			errors.Is(err, ties.ErrOrder)
 	}
 	compare := func(text string) error {
 		return compareGateways(t, ours, theirs, juno.Query{Text: text, At: at})

@@ -63,76 +63,70 @@ func checkReceipt(t *testing.T, client program, c *cluster, index string, verifi
 	}
 }
 
-// The nodes of a release are upgraded one by one. The released and the current client work at
-// every stage: with released nodes only, with each mixture, and with current nodes only.
+// The nodes of the last release are upgraded one by one. The released and the current client work
+// at every stage: with released nodes only, with each mixture, and with current nodes only.
 func TestNodeByNode(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
-		old, now := r.program(t), current(t)
-		c := newCluster(t, old)
-		c.start(t, old, 1, 2, 3, 4)
-		openAccounts(t, old, c)
-		balance := 0
-		for upgraded := 0; upgraded <= 4 && !t.Failed(); upgraded++ {
-			if upgraded > 0 {
-				c.start(t, now, upgraded)
-			}
-			for _, client := range []program{old, now} {
-				t.Logf("%d nodes upgraded, client %s", upgraded, filepath.Base(string(client)))
-				useCluster(t, client, c, balance, old, now)
-				balance += paidPerUse
-			}
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
+	c := newCluster(t, old)
+	c.start(t, old, 1, 2, 3, 4)
+	openAccounts(t, old, c)
+	balance := 0
+	for upgraded := 0; upgraded <= 4 && !t.Failed(); upgraded++ {
+		if upgraded > 0 {
+			c.start(t, now, upgraded)
 		}
-		c.stop(t, 1, 2, 3, 4)
-		for n := 1; n <= 4; n++ {
-			now.run(t, "verify", c.node(n))
+		for _, client := range []program{old, now} {
+			t.Logf("%d nodes upgraded, client %s", upgraded, filepath.Base(string(client)))
+			useCluster(t, client, c, balance, old, now)
+			balance += paidPerUse
 		}
-	})
+	}
+	c.stop(t, 1, 2, 3, 4)
+	for n := 1; n <= 4; n++ {
+		now.run(t, "verify", c.node(n))
+	}
 }
 
 // A released client follows the membership changes of its fixture, which current nodes serve, and
 // gets a receipt from an earlier epoch.
 func TestReleasedClientAcrossEpochs(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
-		old, c := r.program(t), r.cluster(t)
-		if r == "5d3b088" {
-			t.Skip("its clients cannot be told that the fixture's nodes have moved")
-		}
-		c.start(t, current(t), fixtureNodes...)
-		old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
-		checkReceipt(t, old, c, "17", old, current(t))
-	})
+	t.Parallel()
+	old, c := lastRelease.program(t), lastRelease.cluster(t)
+	c.start(t, current(t), fixtureNodes...)
+	old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
+	checkReceipt(t, old, c, "17", old, current(t))
 }
 
 // A released client gets its results without accusing a current node, before and after a change of
 // the membership, and a receipt from before the change.
 func TestReleasedClientAfterRotation(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
-		old, now := r.program(t), current(t)
-		c := newCluster(t, old)
-		c.start(t, now, 1, 2, 3, 4)
-		openAccounts(t, old, c)
-		pay := func() {
-			t.Helper()
-			got := old.try(t, append([]string{
-				"shell", "--format", "json", "-c", "transfer(alice->bob, 1 USD)",
-			}, c.as("alice")...)...)
-			if got.err != nil || got.stderr != "" {
-				t.Fatalf("payment: %+v", got)
-			}
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
+	c := newCluster(t, old)
+	c.start(t, now, 1, 2, 3, 4)
+	openAccounts(t, old, c)
+	pay := func() {
+		t.Helper()
+		got := old.try(t, append([]string{
+			"shell", "--format", "json", "-c", "transfer(alice->bob, 1 USD)",
+		}, c.as("alice")...)...)
+		if got.err != nil || got.stderr != "" {
+			t.Fatalf("payment: %+v", got)
 		}
-		pay()
-		early := old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")[0][0]["log_index"]
-		now.run(t, "node", "rotate", c.node(2), "--connect", c.dir)
-		pay()
-		checkReceipt(t, old, c, fmt.Sprint(early), old, now)
-	})
+	}
+	pay()
+	early := old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")[0][0]["log_index"]
+	now.run(t, "node", "rotate", c.node(2), "--connect", c.dir)
+	pay()
+	checkReceipt(t, old, c, fmt.Sprint(early), old, now)
 }
 
-// Two Python workers under one request number both pay: on the ledger of each release, through
-// today's gateway and through the release's, whose nodes do not compare the tags of calls.
+// Two Python workers under one request number both pay, through today's gateway and through the
+// last release's.
 func TestPythonWorkersShareAKey(t *testing.T) {
 	testenv.Long(t)
 	const workers = `
@@ -143,44 +137,35 @@ b = copy.copy(a)
 first, second = (w.send("transfer(alice->bob, 1%100)") for w in (a, b))
 print(second["index"] > first["index"], second.get("replayed"), b.prove(second)[0][:6])
 `
-	eachRelease(t, func(t *testing.T, r release) {
-		gateways := []program{current(t)}
-		if r != "5d3b088" { // which has no gateway
-			gateways = append(gateways, r.program(t))
+	t.Parallel()
+	for _, gateway := range []program{current(t), lastRelease.program(t)} {
+		dir := lastRelease.unpack(t, "single")
+		got := runIn(t, moduleRoot, "python", "python3", "-c", workers, gateway.gateway(t, dir),
+			filepath.Join(dir, "keys", "alice.key"))
+		if got != "True None proven\n" {
+			t.Errorf("%s: %s", gateway, got)
 		}
-		for _, gateway := range gateways {
-			dir := r.unpack(t, "single")
-			got := runIn(t, moduleRoot, "python", "python3", "-c", workers, gateway.gateway(t, dir),
-				filepath.Join(dir, "keys", "alice.key"))
-			if got != "True None proven\n" {
-				t.Errorf("%s: %s", gateway, got)
-			}
-		}
-	})
+	}
 }
 
-// The Python client of a release works with the current gateway, and the reverse.
+// The Python client of the last release works with the current gateway, and the reverse.
 func TestPythonClient(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
-		released := filepath.Join(r.source(t), "clients", "python")
-		if _, err := os.Stat(released); err != nil {
-			t.Skip("the release has no Python client")
+	t.Parallel()
+	released := filepath.Join(lastRelease.source(t), "clients", "python")
+	for module, gateway := range map[string]program{
+		released: current(t),
+		filepath.Join(moduleRoot, "clients", "python"): lastRelease.program(t),
+	} {
+		dir := lastRelease.unpack(t, "single")
+		cmd := exec.CommandContext(t.Context(), "python3", "-B", "testdata/use_gateway.py",
+			gateway.gateway(t, dir), filepath.Join(dir, "keys", "alice.key"))
+		cmd.Env = append(os.Environ(), "PYTHONPATH="+module)
+		got := capture(cmd)
+		check(t, got.err)
+		const want = "applied\nrefused\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
+		if got.stdout != want {
+			t.Errorf("%s with %s:\n%s\nwant:\n%s", module, gateway, got.stdout, want)
 		}
-		for module, gateway := range map[string]program{
-			released: current(t),
-			filepath.Join(moduleRoot, "clients", "python"): r.program(t),
-		} {
-			dir := r.unpack(t, "single")
-			cmd := exec.CommandContext(t.Context(), "python3", "-B", "testdata/use_gateway.py",
-				gateway.gateway(t, dir), filepath.Join(dir, "keys", "alice.key"))
-			cmd.Env = append(os.Environ(), "PYTHONPATH="+module)
-			got := capture(cmd)
-			check(t, got.err)
-			const want = "applied\nrefused\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
-			if got.stdout != want {
-				t.Errorf("%s with %s:\n%s\nwant:\n%s", module, gateway, got.stdout, want)
-			}
-		}
-	})
+	}
 }

@@ -40,15 +40,14 @@ func allNumbers(t *testing.T) (all []number) {
 // The numbers rise, the changelog has each, and the manual names the commit of each release.
 func TestReleaseNumbers(t *testing.T) {
 	all := allNumbers(t)
-	changelog := readLines(t, filepath.Join(moduleRoot, "CHANGELOG.md"))
+	changelog, err := os.ReadFile(filepath.Join(moduleRoot, "CHANGELOG.md"))
+	check(t, err)
 	for i, n := range all {
 		if i > 0 && slices.Compare(n, all[i-1]) <= 0 {
 			t.Errorf("%v follows %v: raise internal/cli/release/VERSION", n, all[i-1])
 		}
-		begins := func(line string) bool {
-			return line == "## "+n.String() || strings.HasPrefix(line, "| ["+n.String()+"]")
-		}
-		if !slices.ContainsFunc(changelog, begins) {
+		begins := regexp.MustCompile(`(?m)^(## |\| \[)` + regexp.QuoteMeta(n.String()) + `\b`)
+		if !begins.Match(changelog) {
 			t.Errorf("CHANGELOG.md has neither a section nor a row for release %v", n)
 		}
 	}
@@ -109,11 +108,10 @@ func (l clientLibrary) needsNumber(t *testing.T, released, now fs.FS) bool {
 
 // pip keeps an installed library if the new one has the same number.
 func TestLibraryNumbers(t *testing.T) {
-	last := releases[len(releases)-1]
 	for _, l := range libraries {
-		if l.needsNumber(t, os.DirFS(last.source(t)), os.DirFS(moduleRoot)) {
+		if l.needsNumber(t, os.DirFS(lastRelease.source(t)), os.DirFS(moduleRoot)) {
 			t.Errorf("%s differs from release %s: raise the version in its %s", l.dir,
-				releasedNumbers[last], l.manifest)
+				releasedNumbers[lastRelease], l.manifest)
 		}
 	}
 }

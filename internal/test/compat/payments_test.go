@@ -35,21 +35,22 @@ func TestPayments(t *testing.T) {
 		now.shell(t, as("shop"), `Capture "open" of "ann" ref "cap-3"`)
 		now.shell(t, as("ann"), `Void "endless"`, `Void "scheduled"`, `Capture "split" ref "ship"`)
 		verifies(t, dir, want.Ledger, "")
+		now.run(t, "upgrade", dir)
 		url := now.gateway(t, dir, "--sign-as", "ann")
 		for key, want := range map[string]string{"applied": "applied true", "refused": "refused"} {
 			body, err := os.ReadFile(filepath.Join(dir, key+".json"))
 			check(t, err)
 			postWithKey(t, url+"/v1/batches", key, string(body), want)
 		}
-		got := askHTTP(t, url, "SELECT balance, available FROM accounts WHERE name = 'ann'")
-		sameAnswer(t, "ann", got, answer{{"balance", "available"}, {"864", "864"}})
+		hasRows(t, url, "SELECT balance, available FROM accounts WHERE name = 'ann'",
+			`[["864","864"]]`)
 	})
 }
 
 // The rows that a release imported are known, and those that it has undone are not.
 func TestImports(t *testing.T) {
 	eachOf(t, withPayments, func(t *testing.T, r release) {
-		now, dir := current(t), r.unpack(t, "payments")
+		now, dir := current(t), r.upgraded(t, "payments")
 		imports := func(file string, added int, flags ...string) {
 			t.Helper()
 			args := []string{"import", dir, filepath.Join(dir, file), "--as", "bank"}

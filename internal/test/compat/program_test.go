@@ -4,9 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -53,6 +52,15 @@ func (p program) run(t *testing.T, args ...string) string {
 	return r.stdout
 }
 
+// refuses requires that a command fails, and says why.
+func (p program) refuses(t *testing.T, why string, args ...string) {
+	t.Helper()
+	if r := p.try(t, args...); r.code == 0 || !strings.Contains(r.stdout+r.stderr, why) {
+		t.Errorf("%s %q: want a failure with %q, got exit code %d\n%s%s", filepath.Base(string(p)),
+			args, why, r.code, r.stdout, r.stderr)
+	}
+}
+
 // shell runs commands or queries in one juno shell, and returns the rows of each. at names the
 // ledger, as in {dir} or {"--connect", dir, "--as", "alice"}.
 func (p program) shell(t *testing.T, at []string, texts ...string) [][]row {
@@ -93,28 +101,4 @@ func (p program) serve(t *testing.T, address string, args ...string) *process {
 	cmd := exec.Command(string(p), append(args, "--listen", address)...)
 	cmd.Env = ports.Share(4)
 	return testcluster.Serve(t, cmd, "")
-}
-
-// gateway starts juno gateway with these arguments, and returns its URL.
-func (p program) gateway(t *testing.T, args ...string) string {
-	t.Helper()
-	address := testcluster.Address(t, 1)
-	p.serve(t, address, append([]string{"gateway"}, args...)...)
-	return "http://" + address
-}
-
-// request sends an HTTP request, with a JSON body unless that is empty.
-func request(t *testing.T, method, url, body string) (status int, response string) {
-	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
-	check(t, err)
-	if body != "" {
-		req.Header.Set("Content-Type", "application/json")
-	}
-	resp, err := (&http.Client{Timeout: patience}).Do(req)
-	check(t, err)
-	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
-	check(t, err)
-	return resp.StatusCode, string(text)
 }

@@ -52,7 +52,7 @@ func TestRefundsAndPendingFiles(t *testing.T) {
 // Imports go on from the links, open items, saved plan and interim report of a release.
 func TestReconciliation(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
-		now, dir := current(t), r.unpack(t, "quarters")
+		now, dir := current(t), r.upgraded(t, "quarters")
 		bank := []string{dir, "--as", "bank"}
 		imports := func(file, account string, flags ...string) {
 			t.Helper()

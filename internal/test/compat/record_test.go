@@ -56,12 +56,7 @@ func TestRecord(t *testing.T) {
 	}
 	r := release(*record)
 	p := r.program(t)
-	s := surfaceOf(t, p, r)
-	if !r.has("surface.txt") {
-		text := strings.Join(s.lines(), "\n") + "\n"
-		check(t, os.WriteFile(r.file("surface.txt"), []byte(text), 0o644))
-	}
-	f := facts{Contracts: s["command hopper"]}
+	f := facts{Contracts: true}
 	copies := map[string]*hashes{
 		"backup": &f.Backup, "held": &f.Held, "rewound": &f.Rewound, "continued": &f.Continued,
 		"second": &f.Second, "standby": &f.Standby, "auditor": &f.Auditor, "sandbox": &f.Sandbox,
@@ -73,7 +68,7 @@ func TestRecord(t *testing.T) {
 		if !r.has(file.fixture + ".tar.gz") {
 			continue
 		}
-		dir := filepath.Join(r.unpack(t, file.fixture), file.inside)
+		dir := filepath.Join(r.unpackInPlace(t, file.fixture), file.inside)
 		queries := sampleQueries
 		switch {
 		case strings.HasSuffix(file.name, "tables.json"):
@@ -102,6 +97,10 @@ func TestRecord(t *testing.T) {
 			queries, f.Halts = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
 		case file.fixture == "joins":
 			queries, f.Joins = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "failover":
+			queries, f.Failover = withTimelines[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "conditions":
+			queries, f.Conditions = withTimelines[0].expected(t, file.name), hashesOf(t, p, dir)
 		case ledgers[file.fixture] != nil:
 			queries = withIndexes[0].expected(t, file.name)
 			*ledgers[file.fixture] = hashesOf(t, p, dir)
@@ -118,7 +117,6 @@ func TestRecord(t *testing.T) {
 			writeList(t, r.file(file.name), elements)
 		}
 	}
-	r.recordAnswers(t, p)
 	if !r.has("facts.json") {
 		text, err := json.MarshalIndent(f, "", " ")
 		check(t, err)
@@ -145,6 +143,21 @@ func wholeTables(t *testing.T, p program, dir string) (queries []query) {
 		}
 	}
 	return queries
+}
+
+// takesArguments reports whether a row of the table "tables" is of a table-valued function.
+func takesArguments(table row) bool {
+	name := fmt.Sprint(table["name"])
+	usage, _ := table["usage"].(string)
+	return usage != "" || name == "trial" || strings.HasPrefix(name, "verify_")
+}
+
+// submatches returns the first group of every match.
+func submatches(re *regexp.Regexp, text string) (all []string) {
+	for _, m := range re.FindAllStringSubmatch(text, -1) {
+		all = append(all, m[1])
+	}
+	return all
 }
 
 var (

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	_ "embed" // for the releases
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -19,25 +21,38 @@ import (
 // release is the commit of a released version, and the name of its folder in testdata.
 type release string
 
-// releases lists every release, oldest first.
-var releases = []release{
-	"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d", "010412a", "dc40885",
+//go:embed testdata/releases.txt
+var releasesText string
+
+// releases lists every release, oldest first. releasedNumbers has the number by which the manual
+// names each, and releasedRules its newest rules version.
+var releases, releasedNumbers, releasedRules = parseReleases()
+
+// lastRelease is the only release whose programs must work together with the current ones.
+var lastRelease = releases[len(releases)-1]
+
+func parseReleases() (all []release, numbers map[release]string, rules map[release]uint8) {
+	numbers, rules = make(map[release]string), make(map[release]uint8)
+	for line := range strings.Lines(releasesText) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		var r release
+		var number string
+		var version uint8
+		if _, err := fmt.Sscan(line, &r, &number, &version); err != nil {
+			panic(fmt.Sprintf("releases.txt has the line %q: %v", line, err))
+		}
+		all, numbers[r], rules[r] = append(all, r), number, version
+	}
+	return all, numbers, rules
 }
 
-// releasedNumbers has the number by which the manual names each release.
-var releasedNumbers = map[release]string{
-	"5d3b088": "0.1.0", "ddd072e": "0.2.0", "eb8a9c4": "0.3.0", "64830f6": "0.4.0",
-	"d5df7d8": "0.5.0", "52fd91d": "0.6.0", "010412a": "0.7.0", "dc40885": "0.8.0",
-}
-
-// releasedRules has the newest rules version of each release.
-var releasedRules = map[release]uint8{
-	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5, "52fd91d": 6,
-	"010412a": 6, "dc40885": 6,
-}
-
-var withReleases = flag.Bool("releases", false,
-	"also run the tests that build the releases from the Git history")
+var (
+	withReleases = flag.Bool("releases", false,
+		"also run the tests that build the last release from the Git history")
+	withEarlier = flag.Bool("earlier", false, "with -releases, also build the earlier releases")
+)
 
 const moduleRoot = "../../.."
 
@@ -53,8 +68,6 @@ func eachOf(t *testing.T, some []release, test func(*testing.T, release)) {
 		})
 	}
 }
-
-var onlyLast = flag.Bool("last", false, "with -releases, build and run only the last release")
 
 // current returns the juno program of the working tree.
 func current(t *testing.T) program {
@@ -94,8 +107,8 @@ func (r release) source(t *testing.T) string {
 	if !*withReleases {
 		t.Skip("needs -releases: run make compat")
 	}
-	if *onlyLast && r != releases[len(releases)-1] {
-		t.Skip("needs an earlier release: run make compat")
+	if r != lastRelease && !*withEarlier {
+		t.Skip("needs -earlier: run make compat-earlier")
 	}
 	return once(t, "source "+string(r), func() (string, error) {
 		cache, err := os.UserCacheDir()
@@ -147,13 +160,13 @@ func build(source string) (string, error) {
 	return path, os.Rename(partial, path)
 }
 
-// TestReleasedPrograms lets make compat build the releases before any process test starts.
-func TestReleasedPrograms(t *testing.T) {
-	eachRelease(t, func(t *testing.T, r release) {
-		if help := r.program(t).run(t, "help"); !strings.Contains(help, "server") {
-			t.Errorf("juno help does not list juno server:\n%s", help)
-		}
-	})
+// TestReleasedProgram lets make compat build the last release before any process test starts.
+func TestReleasedProgram(t *testing.T) {
+	t.Parallel()
+	got, want := lastRelease.program(t).run(t, "version"), releasedNumbers[lastRelease]
+	if !strings.Contains(got, want) {
+		t.Errorf("commit %s has the version %q, want %s", lastRelease, got, want)
+	}
 }
 
 var onces sync.Map
@@ -183,25 +196,6 @@ func (r release) unpack(t *testing.T, name string) string {
 	_, err := tool(".", "tar", "xzf", r.file(name+".tar.gz"), "--no-same-owner", "-C", to)
 	check(t, err)
 	return filepath.Join(to, name)
-}
-
-// unpackInPlace is unpack for a fixture that names its archives by absolute paths. make.sh has
-// replaced its own directory by /srv/example in them, and this puts the copy's directory there.
-func (r release) unpackInPlace(t *testing.T, name string) string {
-	t.Helper()
-	top := r.unpack(t, name)
-	check(t, filepath.WalkDir(top, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !strings.HasPrefix(d.Name(), "archive.") {
-			return err
-		}
-		text, err := os.ReadFile(path)
-		if err != nil {
-			return err
-		}
-		moved := strings.ReplaceAll(string(text), "/srv/example", filepath.Dir(top))
-		return os.WriteFile(path, []byte(moved), 0o600)
-	}))
-	return top
 }
 
 // onlyFile returns the one file that matches a pattern in an unpacked fixture.
@@ -253,6 +247,9 @@ type facts struct {
 	Indexes    hashes `json:"indexes,omitzero"`
 	Unfinished hashes `json:"unfinished,omitzero"`
 	Units      hashes `json:"units,omitzero"`
+	// From 7b9665f on.
+	Failover   hashes `json:"failover,omitzero"`
+	Conditions hashes `json:"conditions,omitzero"`
 }
 
 type hashes struct {
@@ -274,14 +271,9 @@ func tool(dir, name string, args ...string) (string, error) {
 	return r.stdout, r.err
 }
 
-// goTool runs the go command in a module. Only the first release needs cgo, for libzmq. Without it,
-// the others and the working tree share the build cache of all other tests.
+// goTool runs the go command in a module. Without cgo, it shares the build cache of the tests.
 func goTool(module string, args ...string) (string, error) {
-	cgo := "CGO_ENABLED=0"
-	if filepath.Base(module) == string(releases[0]) {
-		cgo = "CGO_ENABLED=1"
-	}
-	return tool(module, "env", append([]string{cgo, "go"}, args...)...)
+	return tool(module, "env", append([]string{"CGO_ENABLED=0", "go"}, args...)...)
 }
 
 // goBuild builds a program with the packages of a module.
@@ -289,6 +281,16 @@ func goBuild(module, binary string, sources ...string) error {
 	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary}
 	_, err := goTool(module, append(args, sources...)...)
 	return err
+}
+
+// readLines returns the lines of a file, except blank ones and comments.
+func readLines(t *testing.T, file string) []string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	check(t, err)
+	return slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool {
+		return line == "" || line[0] == '#'
+	})
 }
 
 func check(t *testing.T, err error) {

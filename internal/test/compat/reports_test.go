@@ -98,7 +98,7 @@ func TestRecordedReportsWithOtherRows(t *testing.T) {
 // Each release has a quorum for reads, until a released node stops.
 func TestMixedClusterAnswersReports(t *testing.T) {
 	t.Parallel()
-	old, now := withReports.program(t), current(t)
+	old, now := lastRelease.program(t), current(t)
 	dir, receipts := recordedReports(t)
 	var commands []string
 	for _, r := range now.shell(t, []string{restoreReports(t, dir)},

@@ -58,6 +58,8 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"indexes-expected.json", "indexes", "."},
 	{"unfinished-expected.json", "unfinished", "backup"},
 	{"units-expected.json", "units", "."},
+	{"failover-expected.json", "failover", "north"},
+	{"conditions-expected.json", "conditions", "."},
 }
 
 // corrections returns the release's corrections, oldest first.

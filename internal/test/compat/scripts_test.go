@@ -6,9 +6,9 @@ import (
 	"juno/internal/test/metamorphic"
 )
 
-// TestRandomScripts runs the whole-product test in the vocabulary of each release.
+// TestRandomScripts runs the whole-product test in the vocabulary of the last release.
 func TestRandomScripts(t *testing.T) {
-	eachRelease(t, func(t *testing.T, r release) {
-		metamorphic.CheckRelease(t, string(current(t)), string(r.program(t)), releasedRules[r], 2)
-	})
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
+	metamorphic.CheckRelease(t, string(now), string(old), releasedRules[lastRelease], 2)
 }

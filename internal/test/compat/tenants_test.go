@@ -2,7 +2,6 @@ package compat
 
 import (
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -40,15 +39,7 @@ func serveTenants(t *testing.T, top string) *tenants {
 
 func (g *tenants) get(t *testing.T, token, path string) (status int, body string) {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), "GET", g.url+path, nil)
-	check(t, err)
-	req.Header.Set("Authorization", "Bearer "+g.secrets[token])
-	resp, err := (&http.Client{Timeout: patience}).Do(req)
-	check(t, err)
-	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
-	check(t, err)
-	return resp.StatusCode, string(text)
+	return request(t, "GET", g.url+path, "", "Authorization", "Bearer "+g.secrets[token])
 }
 
 // awaitBook waits until a book is served. The book has a token that is labeled with its name.

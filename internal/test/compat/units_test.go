@@ -13,6 +13,7 @@ func TestImportsWithUnits(t *testing.T) {
 	eachOf(t, withIndexes, func(t *testing.T, r release) {
 		now, dir, want := current(t), r.unpack(t, "units"), r.facts(t).Units
 		verifies(t, dir, want.Ledger, want.State)
+		now.run(t, "upgrade", dir)
 		for name, text := range map[string]string{
 			"dollars.csv": "Day,Text,Sum\n2026-08-05,Grant,12500\n2026-08-06,Roof,-3000\n",
 			"next.csv":    "Date,Description,Amount\n2026-09-01,Grant,2\n",

@@ -9,105 +9,107 @@ import (
 	"testing"
 
 	"juno"
+	"juno/embedded"
 	"juno/internal/test/testenv"
 )
 
-// beforeRules3 are the releases whose ledgers need juno upgrade for journal commands.
-var beforeRules3 = releases[:2]
+// outdated are the releases whose ledgers need juno upgrade.
+var outdated = slices.DeleteFunc(slices.Clone(releases), func(r release) bool {
+	return releasedRules[r] == juno.RulesVersion()
+})
 
 var openAndPost = []string{
 	`Open "assets:bank" kind asset floor none`,
 	`Post ref "r" date 2026-01-31 debit "assets:bank" 7 USD, credit "alice" 7 USD`,
 }
 
-// refuses requires that a command fails, and says why.
-func (p program) refuses(t *testing.T, why string, args ...string) {
+// upgraded returns a copy of one of the release's ledgers, raised to the newest rules version.
+// Imports, idempotency keys and SQL transactions need that version.
+func (r release) upgraded(t *testing.T, name string) string {
 	t.Helper()
-	if r := p.try(t, args...); r.code == 0 || !strings.Contains(r.stdout+r.stderr, why) {
-		t.Errorf("%s %q: want a failure with %q, got exit code %d\n%s%s", filepath.Base(string(p)),
-			args, why, r.code, r.stdout, r.stderr)
+	dir := r.unpack(t, name)
+	current(t).run(t, "upgrade", dir)
+	return dir
+}
+
+// payAtomically requires that a statement of several rows applies whole or not at all, and that its
+// payments have their ids.
+func payAtomically(t *testing.T, at []string) {
+	t.Helper()
+	const insert = "INSERT INTO transfers (payment_id, source, target, amount, currency) " +
+		"SELECT 'pay-' || value, 'alice', 'bob', %s, 'USD' FROM generate_series(1, 1000)"
+	now := current(t)
+	overdraft := fmt.Sprintf(insert, "iif(value = 999, 9999, 0)")
+	now.refuses(t, "row 999 was refused", append([]string{"shell", "-c", overdraft}, at...)...)
+	now.run(t, append([]string{"shell", "-c", fmt.Sprintf(insert, "0.01")}, at...)...)
+	got := now.shell(t, at, "SELECT count(*) AS n, max(log_index) - min(log_index) AS span "+
+		"FROM transfers WHERE payment_id LIKE 'pay-%'")[0]
+	if want := "[map[n:1000 span:999]]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
 	}
 }
 
-// refusesLedger requires that a release reads nothing that the current program makes of a ledger,
-// and leaves it intact.
-func refusesLedger(t *testing.T, old program, dir string) {
-	t.Helper()
-	now, tmp := current(t), t.TempDir()
-	at := func(name string) string { return filepath.Join(tmp, name) }
-	now.run(t, "backup", dir, at("backup"))
-	now.run(t, "snapshot", "export", dir, at("whole.juno"), "--whole")
-	now.run(t, "snapshot", "export", dir, at("tail.juno"))
-	for _, export := range []string{"whole", "tail"} {
-		old.refuses(t, "carrier", "verify", at(export+".juno"))
-		old.refuses(t, "carrier", "snapshot", "import", at(export+".juno"), at("old"))
-		now.run(t, "snapshot", "import", at(export+".juno"), at(export))
-	}
-	for _, d := range []string{dir, at("backup"), at("whole"), at("tail")} {
-		old.refuses(t, "written by a newer version", "snapshot", "create", d)
-		old.refuses(t, "written by a newer version", "verify", d)
-		now.run(t, "verify", d)
-	}
-	now.run(t, "archive", dir, "--to", at("archive"))
-	if r := old.try(t, "restore", at("archive"), at("restored")); r.code == 0 {
-		t.Errorf("the archive was restored: %s", r.stdout)
-	}
-	now.run(t, "restore", at("archive"), at("restored"))
-}
-
-// A single ledger of a release takes journal commands after juno upgrade, and only then.
+// A ledger of one node takes the newest commands after juno upgrade, which changes no earlier row.
 func TestUpgradeDirectory(t *testing.T) {
-	eachOf(t, beforeRules3, func(t *testing.T, r release) {
+	eachOf(t, outdated, func(t *testing.T, r release) {
 		now, dir := current(t), r.unpack(t, "single")
-		now.refuses(t, "juno upgrade", "shell", dir, "--as", "bank", "-c", openAndPost[0])
-		if *withReleases { // the log is still one that the release reads
-			r.program(t).refuses(t, "written by a newer version", "snapshot", "create", dir)
-			check(t, os.RemoveAll(filepath.Join(dir, "state")))
-			r.program(t).shell(t, []string{dir, "--as", "alice"}, "transfer(alice->bob, 1 USD)")
+		at := []string{dir, "--as", "alice"}
+		if releasedRules[r] < juno.RulesJournal {
+			now.refuses(t, "juno upgrade", "shell", dir, "--as", "bank", "-c", openAndPost[0])
 		}
-		for _, want := range []string{
-			"upgraded to rules version 6",
-			"has rules version 6 already",
+		const old = "SELECT * FROM transfers WHERE payment_id = transfer_id"
+		before := fmt.Sprint(now.shell(t, at, old))
+		for _, format := range []string{
+			"upgraded to rules version %d", "has rules version %d already",
 		} {
+			want := fmt.Sprintf(format, juno.RulesVersion())
 			if got := now.run(t, "upgrade", dir); !strings.Contains(got, want) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 		}
+		payAtomically(t, at)
+		if after := fmt.Sprint(now.shell(t, at, old)); after != before {
+			t.Errorf("the old transfers were %s, and are %s", before, after)
+		}
 		now.shell(t, []string{dir, "--as", "bank"}, openAndPost...)
 		now.run(t, "verify", dir)
-		if *withReleases {
-			refusesLedger(t, r.program(t), dir)
-		}
 	})
 }
 
-// 5d3b088 would refuse the programs in the log, and spend their money again.
-func TestEnabledContractsAreFenced(t *testing.T) {
-	r := release("5d3b088")
-	old, dir := r.program(t), r.unpack(t, "single")
+// A state that takes several steps to read is read whole before juno upgrade DIR ends.
+func TestUpgradeLargeDirectory(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
-	current(t).shell(t, []string{dir, "--as", "bank"}, "EnableContracts")
-	refusesLedger(t, old, dir)
+	now, dir := current(t), release("ddd072e").unpack(t, "single")
+	texts := make([]string, 9999)
+	for i := range texts {
+		texts[i] = fmt.Sprint("CreateAccount zone-", i+1)
+	}
+	submit(t, dir, "alice", texts)
+	now.run(t, "upgrade", dir)
+	now.refuses(t, "E-NAME", "shell", dir, "--as", "bob", "-c", `Open "z\u{43e}ne-9999"`)
+	now.run(t, "verify", dir)
 }
 
-// The nodes of ddd072e cannot open a new ledger, and its clients can use it.
-func TestNewLedger(t *testing.T) {
-	old, now := release("ddd072e").program(t), current(t)
-	t.Parallel()
-	c := newCluster(t, now)
-	old.refuses(t, "newer version", "server", c.node(1))
-	c.start(t, now, 1, 2, 3, 4)
-	openAccounts(t, old, c)
-	now.shell(t, c.as("bank"), openAndPost...)
-	useCluster(t, old, c, 0, old, now)
-	c.status(t, now)
-	c.stop(t, 1, 2, 3, 4)
-	refusesLedger(t, old, c.node(1))
+// submit sends command texts to a ledger of one node as a batch, which every rules version takes.
+func submit(t *testing.T, dir, client string, texts []string) {
+	t.Helper()
+	l, err := embedded.Open(dir, embedded.Options{})
+	check(t, err)
+	defer l.Close()
+	c, err := l.Client(client)
+	check(t, err)
+	_, err = c.Submit(t.Context(), texts, juno.Batch, nil)
+	check(t, err)
 }
 
-// payUntil has a client pay 0.01 USD at a time until the returned function is called, which
-// returns the number of payments. Each is retried under its request number until it is confirmed.
-func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
+// payUnderLoad has the client "load" pay 0.01 USD at a time to "sink". Each payment is retried
+// under its request number until it is confirmed. The returned function stops the client, and
+// requires that the ledger has each confirmed payment once.
+func payUnderLoad(t *testing.T, client program, c *cluster) (stop func()) {
+	client.shell(t, append(c.as("load"), "--request", "4000"), "CreateAccount load",
+		"CreateAccount sink")
+	client.shell(t, c.as("bank"), "AdjustAccount load 100 USD")
 	quit, count := make(chan struct{}), make(chan int, 1)
 	go func() {
 		paid := 0
@@ -125,57 +127,68 @@ func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
 			}
 		}
 	}()
-	return func() int {
+	return func() {
 		close(quit)
-		return <-count
+		want := fmt.Sprint(<-count)
+		rows := current(t).shell(t, c.as("bank"),
+			"SELECT count(*) AS n FROM transfers WHERE target = 'sink'")[0]
+		if got := fmt.Sprint(rows[0]["n"]); got != want {
+			t.Errorf("%s payments in the ledger, %s were confirmed", got, want)
+		}
 	}
 }
 
-// A cluster under load is upgraded node by node, then by juno upgrade. No payment of the released
-// client is lost or repeated, and that client goes on working.
-func TestUpgradeCluster(t *testing.T) {
+// A cluster of the last release is upgraded node by node, and then by juno upgrade. No payment of
+// the released client is lost or repeated, and that client goes on working.
+func TestUpgradeClusterUnderLoad(t *testing.T) {
 	testenv.Long(t)
-	outdated := slices.DeleteFunc(slices.Clone(releases), func(r release) bool {
-		return releasedRules[r] == juno.RulesVersion()
-	})
-	eachOf(t, outdated, func(t *testing.T, r release) {
-		old, now := r.program(t), current(t)
-		c := newCluster(t, old, "--clients", "bank,alice,bob,load", "--admins", "ann,ben",
-			"--threshold", "2")
-		c.start(t, old, 1, 2, 3, 4)
-		openAccounts(t, old, c)
-		old.shell(t, append(c.as("load"), "--request", "4000"), "CreateAccount load",
-			"CreateAccount sink")
-		old.shell(t, c.as("bank"), "AdjustAccount load 100 USD")
-		stop := payUntil(t, old, c)
-		for n := 1; n <= 4; n++ {
-			if n == 4 { // nodes of 5d3b088 do not answer administrators
-				now.refuses(t, "not upgraded:\nnode4 ", "upgrade", "--connect", c.dir)
-			}
-			c.start(t, now, n)
-			c.status(t, now)
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
+	c := newCluster(t, old, "--clients", "bank,alice,bob,load")
+	c.start(t, old, 1, 2, 3, 4)
+	openAccounts(t, old, c)
+	stop := payUnderLoad(t, old, c)
+	for n := 1; n <= 4; n++ {
+		if n == 4 && slices.Contains(outdated, lastRelease) {
+			now.refuses(t, "not upgraded:\nnode4 ", "upgrade", "--connect", c.dir)
 		}
-		signed := filepath.Join(t.TempDir(), "upgrade")
-		now.refuses(t, "1 of 2 signatures", "upgrade", "--connect", c.dir, "--by", "ann")
-		now.run(t, "upgrade", "--connect", c.dir, "--by", "ann", "--sign-only", signed)
-		now.run(t, "upgrade", "--connect", c.dir, "--by", "ben", "--with", signed)
-		entry := now.shell(t, c.as("bank"), openAndPost...)[1][0]
-		useCluster(t, old, c, 0, old, now)
-		checkReceipt(t, old, c, fmt.Sprint(entry["log_index"]), old, now)
-		paid := stop()
-		rows := now.shell(t, c.as("bank"),
-			"SELECT count(*) AS n FROM transfers WHERE target = 'sink'")[0]
-		if got, want := fmt.Sprint(rows[0]["n"]), fmt.Sprint(paid); got != want {
-			t.Errorf("%s payments in the ledger, %s were confirmed", got, want)
-		}
+		c.start(t, now, n)
 		c.status(t, now)
-		c.stop(t, 1, 2, 3, 4)
-		if slices.Contains(beforeRules3, r) {
-			refusesLedger(t, old, c.node(1))
-		} else { // it reads the log, up to the upgrade
-			now.run(t, "verify", c.node(1))
-			old.refuses(t, fmt.Sprint("rules version 6, this program knows ", releasedRules[r]),
-				"verify", c.node(1))
+	}
+	now.run(t, "upgrade", "--connect", c.dir)
+	entry := now.shell(t, c.as("bank"), openAndPost...)[1][0]
+	useCluster(t, old, c, 0, old, now)
+	checkReceipt(t, old, c, fmt.Sprint(entry["log_index"]), old, now)
+	payAtomically(t, c.as("alice"))
+	stop()
+	c.status(t, now)
+	c.stop(t, 1, 2, 3, 4)
+	for n := 1; n <= 4; n++ {
+		now.run(t, "verify", c.node(n))
+	}
+}
+
+// The last release continues a ledger that this version has written to, if state/ is deleted or put
+// back, and reaches the same state.
+func TestGoingBack(t *testing.T) {
+	t.Parallel()
+	old, now, top := lastRelease.program(t), current(t), t.TempDir()
+	dir, kept := filepath.Join(top, "books"), filepath.Join(top, "kept")
+	state := filepath.Join(dir, "state")
+	const post = `Post date 2020-01-31 tag "k" "v" debit "cash" 1 USD, credit "shop" 1 USD`
+	old.run(t, "init", dir)
+	old.shell(t, []string{dir}, "CreateCurrency USD 2", `Open "cash" kind asset floor none`,
+		`Open "shop"`, post)
+	check(t, os.CopyFS(kept, os.DirFS(state)))
+	now.run(t, "shell", dir, "-c", "batch test:600 "+post)
+	for _, putBack := range []bool{true, false} {
+		check(t, os.RemoveAll(state))
+		if putBack {
+			check(t, os.CopyFS(state, os.DirFS(kept)))
 		}
-	})
+		old.run(t, "shell", dir, "-c", `Assert "cash" 601 USD on 2020-01-31`)
+		if got, want := hashesOf(t, old, dir), hashesOf(t, now, dir); got != want {
+			t.Errorf("the release has the hashes %v, want %v", got, want)
+		}
+	}
 }

@@ -128,7 +128,6 @@ var tenancies = []tenancy{
 	{pkg: "verify", module: "filippo.io/mldsa", file: "verify/note_mldsa.go"},
 	{pkg: "witness", module: "filippo.io/mldsa"},
 	{pkg: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
-	{pkg: "internal/test/compat", module: "golang.org/x/exp/apidiff"},
 	{pkg: "internal/test/compat", module: "github.com/jackc/pgx/v5"},
 	{pkg: "internal/test/metamorphic", module: "github.com/jackc/pgx/v5"},
 	{pkg: "feed", module: "github.com/nats-io/nats.go"},
