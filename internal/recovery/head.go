@@ -112,9 +112,9 @@ func (h *Head) Above(other *Head) bool {
 	return outranks(h.Certificate, other.Certificate)
 }
 
-// Contradicts returns ErrFork if an epoch that has ended in both heads ends at different positions,
-// if h.Pos is before other.Committed, or if h.Pos or h.Committed has the index of other.Committed
-// and another hash. It does not detect other forks. The caller ensures that other is not above h.
+// Contradicts returns ErrFork if the certificates of two heads cannot be of one history. The caller
+// ensures that other is not above h. A head has no entries, so a fork stays unnoticed if h knows no
+// hash at the index that other has committed; successor.Best compares the entries too.
 func (h *Head) Contradicts(other *Head) error {
 	for i := range min(len(h.Epochs), len(other.Epochs)) {
 		if a, b := h.Epochs[i].Certificate.Pos, other.Epochs[i].Certificate.Pos; a != b {
@@ -122,11 +122,23 @@ func (h *Head) Contradicts(other *Head) error {
 				h.Source, b, other.Source)
 		}
 	}
-	// Two positions of h are known. Either contradicts other if it has the index that other has
-	// committed, and another hash. So does a head before that index.
-	for _, at := range []juno.Pos{h.Pos, h.Committed} {
-		if at.Index == other.Committed.Index && at != other.Committed ||
-			h.Pos.Index < other.Committed.Index {
+	last, known := h.Pos.Index, []juno.Pos{h.Pos, h.Committed}
+	if c := h.Certificate; c != nil {
+		known = append(known, juno.Pos{Index: c.Pos.Index - 1, Hash: c.PrevHash})
+	}
+	// If other's epoch has ended in h, other can have committed only the entries before the change
+	// of membership that has ended it.
+	if epoch := len(other.Epochs); epoch < len(h.Epochs) {
+		end := &h.Epochs[epoch]
+		last = end.Certificate.Pos.Index - 1
+		known = append(known, juno.Pos{Index: last, Hash: end.Prev})
+	}
+	if last < other.Committed.Index {
+		return fmt.Errorf("%w: %s has committed %s in epoch %d, but that epoch has no such entry "+
+			"in %s", ErrFork, other.Source, other.Committed, other.Members.Epoch, h.Source)
+	}
+	for _, at := range known {
+		if at.Index == other.Committed.Index && at != other.Committed {
 			return fmt.Errorf("%w: %s has %s, %s has committed %s", ErrFork, h.Source, at,
 				other.Source, other.Committed)
 		}

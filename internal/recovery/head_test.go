@@ -15,7 +15,7 @@ func head(
 	h := &Head{Pos: at(index), Committed: at(committed), Members: &juno.EpochConfig{Epoch: epoch}}
 	if kind != 0 {
 		h.Certificate = &juno.QuorumCertificate{
-			Kind: kind, Term: juno.TermOf(epoch, round), Pos: h.Pos,
+			Kind: kind, Term: juno.TermOf(epoch, round), Pos: h.Pos, PrevHash: at(index - 1).Hash,
 		}
 	}
 	return h
@@ -49,7 +49,23 @@ func TestChooseFindsForks(t *testing.T) {
 		}}
 		return h
 	}
+	// Epoch 0 ends with entry 4, whose predecessor has the hash that head gives to entry 3.
+	next := ended(4)
+	next.Epochs[0].Prev = juno.Hash{3}
+	before := head(0, juno.Commit, 0, 3, 3)
+	if _, err := Choose([]*Head{next, before}); err != nil {
+		t.Errorf("a source that has not seen the end of its epoch: %v", err)
+	}
+	before.Pos.Hash[1], before.Committed.Hash[1] = 1, 1
+	following := head(0, juno.Commit, 0, 6, 6)
+	if _, err := Choose([]*Head{following, head(0, juno.Commit, 0, 5, 5)}); err != nil {
+		t.Errorf("a source that lacks one entry: %v", err)
+	}
 	for name, heads := range map[string][]*Head{
+		"a commit after its epoch": {next, head(0, juno.Commit, 0, 5, 5)},
+		"a commit at its end":      {next, head(0, juno.Commit, 0, 4, 4)},
+		"a fork before its end":    {next, before},
+		"a fork before the head":   {following, other},
 		"two entries at one index": {head(0, juno.Commit, 0, 5, 5), other},
 		"a commit is abandoned":    {head(0, juno.Commit, 0, 9, 9), head(0, juno.Prepare, 1, 5, 4)},
 		"two ends of an epoch":     {ended(3), ended(4)},
