@@ -62,6 +62,9 @@ type Config struct {
 	// OnEvidence, if not nil, is called from any goroutine for each misbehaviour that the client
 	// detects. It must not block.
 	OnEvidence func(Evidence)
+	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
+	// reason when it is not. It is called from any goroutine, and must return soon.
+	OnChange func(node juno.NodeID, problem error)
 	// Timeout is how long the client waits for a command if the context has no deadline; 0 means
 	// DefaultTimeout. In a submission of many commands, it applies to each next outcome. A large
 	// atomic batch can extend the wait.

@@ -30,9 +30,7 @@ type Options struct {
 	Software string
 	// OnEvidence may be nil; see Config.
 	OnEvidence func(Evidence)
-	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
-	// reason when it is not. It is called from any goroutine, and must return soon. It is not
-	// called for the new connections after the client has followed a rotation of its key.
+	// OnChange may be nil; see Config.
 	OnChange func(node juno.NodeID, problem error)
 }
 
@@ -73,10 +71,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	cfg := Config{
 		NumbersSpread: NumbersSpread,
 		Cluster:       g.ID(), Genesis: g, Key: key, OnEvidence: o.OnEvidence,
-		Dial: source.dialer(key),
-	}
-	if o.OnChange != nil {
-		cfg.Dial = observed(cfg.Dial, o.OnChange)
+		Dial: source.dialer(key), OnChange: o.OnChange,
 	}
 	// name is empty for Options.Key, for which the directory has no files.
 	if name != "" {
@@ -139,16 +134,6 @@ func dialer(
 			return nil, err
 		}
 		return conn{c}, nil
-	}
-}
-
-// observed returns a Dial that also reports the state of every connection to onChange.
-func observed(dial Dial, onChange func(juno.NodeID, error)) Dial {
-	return func(node Node, receive func([]byte), changed func(error)) (Conn, error) {
-		return dial(node, receive, func(problem error) {
-			changed(problem)
-			onChange(node.ID, problem)
-		})
 	}
 }
 

@@ -98,3 +98,32 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 		}
 	})
 }
+
+// OnChange describes the client's present connections, whichever key has made them.
+func TestOnChangeFollowsARotation(t *testing.T) {
+	eachSeed(t, func(r run) {
+		ctx := r.Context()
+		c := Start(r, 4, datadir.Options{Clients: []string{"bank", "shop"}})
+		c.Stop(1) // its directory has the clients' keys, and a rotation locks it
+		var up [5]atomic.Bool
+		shop, err := client.Connect(ctx, c.Paths[0], client.Options{
+			Name:     "shop",
+			OnChange: func(node juno.NodeID, problem error) { up[node].Store(problem == nil) },
+		})
+		r.check(err)
+		defer shop.Close()
+		shop.FollowKey()
+		keys, err := client.OpenKeys(c.Paths[0], client.Options{Name: "shop"})
+		r.check(err)
+		defer keys.Close()
+		old := shop.KeyID()
+		_, err = keys.Rotate(ctx)
+		r.check(err)
+		testcluster.Await(r, "the new key", func() bool { return shop.KeyID() != old })
+		testcluster.Await(r, "the connection to node 2", up[2].Load)
+		c.Stop(2)
+		testcluster.Await(r, "the loss of node 2", func() bool { return !up[2].Load() })
+		c.Start(2)
+		testcluster.Await(r, "the return of node 2", up[2].Load)
+	})
+}
