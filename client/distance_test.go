@@ -186,3 +186,42 @@ func TestHeadIsNoClaimOfOneNode(t *testing.T) {
 		d.pay(d.c)
 	})
 }
+
+// A Byzantine voter that reports a plausible index must not choose the head's hash or time.
+func TestHeadHasNoHashOfOneNode(t *testing.T) {
+	withDistant(t, func(t *testing.T, d distant) {
+		c := d.c
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		at := func(index juno.Index, hash byte, time juno.Millis) juno.Head {
+			return juno.Head{Pos: juno.Pos{Index: index, Hash: juno.Hash{hash}}, Time: time}
+		}
+		k, item := &command{request: 99}, &juno.AnswerItem{Request: 99, Index: 10, Time: 100}
+		for voter, upto := range []juno.Head{at(10, 66, 0), at(11, 11, 0)} {
+			c.hear(c.members, k, voter, item, &juno.AnswerSheet{Upto: upto.Pos}, nil)
+		}
+		if got, want := c.head, at(10, 0, 100); got != want {
+			t.Errorf("after two answers: got %+v, want %+v", got, want)
+		}
+		for _, step := range []struct {
+			reports [4]juno.Head
+			want    juno.Head
+		}{
+			{
+				[4]juno.Head{at(20, 20, 200), at(20, 20, 200), at(21, 66, 999), at(22, 22, 220)},
+				at(21, 0, 220),
+			},
+			{
+				[4]juno.Head{at(30, 30, 300), at(30, 30, 300), at(30, 66, 999), at(29, 29, 290)},
+				at(30, 30, 300),
+			},
+		} {
+			for i, l := range c.voters() {
+				l.info, l.informed = &rpc.Info{Head: step.reports[i]}, time.Now()
+			}
+			if c.findNext(time.Time{}); c.head != step.want {
+				t.Errorf("after the reports %v: got %+v, want %+v", step.reports, c.head, step.want)
+			}
+		}
+	})
+}

@@ -156,11 +156,10 @@ func (c *Client) findNext(since time.Time) bool {
 		return false
 	}
 	slices.Sort(reported)
-	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Index, b.Index) })
 	// f+1 voters, and so a correct one, report at least the value at this position.
 	at := len(reported) - c.members.CorrectMin()
-	if heads[at].Index > c.head.Index {
-		c.head = heads[at]
+	if head := confirmedHead(heads, c.members.CorrectMin()); head.Index > c.head.Index {
+		c.head = head
 	}
 	honest := reported[at]
 	next := max(1, min(reported[len(reported)-1], honest+requestsAhead, submit.NumbersEnd))
@@ -172,4 +171,23 @@ func (c *Client) findNext(since time.Time) bool {
 	}
 	c.numbered = time.Now()
 	return true
+}
+
+// confirmedHead returns the newest index that at least the given number of heads have reached. Its
+// hash is zero unless that many heads are equal. The time is then the latest one that they have
+// reached, so that fewer voters cannot choose any of the three.
+func confirmedHead(heads []juno.Head, needed int) juno.Head {
+	at := len(heads) - needed
+	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Time, b.Time) })
+	confirmed := juno.Head{Time: heads[at].Time}
+	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Index, b.Index) })
+	confirmed.Index = heads[at].Index
+	equal := make(map[juno.Head]int)
+	for _, h := range heads {
+		equal[h]++
+		if h.Index == confirmed.Index && equal[h] >= needed {
+			return h
+		}
+	}
+	return confirmed
 }

@@ -43,8 +43,8 @@ type waiting struct {
 type group struct {
 	item  juno.AnswerItem
 	nodes voterSet
-	frame []byte   // the first frame with this answer, kept as evidence
-	upto  juno.Pos // the lowest position that these voters claim to have executed
+	frame []byte     // the first frame with this answer, kept as evidence
+	upto  juno.Index // the lowest index that these voters claim to have executed
 }
 
 // voterSet is a bit set of indexes into the voters of an epoch.
@@ -169,11 +169,9 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	}
 	if mine < 0 {
 		mine = len(k.groups)
-		k.groups = append(k.groups, group{item: *a, frame: frame, upto: s.Upto})
+		k.groups = append(k.groups, group{item: *a, frame: frame, upto: s.Upto.Index})
 	}
-	if g := &k.groups[mine]; s.Upto.Index < g.upto.Index {
-		g.upto = s.Upto
-	}
+	k.groups[mine].upto = min(k.groups[mine].upto, s.Upto.Index)
 	known := k.groups[mine].nodes.has(voter)
 	k.groups[mine].nodes.add(voter)
 	// A new answer can contradict the accepted one, or be the one that completes f+1.
@@ -254,14 +252,11 @@ func (c *Client) accept(k *command) {
 			Err: fmt.Errorf("request %d: %w, at index %d", k.request, juno.ErrReused, a.Index),
 		}
 	}
-	// The answer proves that its entry is executed, so the known head advances. An answer has no
-	// chain hash. Its sheet has one, for the position up to which the node has executed, so that
-	// position is taken if it is not earlier.
+	// The answer proves that its entry is executed, so the known head advances. Its voters have all
+	// executed up to the index upto, which is taken if it is not earlier. They have not agreed on
+	// any chain hash, so the head has none.
 	if a.Index > c.head.Index {
-		c.head = juno.Head{Pos: juno.Pos{Index: a.Index}, Time: a.Time}
-		if upto := k.groups[0].upto; upto.Index >= a.Index {
-			c.head.Pos = upto
-		}
+		c.head = juno.Head{Pos: juno.Pos{Index: max(a.Index, k.groups[0].upto)}, Time: a.Time}
 	}
 	// Update the timing of the command's unit. A command of Ask has none.
 	u := k.unit
