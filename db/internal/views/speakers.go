@@ -69,8 +69,10 @@ func (v *View) storedAccount(name string) (state.Account, bool, error) {
 // speaksFor reports whether an author spoke for an account. An account that was opened after the
 // author's entry, as by the batch of an import, is checked as it was when it was opened.
 func (v *View) speaksFor(by author, name string) (bool, error) {
+	// An operator speaks for every account, also as the cosigner of a limited client's command. It
+	// has signed the command's whole text, and could have made the same claim by itself.
 	if ok, err := v.hasOperator(by.keys); ok || err != nil {
-		return ok, err // the check below accepts an operator too, within the sender's scope
+		return ok, err
 	}
 	a, _, err := v.storedAccount(name)
 	if err != nil {
