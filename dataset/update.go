@@ -10,10 +10,10 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 
 	"juno"
 	"juno/internal/keys/signing"
+	"juno/internal/sys/workers"
 	"juno/objects"
 )
 
@@ -388,7 +388,7 @@ func (u *updater) write(ctx context.Context, all []File) error {
 func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	var running sync.WaitGroup
+	var running workers.Group
 	free := make(chan struct{}, runtime.GOMAXPROCS(0))
 	for i := range all {
 		free <- struct{}{}

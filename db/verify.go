@@ -18,6 +18,7 @@ import (
 	"juno/db/state"
 	"juno/internal/access/scope"
 	"juno/internal/storage/executor"
+	"juno/internal/sys/workers"
 	"juno/verify"
 )
 
@@ -352,14 +353,13 @@ func (l *Ledger) auditChain(
 	}
 	chain := audit.NewChain(start, to)
 	var (
-		group sync.WaitGroup
+		group workers.Group
 		next  atomic.Uint64 // the first entry that no goroutine has claimed
 		mu    sync.Mutex
 		done  juno.Index
 	)
 	next.Store(uint64(from))
 	work := func() {
-		defer group.Done()
 		for ctx.Err() == nil {
 			lo := juno.Index(next.Add(chainChunkEntries)) - chainChunkEntries
 			if lo >= to {
@@ -387,8 +387,7 @@ func (l *Ledger) auditChain(
 		}
 	}
 	for range views.WorkersOf(ctx) {
-		group.Add(1)
-		go work()
+		group.Go(work)
 	}
 	group.Wait()
 	if err := ctx.Err(); err != nil {

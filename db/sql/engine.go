@@ -17,6 +17,7 @@ import (
 	"juno/internal/sql/heap"
 	"juno/internal/sql/resolve"
 	"juno/internal/sys/budget"
+	"juno/internal/sys/workers"
 )
 
 // Options are the limits of an engine. Zero fields take the default.
@@ -331,6 +332,9 @@ func (e *Engine) planWith(
 // failure turns a panic of the engine into an error, so that the statement fails and the process
 // lives.
 func failure(panicked any) error {
+	if p, ok := panicked.(*workers.Panic); ok {
+		panicked = p.Value
+	}
 	return &juno.QueryError{
 		Message: fmt.Sprintf("the SQL engine failed on this statement: %v", panicked),
 		Offset:  -1, Code: stateInternal, Hint: "this is a bug: please report the statement",

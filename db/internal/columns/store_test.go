@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -454,4 +455,20 @@ func TestScanDoesNotBuildMoreThanItMay(t *testing.T) {
 	if scan != nil || err != nil || log.read.Load() != 0 {
 		t.Errorf("%v, %v after %d entries", scan, err, log.read.Load())
 	}
+}
+
+// A panic while a block is rebuilt reaches the caller, which may have other ledgers to serve.
+func TestPanicReachesTheCallerOfVerify(t *testing.T) {
+	log := &testLog{first: 1, end: 15}
+	s := built(t, vfs.NewMem(), log, 7)
+	if err := s.Verify(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	log.statement = func(*Statement, juno.Index) { panic("a broken invariant") }
+	defer func() {
+		if got := fmt.Sprint(recover()); !strings.Contains(got, "a broken invariant") {
+			t.Errorf("got the panic %s", got)
+		}
+	}()
+	_ = s.Verify(t.Context())
 }

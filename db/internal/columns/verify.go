@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"sync"
 
 	"juno"
+	"juno/internal/sys/workers"
 )
 
 // Mismatch is the error for a block whose checksums are valid, so that scans would trust it, but
@@ -68,7 +68,7 @@ func (s *Store) Verify(ctx context.Context) error {
 	read := slices.DeleteFunc(slices.Clone(s.blocks), func(b *block) bool { return b.from < first })
 	for blocks := range slices.Chunk(read, runtime.GOMAXPROCS(0)) {
 		good, errs := make([]*block, len(blocks)), make([]error, len(blocks))
-		var group sync.WaitGroup
+		var group workers.Group
 		for i, b := range blocks {
 			group.Go(func() { good[i], errs[i] = s.rederive(ctx, b, n) })
 		}

@@ -9,12 +9,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/state"
+	"juno/internal/sys/workers"
 )
 
 // Ledger is what a comparison needs of a ledger. One goroutine uses it, except that a second one
@@ -211,7 +211,7 @@ func (c *comparison) run(o *Options) (err error) {
 	// The column blocks are compared in parallel with the stores. They are derived from the stored
 	// results, so a difference in a store is reported in preference to a wrong block.
 	var wrongBlock error
-	var group sync.WaitGroup
+	var group workers.Group
 	group.Go(func() { wrongBlock = c.blocks(blocks) })
 	for i := 0; i < len(c.stored) && err == nil; i++ {
 		err = c.contents(c.stored[i])
@@ -225,7 +225,7 @@ func (c *comparison) run(o *Options) (err error) {
 func (c *comparison) contents(l Ledger) error {
 	beside := comparison{ctx: c.ctx, replay: c.replay, to: c.to}
 	var wrongBalance error
-	var group sync.WaitGroup
+	var group workers.Group
 	group.Go(func() { wrongBalance = beside.balances(l) })
 	c.items, c.reworded = 0, 0
 	err := cmp.Or(c.records(l), c.sessions(l))

@@ -10,12 +10,13 @@ import (
 	"os"
 	"runtime"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"github.com/dgraph-io/badger/v4/fb"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
+
+	"juno/internal/sys/workers"
 )
 
 // CheckLookups checks that a lookup finds every record in the tables of a closed store, using all
@@ -32,7 +33,7 @@ func CheckLookups(ctx context.Context, dir string) error {
 	ids := slices.Sorted(maps.Keys(listed))
 	errs := make([]error, len(ids))
 	var next atomic.Int64
-	var group sync.WaitGroup
+	var group workers.Group
 	for range runtime.GOMAXPROCS(0) {
 		group.Go(func() {
 			for i := int(next.Add(1)) - 1; i < len(ids) && ctx.Err() == nil; {

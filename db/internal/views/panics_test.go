@@ -9,6 +9,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/sql"
+	"juno/internal/sys/workers"
 )
 
 const broken = "a broken invariant"
@@ -57,7 +58,7 @@ func TestPanicsReachTheStatement(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			defer func() {
-				if got := recover(); got != broken {
+				if got, _ := recover().(*workers.Panic); got == nil || got.Value != broken {
 					t.Errorf("got the panic %v, want %q", got, broken)
 				}
 			}()

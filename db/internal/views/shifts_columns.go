@@ -3,15 +3,14 @@ package views
 import (
 	"cmp"
 	"math"
-	"runtime/debug"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/internal/sys/budget"
+	"juno/internal/sys/workers"
 )
 
 // shiftsByColumn computes corrections from the column blocks of the entries from an index on, on
@@ -41,27 +40,18 @@ func (v *View) shiftsByColumn(
 			q.wanted = append(q.wanted, i)
 		}
 	}
-	workers := make([]unitSums, max(1, min(WorkersOf(v.ctx), len(q.wanted))))
-	panics := make([]any, len(workers))
-	var group sync.WaitGroup
-	for i := range workers {
-		w := &workers[i]
+	parts := make([]unitSums, max(1, min(WorkersOf(v.ctx), len(q.wanted))))
+	var group workers.Group
+	for i := range parts {
+		w := &parts[i]
 		*w = unitSums{accounts: accounts.Len(), held: v.buffer()}
 		defer w.held.Release()
-		group.Go(func() {
-			defer debug.SetPanicOnFault(debug.SetPanicOnFault(true)) // blocks may be mapped files
-			defer func() { panics[i] = recover() }()
-			q.work(v, w)
-		})
+		group.Go(func() { q.work(v, w) })
 	}
 	group.Wait()
-	// A worker's panic is raised again here, where it ends only the statement.
-	if r := cmp.Or(panics...); r != nil {
-		panic(r)
-	}
-	sums := &workers[0]
-	for i := range workers[1:] {
-		sums.merge(&workers[i+1])
+	sums := &parts[0]
+	for i := range parts[1:] {
+		sums.merge(&parts[i+1])
 	}
 	if sums.err != nil {
 		return nil, false, sums.err

@@ -2,10 +2,9 @@ package transaction
 
 import (
 	"cmp"
-	"fmt"
-	"runtime/debug"
-	"sync"
 	"sync/atomic"
+
+	"juno/internal/sys/workers"
 )
 
 // checkersMax limits the extra goroutines that check reads for all commits of a server, because a
@@ -26,34 +25,24 @@ func (s *Session) eachRead(check func(*recorded) error) error {
 	ledger, ok := s.ledger.(Concurrent)
 	concurrent := ok && ledger.QueriesConcurrently()
 	errs := make([]error, len(s.reads.queries))
-	panics := make([]string, len(errs))
-	var running sync.WaitGroup
+	var running workers.Group
 	var failed atomic.Bool
 	for i := 0; i < len(errs) && !failed.Load(); i++ {
 		run := func() {
-			defer func() {
-				if r := recover(); r != nil {
-					panics[i] = fmt.Sprintf("%v\n%s", r, debug.Stack())
-					failed.Store(true)
-				}
-			}()
 			if errs[i] = check(s.reads.queries[i]); errs[i] != nil {
 				failed.Store(true)
 			}
 		}
 		if !concurrent || i == len(errs)-1 || !s.coordinator.startChecker(&running, run) {
-			run()
+			running.Do(run)
 		}
 	}
 	running.Wait()
-	if r := cmp.Or(panics...); r != "" {
-		panic(r)
-	}
 	return cmp.Or(errs...)
 }
 
 // startChecker runs a function in a goroutine, or reports false if there are checkersMax already.
-func (c *Coordinator) startChecker(running *sync.WaitGroup, run func()) bool {
+func (c *Coordinator) startChecker(running *workers.Group, run func()) bool {
 	if c.checkers.Add(1) > checkersMax {
 		c.checkers.Add(-1)
 		return false

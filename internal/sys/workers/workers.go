@@ -1,0 +1,58 @@
+// Package workers runs the goroutines among which one call divides its work.
+//
+// A panic in a plain goroutine ends the process, with all the ledgers and sessions that it serves.
+// A [Group] passes the panic to the goroutine that waits for the work. It then has the same effect
+// as if the work had not been divided: in a query, for example, it ends only that statement.
+package workers
+
+import (
+	"fmt"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+)
+
+// Group is like a sync.WaitGroup, but passes on the panics of its goroutines. The zero value is
+// ready to use.
+type Group struct {
+	running sync.WaitGroup
+	first   atomic.Pointer[Panic]
+}
+
+// Go runs work in a new goroutine.
+func (g *Group) Go(work func()) { g.running.Go(func() { g.Do(work) }) }
+
+// Do runs work in the caller's goroutine, and keeps its panic for Wait. The caller thus never
+// returns while other goroutines of the group still use its memory.
+func (g *Group) Do(work func()) {
+	// Reading a mapped file that was truncated must cause a panic, and not end the process.
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if value := recover(); value != nil {
+			p, nested := value.(*Panic)
+			if !nested {
+				p = &Panic{value, debug.Stack()}
+			}
+			g.first.CompareAndSwap(nil, p)
+		}
+	}()
+	work()
+}
+
+// Wait waits for all goroutines. If any has panicked, Wait then panics with the first *Panic.
+func (g *Group) Wait() {
+	g.running.Wait()
+	if p := g.first.Swap(nil); p != nil {
+		panic(p)
+	}
+}
+
+// Panic is the panic of a goroutine of a Group, such as an index out of range.
+type Panic struct {
+	Value any
+	// Stack is the stack of that goroutine, which the stack of the waiting goroutine does not show.
+	Stack []byte
+}
+
+// Error implements error, so that a crash report has both the value and the stack.
+func (p *Panic) Error() string { return fmt.Sprintf("%v\n%s", p.Value, p.Stack) }
