@@ -156,8 +156,8 @@ const (
 )
 
 // AnswerSheet holds one node's answers to many commands of one client. One signature covers all
-// sheets of one version that the node sends together, for all clients. So a node that executes
-// thousands of commands at once signs once, and a client checks one signature for all its commands.
+// sheets that the node sends together, for all clients. So a node that executes thousands of
+// commands at once signs once, and a client checks one signature for all its commands.
 // A client accepts an item when f+1 nodes have reported it. Different nodes may divide the items
 // into sheets differently.
 //
@@ -171,16 +171,13 @@ const (
 // over the bodies (32, RFC 6962 §2.1). Canonical bytes: body, position among the sheets (uvarint),
 // number of sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
 //
-// The version is 3. Version 2 has only status (1), code, value and message (text each) of a result.
+// The version is 3.
 type AnswerSheet struct {
 	Node   NodeID
 	Term   Term  // the node's current term, which also tells whom it takes for the leader
 	Client KeyID // the key whose commands these are
 	Upto   Pos   // the newest entry that the node has executed
 	Items  []AnswerItem
-	// Legacy selects version 2, which clients of the first release (commit 5d3b088) read. It omits
-	// a result's Gas, At and Effects.
-	Legacy bool
 
 	// These fields link the sheet to the signed Merkle root. The sheet is leaf number leafIndex,
 	// from 0, of a tree with sheets leaves, and path is its audit path.
@@ -191,27 +188,7 @@ type AnswerSheet struct {
 	Signature         Signature
 }
 
-const (
-	answerSheetVersion = 3
-	legacySheetVersion = 2
-)
-
-func (s *AnswerSheet) version() byte {
-	if s.Legacy {
-		return legacySheetVersion
-	}
-	return answerSheetVersion
-}
-
-// legacyItems returns items with only those parts of their results that version 2 has.
-func legacyItems(items []AnswerItem) []AnswerItem {
-	items = slices.Clone(items)
-	for i := range items {
-		r := &items[i].Result
-		*r = Result{Status: r.Status, Code: r.Code, Value: r.Value, Message: r.Message}
-	}
-	return items
-}
+const answerSheetVersion = 3
 
 // follows reports whether an item belongs to the same run as the one before it.
 func (a *AnswerItem) follows(before *AnswerItem) bool {
@@ -221,14 +198,11 @@ func (a *AnswerItem) follows(before *AnswerItem) bool {
 
 // appendBody appends the body, as described at AnswerSheet.
 func (s *AnswerSheet) appendBody(b []byte) []byte {
-	b = AppendU32(append(b, s.version()), uint32(s.Node))
+	b = AppendU32(append(b, answerSheetVersion), uint32(s.Node))
 	b = append(AppendU64(b, uint64(s.Term)), s.Client[:]...)
 	b = AppendUvarint(AppendPos(b, s.Upto), uint64(len(s.Items)))
 	b = slices.Grow(b, len(s.Items)*HashBytes)
 	rest := s.Items
-	if s.Legacy {
-		rest = legacyItems(rest)
-	}
 	for len(rest) > 0 {
 		n := 1
 		for n < len(rest) && rest[n].follows(&rest[n-1]) {
@@ -237,10 +211,7 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 		a := &rest[0]
 		b = AppendUvarint(AppendUvarint(b, uint64(a.Request)), uint64(a.Index))
 		b = AppendUvarint(AppendUvarint(b, uint64(a.Time)), uint64(n))
-		at := len(b)
-		if b = AppendResult(b, &a.Result); s.Legacy {
-			b = slices.Delete(b, at, at+1) // in version 2, a result has no version byte
-		}
+		b = AppendResult(b, &a.Result)
 		for i := range rest[:n] {
 			b = append(b, rest[i].Asked[:]...)
 		}
@@ -250,8 +221,7 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 }
 
 // SignAnswers signs all sheets of one node with one signature. It panics if there are none or more
-// than AnswerSheetsMax, or if only some are Legacy. A sheet that is changed afterwards has to be
-// signed again.
+// than AnswerSheetsMax. A sheet that is changed afterwards has to be signed again.
 func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 	if len(sheets) == 0 || len(sheets) > AnswerSheetsMax {
 		panic(fmt.Sprintf("sign %d sheets of answers, want 1 to %d", len(sheets), AnswerSheetsMax))
@@ -259,9 +229,6 @@ func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 	leaves := make([]Hash, len(sheets))
 	var body []byte
 	for i, s := range sheets {
-		if s.Legacy != sheets[0].Legacy {
-			panic("sign sheets of answers of two versions together")
-		}
 		body = s.appendBody(body[:0])
 		leaves[i] = MerkleLeaf(body)
 		s.leaf, s.leafIndex, s.sheets = leaves[i], i, len(sheets)
@@ -274,7 +241,7 @@ func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 }
 
 func (s *AnswerSheet) signedBody(root Hash) []byte {
-	b := AppendU32([]byte{s.version()}, uint32(s.Node))
+	b := AppendU32([]byte{answerSheetVersion}, uint32(s.Node))
 	return append(AppendUvarint(b, uint64(s.sheets)), root[:]...)
 }
 
@@ -322,10 +289,10 @@ func (d *Decoder) AnswerSheet() *AnswerSheet {
 	return s
 }
 
-// answerSheetBody reads what appendBody wrote, in either version.
+// answerSheetBody reads what appendBody wrote.
 func (d *Decoder) answerSheetBody() *AnswerSheet {
-	s := &AnswerSheet{Legacy: d.Rest() > 0 && d.b[d.off] == legacySheetVersion}
-	d.Version(s.version(), "answers")
+	s := &AnswerSheet{}
+	d.Version(answerSheetVersion, "answers")
 	s.Node, s.Term = NodeID(d.U32()), Term(d.U64())
 	copy(s.Client[:], d.Fixed(KeyIDBytes))
 	s.Upto = d.Pos()
@@ -336,23 +303,19 @@ func (d *Decoder) answerSheetBody() *AnswerSheet {
 	// Allocate no more items than the remaining bytes can hold, whatever the count claims.
 	s.Items = make([]AnswerItem, 0, min(count, d.Rest()/HashBytes))
 	for len(s.Items) < count && d.err == nil {
-		s.Items = d.answerRun(s.Items, count, s.Legacy)
+		s.Items = d.answerRun(s.Items, count)
 	}
 	return s
 }
 
 // answerRun decodes one run and appends its items to items. count is the number of items in the
 // whole sheet.
-func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []AnswerItem {
+func (d *Decoder) answerRun(items []AnswerItem, count int) []AnswerItem {
 	var a AnswerItem
 	a.Request, a.Index = RequestID(d.Uvarint()), Index(d.Uvarint())
 	a.Time = Millis(d.Uvarint())
 	n := d.Count(count - len(items))
-	if legacy {
-		a.Result = d.resultOf(resultVersion)
-	} else {
-		a.Result = d.Result()
-	}
+	a.Result = d.Result()
 	// The run must not be empty, and neither its request ids nor its indexes may overflow.
 	last := RequestID(n) - 1
 	if d.err == nil && (n == 0 || a.Request == 0 || a.Index == 0 || a.Time < 0 ||

@@ -127,8 +127,7 @@ func Open(path string, o Options) (*Server, error) {
 	}
 	connections := &links{journal: s.journal, starting: true}
 	s.net = &transport{
-		Listen: o.Listen, Software: o.Software, Serve: s.serve, ServeLegacy: s.serveLegacy,
-		Warn:      warn,
+		Listen: o.Listen, Software: o.Software, Serve: s.serve, Warn: warn,
 		Addresses: settings.Addresses, Changed: connections.changed, Over: settings.Transport,
 	}
 	if former, replaced := nodeport.Replaced(dir); replaced {
@@ -185,13 +184,6 @@ func whyReadOnly(ledger *embedded.Ledger) error {
 func (s *Server) serve(client juno.PublicKey, request []byte, reply func([]byte)) {
 	if r := s.serving(); r != nil {
 		r.Serve(client, request, reply)
-	}
-}
-
-// serveLegacy is like serve, for a client of release 0.1.0.
-func (s *Server) serveLegacy(client juno.PublicKey, request []byte, reply func([]byte)) {
-	if r := s.serving(); r != nil {
-		r.ServeLegacy(client, request, reply)
 	}
 }
 

@@ -40,8 +40,6 @@ type transport struct {
 	Changed func(wire.PeerStatus)
 	// Serve handles the requests of clients. If it is nil, no clients are served.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// ServeLegacy handles the requests of clients of release 0.1.0.
-	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// Warn, if not nil, receives the transport's errors and warnings.
 	Warn func(text string)
 
@@ -132,8 +130,7 @@ func (w *transport) listen() error {
 	listen := w.ownAddress()
 	endpoint, err := listeners[w.Over](wire.Config{
 		Cluster: w.link.Cluster, ID: w.link.ID, Key: w.key, Software: w.Software, Listen: listen,
-		Deliver: w.link.Deliver, Serve: w.Serve, ServeLegacy: w.ServeLegacy,
-		RequestBytesMax: rpc.FrameBytesMax,
+		Deliver: w.link.Deliver, Serve: w.Serve, RequestBytesMax: rpc.FrameBytesMax,
 		OnChange: func(s wire.PeerStatus) {
 			w.noteConnection(&s)
 			if w.Changed != nil {

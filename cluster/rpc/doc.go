@@ -60,7 +60,6 @@
 //     index.
 //   - A fact (juno.Fact) is one named value in a node's status report.
 //   - A scope is the set of accounts that a client with limited access may read.
-//   - A legacy session belongs to a client of release 0.1.0; see Server.ServeLegacy.
 //
 // # Frames
 //
@@ -71,10 +70,8 @@
 // type describes its body. Parsers accept only the forms that the encoders emit, and refuse a field
 // that exceeds its limit.
 //
-// An existing message is not changed, but new kinds may be added. The exceptions are answer sheets
-// and receipts, which a legacy session gets in their older forms. A node answers a kind of request
-// that it does not know with CodeMalformed. The client then sends an older request instead, if
-// there is one that serves.
+// An existing message is not changed, but new kinds may be added. A node answers a kind of request
+// that it does not know with CodeMalformed.
 //
 // A request that is longer than FrameBytesMax travels in several frames; see Part.
 //

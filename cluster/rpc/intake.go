@@ -32,7 +32,6 @@ type frameIn struct {
 	client juno.PublicKey
 	frame  []byte
 	reply  func([]byte)
-	legacy bool // see ServeLegacy
 }
 
 // frameQueue holds the frames of one key that wait to be parsed.

@@ -275,8 +275,7 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	b.bytes, b.to = append(b.bytes, size), append(b.to, t)
 }
 
-// send signs the sheets and sends them. Legacy sessions read another version of a sheet, which
-// needs a signature of its own; see ServeLegacy.
+// send signs the sheets and sends them.
 func (b *sheetBatch) send() {
 	if len(b.sheets) == 0 {
 		return
@@ -285,32 +284,11 @@ func (b *sheetBatch) send() {
 	if !ok {
 		return // the node is between two epochs, and the clients will ask again
 	}
-	// Send first to the ordinary sessions, and then to the legacy ones.
-	b.sendVersion(key, false)
-	b.sendVersion(key, true)
-}
-
-// sendVersion signs the sheets in one version, and sends them to the sessions that read it.
-func (b *sheetBatch) sendVersion(key juno.PrivateKey, legacy bool) {
-	reads := func(s *session) bool { return s.legacy == legacy }
-	var sheets []*juno.AnswerSheet
-	var to []sheetTarget
-	for i, t := range b.to {
-		if slices.ContainsFunc(t.sessions, reads) {
-			b.sheets[i].Legacy = legacy
-			sheets, to = append(sheets, b.sheets[i]), append(to, t)
-		}
-	}
-	if len(sheets) == 0 {
-		return
-	}
 	b.server.signed.Add(1)
-	juno.SignAnswers(key, b.server.cfg.Cluster, sheets)
-	for i, t := range to {
+	juno.SignAnswers(key, b.server.cfg.Cluster, b.sheets)
+	for i, t := range b.to {
 		for _, s := range t.sessions {
-			if reads(s) {
-				s.send(t.number, &Answers{Sheet: sheets[i]})
-			}
+			s.send(t.number, &Answers{Sheet: b.sheets[i]})
 		}
 	}
 }

@@ -17,10 +17,9 @@ type sessionName struct {
 
 // session is the server's state of one running client.
 type session struct {
-	name   sessionName
-	key    juno.KeyID
-	admin  bool // the key is an administrator's
-	legacy bool // see ServeLegacy
+	name  sessionName
+	key   juno.KeyID
+	admin bool // the key is an administrator's
 
 	mu       sync.Mutex
 	reply    func([]byte)        // sends on the connection of the newest request

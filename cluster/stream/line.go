@@ -16,7 +16,6 @@ type line struct {
 	wake    Wake
 	socket  *socket
 	session *wire.Session // nil until the hello is accepted; belongs to the executor
-	legacy  bool          // the result of the channel's method Legacy, if it has one
 
 	mu      sync.Mutex
 	answers [][]byte
@@ -32,12 +31,6 @@ func (l *line) Answer(frame []byte) {
 	l.mu.Unlock()
 	l.Schedule()
 }
-
-var _ optional.LegacyChannel = (*line)(nil)
-
-// Legacy reports whether the client connects in the way of release 0.1.0; see
-// wire.Config.ServeLegacy.
-func (l *line) Legacy() bool { return l.legacy }
 
 var _ optional.ProgressLine = (*line)(nil)
 

@@ -12,7 +12,6 @@ import (
 
 	"juno/cluster/wire"
 	"juno/internal/sys/network"
-	"juno/internal/sys/optional"
 )
 
 const (
@@ -132,9 +131,6 @@ func (l *listener) serve(conn net.Conn) {
 		return
 	}
 	defer release(channel)
-	if old, ok := channel.(optional.LegacyChannel); ok {
-		line.legacy = old.Legacy()
-	}
 	// Wrap the channel, from the inside out, to compress frames, to count the bytes of an
 	// incomplete frame, and to filter out heartbeats.
 	channel = &frames{Channel: measured{l.t.compress(channel), socket}}

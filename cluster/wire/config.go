@@ -67,9 +67,6 @@ type Config struct {
 	// nothing once the client has disconnected. A response must not change afterwards. If Serve is
 	// nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// ServeLegacy, if not nil, is called instead of Serve for clients that connect in the way of
-	// release 0.1.0. The Line of such a client has a method Legacy that returns true.
-	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// OnChange, if not nil, is called when both connections to a peer are up, when
 	// PeerStatus.Problem changes, and when two processes with the peer's key are noticed. The
 	// executor calls it, like Deliver.

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/internal/sys/libzmq"
-	"juno/internal/sys/optional"
 )
 
 // lastAnswers is how long a client stays connected after its key has been removed. The client may
@@ -103,11 +102,7 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 			l.Remove(s)
 			return
 		}
-		if s.legacy {
-			l.cfg.ServeLegacy(s.key, frame, s.reply)
-		} else {
-			l.cfg.Serve(s.key, frame, s.reply)
-		}
+		l.cfg.Serve(s.key, frame, s.reply)
 	// Count and drop a node's frame that is invalid, or whose sender is no longer a peer.
 	case frame == nil || !s.authorized:
 		l.Gate.refuse(refusedFrame, nil, 0)
@@ -221,8 +216,6 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	}
 	r := rolePeer
 	if h.Purpose == PurposeClient {
-		old, ok := line.(optional.LegacyChannel)
-		s.legacy = ok && old.Legacy() && l.cfg.ServeLegacy != nil
 		s.use = l.uses[h.Key]
 		s.use.conns++
 		if r = roleClient; l.allowlist.lookup(h.Key).admin {

@@ -27,7 +27,6 @@ type Session struct {
 	use        *keyUse     // the shared limits of a client's key; nil for a node
 	node       juno.NodeID // 0 for a client
 	peer       *peer       // nil for a client, and for a node that is not a peer any more
-	legacy     bool        // see Config.ServeLegacy
 	authorized bool        // its frames are accepted
 	until      time.Time   // when a client without authorization is disconnected
 	heard      time.Time   // when the newest frame of a node arrived

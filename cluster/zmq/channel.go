@@ -65,7 +65,6 @@ type channel struct {
 	wake       stream.Wake
 	side       side
 	shared     curveKey // the encryption key of this connection
-	legacy     bool     // the other end has greeted as libzmq does
 	compresses bool     // the other end has offered compression
 
 	sent     uint64 // the nonce of the last message sent

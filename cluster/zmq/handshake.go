@@ -16,7 +16,6 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
-	"juno/internal/sys/optional"
 )
 
 var protocol = &stream.Protocol{
@@ -53,9 +52,10 @@ func newGreeting(server byte) (g [greetingBytes]byte) {
 // errForeign reports a remote end that does not use ZeroMQ, or does not use CURVE.
 var errForeign = errors.New("it does not speak ZeroMQ 4 with CURVE encryption")
 
-// greet exchanges the greetings. The server reads before it writes, so that it can recognize
-// libzmq: libzmq sends only its signature and then waits for the other end's signature, while this
-// package sends its whole greeting in one write.
+// greet exchanges the greetings. libzmq sends only its signature and then waits for the other end's
+// signature, so the server answers whatever its first read returns. This package sends its whole
+// greeting in one write. A node of release 0.9.0 depends on that: if the signature arrives alone,
+// it sends the client results in a version that the client cannot read.
 func (c *channel) greet(conn net.Conn) (err error) {
 	var theirs [greetingBytes]byte
 	have, ours := 0, newGreeting(0)
@@ -63,8 +63,7 @@ func (c *channel) greet(conn net.Conn) (err error) {
 		if have, err = conn.Read(theirs[:]); err != nil {
 			return err
 		}
-		// libzmq's first write is the signature alone, which ends where the version begins.
-		c.legacy, ours = have == versionAt, newGreeting(1)
+		ours = newGreeting(1)
 	}
 	if _, err := conn.Write(ours[:]); err != nil {
 		return err
@@ -88,13 +87,6 @@ func (c *channel) greet(conn net.Conn) (err error) {
 	}
 	return nil
 }
-
-var _ optional.LegacyChannel = (*channel)(nil)
-
-// Legacy reports whether the client has greeted as libzmq does. Among Juno's releases, only 0.1.0
-// greets in that way. Nothing else that its clients send distinguishes them from the clients of
-// release 0.2.0.
-func (c *channel) Legacy() bool { return c.legacy }
 
 // These are the names of the handshake commands, each preceded by its length, and the sizes of the
 // commands (ZeroMQ RFC 26). Their bodies are:

@@ -14,7 +14,6 @@ import (
 	"juno/cluster/stream"
 	"juno/cluster/wire"
 	"juno/internal/sys/libzmq"
-	"juno/internal/sys/optional"
 )
 
 // implementation runs the handshakes and channels of Listen and Dial; builtin.go has the other one.
@@ -68,8 +67,8 @@ type relay struct {
 }
 
 // open exchanges the greetings with the remote end, and then separately with a new libzmq socket.
-// The remote end thus sees the greeting of a current release instead of libzmq's, and a client of
-// release 0.1.0 can be recognized. server is nil on the listening side.
+// The remote end thus gets the whole greeting in one write; see channel.greet. server is nil on the
+// listening side.
 func (l *library) open(ctx context.Context, conn net.Conn, server *curveKey) (*relay, error) {
 	own := clientSide
 	if server == nil {
@@ -285,11 +284,6 @@ func (r *relay) Beat() error { return nil }
 
 // Flush implements stream.Channel. libzmq sends at once.
 func (r *relay) Flush() error { return nil }
-
-var _ optional.LegacyChannel = (*relay)(nil)
-
-// Legacy reports whether the client has greeted as libzmq does; see channel.Legacy.
-func (r *relay) Legacy() bool { return r.outer.legacy }
 
 // Close releases the socket, and closes the connection.
 func (r *relay) Close() error {

@@ -141,3 +141,10 @@ func TestLibzmqWithoutDescriptors(t *testing.T) {
 	}
 	t.Errorf("no connection with %d descriptors", len(held))
 }
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -113,12 +113,6 @@ type ScrubbedLedger interface {
 	StartScrub(ctx context.Context) (uint64, error)
 }
 
-// LegacyChannel is a stream.Channel or a wire.Line that reports which protocol its peer speaks.
-type LegacyChannel interface {
-	// Legacy reports whether the peer speaks the protocol of release 0.1.0.
-	Legacy() bool
-}
-
 // ProgressTransport is a cluster.Transport that reports whether a long frame is arriving.
 type ProgressTransport interface {
 	// Incomplete returns how many bytes of a peer's next frame have arrived on the lanes for
