@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"errors"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -83,61 +82,4 @@ func TestQueryArgsChanged(t *testing.T) {
 			})
 		})
 	}
-}
-
-// TestQueryOlder: nodes that do not know questions with arguments answer those without, and their
-// columns have the kinds that such nodes know. Some of both kinds agree, too.
-func TestQueryOlder(t *testing.T) {
-	for _, older := range [][]juno.NodeID{{1}, {1, 2}, {1, 2, 3}, {1, 2, 3, 4}} {
-		for _, how := range []Consistency{Quorum, Local} {
-			synctest.Test(t, func(t *testing.T) {
-				w, c, ctx := queryWorld(t)
-				for _, id := range older {
-					w.change(id, func(n *fakeNode) { n.older = true })
-				}
-				r, err := c.Query(ctx, juno.Query{Text: "SELECT 7"}, how)
-				if err != nil || sum(t, r, 7) != 5 {
-					t.Fatalf("%d older nodes, %s: %v", len(older), how, err)
-				}
-				need := map[Consistency]int{Quorum: 2, Local: 1}[how]
-				typed := 4-len(older) >= need
-				if k := r.Columns()[0].Kind; (k == juno.LogIndex) != typed ||
-					!typed && k != juno.Integer {
-					t.Errorf("%d older nodes, %s: the first column is %s", len(older), how, k)
-				}
-				args := juno.Args(juno.IntegerValue(7))
-				r, err = c.Query(ctx, juno.Query{Text: "SELECT ?", Args: args}, how)
-				switch {
-				case typed && (err != nil || sum(t, r, 7) != 5):
-					t.Errorf("%d older nodes, %s: %v", len(older), how, err)
-				case !typed && (err == nil || !strings.Contains(err.Error(), "no arguments yet")):
-					t.Errorf("%d older nodes, %s: %v", len(older), how, err)
-				}
-				wantNoEvidence(t, c)
-			})
-		}
-	}
-}
-
-func TestNodeWithoutNotesIsAskedForThemOnce(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, c, ctx := queryWorld(t)
-		all := []juno.NodeID{1, 2, 3, 4}
-		for _, id := range all {
-			w.change(id, func(n *fakeNode) { n.noNotes = true })
-		}
-		for range 8 {
-			r, err := c.Query(ctx, juno.Query{Text: "SELECT 7"}, Quorum)
-			if err != nil || sum(t, r, 7) != 5 {
-				t.Fatal(err)
-			}
-		}
-		for _, id := range all {
-			w.change(id, func(n *fakeNode) {
-				if n.refused > 1 {
-					t.Errorf("%s was asked for notes %d times", id, n.refused)
-				}
-			})
-		}
-	})
 }

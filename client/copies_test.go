@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/cluster/rpc"
 	"juno/internal/command/outcome"
 )
 
@@ -43,7 +42,6 @@ func TestRefusedCommandStaysOutAfterResume(t *testing.T) {
 // A halt refuses a command only if no copy of it is left, however the command was sent.
 func TestHaltRefusesOnlyWithoutCopies(t *testing.T) {
 	inDoubt := outcome.InDoubt(juno.ErrHalted)
-	released := &rpc.Error{Code: rpc.CodeHalted, Text: inDoubt.Error(), Offset: -1}
 	submit := func(count int, mode juno.Mode) func(*testing.T, *Client) error {
 		return func(t *testing.T, c *Client) error {
 			o, err := c.Submit(t.Context(), adds(count), mode, nil)
@@ -66,12 +64,11 @@ func TestHaltRefusesOnlyWithoutCopies(t *testing.T) {
 		change  func(*fakeNode)
 		unknown bool
 	}{
-		"refuses":            {func(*fakeNode) {}, false},
-		"refuses late":       {func(n *fakeNode) { n.delay = hedgeMax / 8 }, false},
-		"is busy":            {func(n *fakeNode) { n.busy = 100 }, false},
-		"keeps its copy":     {func(n *fakeNode) { n.drops = 1 }, true},
-		"has forwarded":      {func(n *fakeNode) { n.forwarded = inDoubt }, true},
-		"of 0.6.0 forwarded": {func(n *fakeNode) { n.forwarded = released }, true},
+		"refuses":        {func(*fakeNode) {}, false},
+		"refuses late":   {func(n *fakeNode) { n.delay = hedgeMax / 8 }, false},
+		"is busy":        {func(n *fakeNode) { n.busy = 100 }, false},
+		"keeps its copy": {func(n *fakeNode) { n.drops = 1 }, true},
+		"has forwarded":  {func(n *fakeNode) { n.forwarded = inDoubt }, true},
 	} {
 		for way, send := range ways {
 			for _, id := range []juno.NodeID{1, 4} {

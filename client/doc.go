@@ -52,9 +52,6 @@
 // The methods for bookkeeping use the terms of package juno, such as journal entry, pending entry,
 // reference and deal.
 //
-// A node reports a request of a kind that it does not know as malformed. That is how the client
-// recognizes a node of an older release.
-//
 // # What it trusts
 //
 // The client accepts a membership only if a chain of certified epoch changes leads to it from the

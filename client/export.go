@@ -2,8 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"io"
 
 	"juno"
@@ -26,15 +24,11 @@ func (c *Client) ExportAfter(
 	if l == nil || !c.connected(l) {
 		return unreachableError(node)
 	}
-	err := c.download(ctx, l, &rpc.Export{After: after, Upto: upto}, rpc.TimeoutMax,
+	return c.download(ctx, l, &rpc.Export{After: after, Upto: upto}, rpc.TimeoutMax,
 		func(data []byte) error {
 			_, err := w.Write(data)
 			return err
 		})
-	if refusal, ok := errors.AsType[*rpc.Error](err); ok && refusal.Code == rpc.CodeMalformed {
-		return fmt.Errorf("%s: %w: sending the log needs release 0.6.0", node, rpc.ErrUnsupported)
-	}
-	return err
 }
 
 // unreachableError is ErrNoQuorum to errors.Is, on which callers rely. Its text names only the

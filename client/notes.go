@@ -18,7 +18,7 @@ var _, _ = query.Partial(&Rows{}), query.Warned(&Rows{})
 func (r *Rows) Lacks() juno.Index { return r.notes.Lacks }
 
 // Warnings says why the answer may not mean what it seems to, such as that it ranks amounts of two
-// currencies. It is complete when Next has returned false. Nodes of earlier releases give none.
+// currencies. It is complete when Next has returned false.
 func (r *Rows) Warnings() []string { return r.notes.Warnings }
 
 // note merges the notes of one node into r. If f+1 nodes have signed the rows, one of them is

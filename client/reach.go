@@ -248,9 +248,7 @@ func (c *Client) askStatus(ctx context.Context, s *NodeStatus) error {
 	report, err := c.reportOf(ctx, l)
 	if err == nil {
 		s.Report, s.ClockError = *report, time.Since(asked)/2
-		if report.Clock != 0 { // release 5d3b088 reports no clock
-			s.ClockAhead = report.Clock.Time().Sub(asked.Add(s.ClockError))
-		}
+		s.ClockAhead = report.Clock.Time().Sub(asked.Add(s.ClockError))
 		return nil
 	}
 	c.mu.Lock()

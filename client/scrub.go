@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"juno"
@@ -23,9 +22,6 @@ func (c *Client) StartScrub(ctx context.Context, node juno.NodeID) (uint64, erro
 		return 0, fmt.Errorf("%s is no member", node)
 	}
 	a, err := c.ask(ctx, l, &rpc.Scrub{})
-	if refusal := (*rpc.Error)(nil); errors.As(err, &refusal) && refusal.Code == rpc.CodeMalformed {
-		return 0, fmt.Errorf("%w: its release cannot scrub", rpc.ErrUnsupported)
-	}
 	if err != nil {
 		return 0, err
 	}

@@ -66,8 +66,6 @@ type fakeNode struct {
 	forwarded error
 	stuck     bool          // it answers requests, and executes nothing
 	queued    bool          // it has another command in its queue for every number
-	noNotes   bool          // it is of the release before them
-	refused   int           // queries that it did not know
 	ran       int           // statements other than probes
 	delay     time.Duration // of its network
 	busy      int           // submissions to be turned away
@@ -83,10 +81,8 @@ type fakeNode struct {
 	localSQL bool
 	falseQC  bool
 	dropped  *juno.QuorumCertificate // a prepare certificate of a tail that was abandoned later
-	// bends changes a question before the node sees it; older answers as one that does not know
-	// questions with arguments.
+	// bends changes a question before the node sees it.
 	bends func(*rpc.Query)
-	older bool
 	ahead juno.RequestID // what it knows to be used, and others do not
 	// behind: its log does not hold yet what makes the client's key valid.
 	behind bool
@@ -311,18 +307,10 @@ func (w *world) dial(to Node, receive func([]byte), changed func(error)) (Conn, 
 // serve hands a frame to the node, as the node is.
 func (n *fakeNode) serve(server *rpc.Server, frame []byte, reply func([]byte)) {
 	n.w.mu.Lock()
-	bends, older, noNotes := n.bends, n.older, n.noNotes
+	bends := n.bends
 	n.w.mu.Unlock()
 	h, r, err := rpc.ParseRequest(frame)
-	q, ok := r.(*rpc.Query)
-	switch {
-	case err != nil || !ok:
-	case older && !q.Plain, noNotes && q.Noted:
-		n.w.change(n.id, func(n *fakeNode) { n.refused++ })
-		e := &rpc.Error{Code: rpc.CodeMalformed, Text: "unknown kind of request", Offset: -1}
-		reply(rpc.AppendResponse(nil, h, e))
-		return
-	case bends != nil:
+	if q, ok := r.(*rpc.Query); err == nil && ok && bends != nil {
 		bends(q)
 		frame = rpc.AppendRequest(nil, h, q)
 	}

@@ -36,11 +36,10 @@ type fetchSource struct {
 	Transport
 	server stateServer
 	states heldState
-	// released makes it ignore sizes, rate limits its bytes per second, and down drops its frames.
-	released bool
-	rate     int
-	down     func() bool
-	change   func(*piece) // nil: it is correct
+	// rate limits its bytes per second, and down drops its frames.
+	rate   int
+	down   func() bool
+	change func(*piece) // nil: it is correct
 
 	queue  [][]byte
 	passed int // bytes of the first frame
@@ -135,7 +134,7 @@ func (l *fetchLink) Send(to juno.NodeID, _ Lane, frame []byte) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.peers[to-1]
-	if _, _, size, _ := parseAsk(frame); !s.down() && (size == 0 || !s.released) {
+	if !s.down() {
 		s.server.answer(arrival{4, frame})
 	}
 	return true

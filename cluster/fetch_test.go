@@ -14,11 +14,6 @@ import (
 // TestFetchOverASlowLink fetches 4 MB. Times and bytes are in percent of what the state needs.
 func TestFetchOverASlowLink(t *testing.T) {
 	const size = 4_000_000
-	released := func(l *fetchLink) {
-		for _, s := range l.peers {
-			s.released = true
-		}
-	}
 	during := func(from, to time.Duration) func() bool {
 		began := time.Now()
 		return func() bool { return time.Since(began) > from && time.Since(began) < to }
@@ -31,8 +26,6 @@ func TestFetchOverASlowLink(t *testing.T) {
 		{"3 Mbit/s", 3000, 120, 101, func(*fetchLink) {}},
 		{"64 kbit/s", 64, 120, 105, func(*fetchLink) {}},
 		{"losses", 3000, 250, 110, func(l *fetchLink) { l.loss = 2 }},
-		{"released peers", 3000, 120, 101, released},
-		{"released peers at 256 kbit/s", 256, 200, 200, released},
 		{"a peer fails", 3000, 150, 110, func(l *fetchLink) {
 			l.peers[0].down = during(2*time.Second, time.Hour)
 		}},
@@ -152,7 +145,7 @@ func TestFetchFromALiar(t *testing.T) {
 	}
 }
 
-// Released nodes name no size, and take only pieces of 1 MiB.
+// A size applies to one piece. Without a valid size, a piece has 1 MiB.
 func TestPieceSizes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newFetchLink(t, 3000, testState(4000)).peers[0]

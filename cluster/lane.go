@@ -207,9 +207,8 @@ func (l *lane) hasSpaceFor(q *Proposal, leads bool) bool {
 	if l.cost == 0 || total <= cost.Budget {
 		return true
 	}
-	// A follower never overdraws, because its leader may run a release that has no overdraft. The
-	// follower would count the wait of a proposal that this leader rightly holds back, and could
-	// ask to replace it (P3).
+	// A follower never overdraws. It counts the wait of each proposal that it has released, and
+	// could ask to replace a leader that rightly holds the proposal back (P3).
 	if !leads {
 		return false
 	}

@@ -13,8 +13,7 @@ import (
 // after every committed entry for which the peer has voted that it holds a prepare certificate. A
 // quorum has cast such a vote for every committed entry, so ReadIndex needs the bounds of a quorum
 // (docs/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is signed, because
-// the transport authenticates them and no third node sees them. Nodes up to release 0.5.0 drop
-// them.
+// the transport authenticates them and no third node sees them.
 //
 //	kind  body
 //	5     a probe: run (8), stamp (8)

@@ -23,8 +23,8 @@ import (
 //
 // This file has the frames, the loop's part of a transfer, and the serving side. fetch.go has the
 // fetching side. An ask frame requests a piece, and a piece frame answers it. A size frame before
-// the ask says how large that piece shall be, and has no answer. Releases up to 0.3.0 ignore it,
-// and send pieces of 1 MiB. The encodings follow, with the sizes of fields in bytes:
+// the ask says how large that piece shall be, and has no answer. Without it, a piece has 1 MiB.
+// The encodings follow, with the sizes of fields in bytes:
 //
 //	ask    checkpoint index (8), the key after which to continue (length-prefixed; empty at the
 //	       beginning)

@@ -129,8 +129,7 @@ func (c *Core) checkCommit(proof *juno.QuorumCertificate) error {
 }
 
 // adoptReached adopts the certificate of a reply, or keeps it in f.ahead until the fragment reaches
-// it. Keeping it is necessary because peers of earlier releases send the entries up to one
-// certificate together with the next certificate.
+// it. A reply may have a certificate beyond its entries, because its size is limited.
 func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.adoptProof(proof, f); err != nil || proof.Pos.Index <= c.commit.Index {
 		return err

@@ -13,7 +13,7 @@ import (
 // voters also report the halt under their own keys, and the reports of f+1 voters count like the
 // order.
 
-// kindHaltReport is unknown to releases before 0.7.0, which drop such a message.
+// kindHaltReport is the kind of a haltReport.
 const kindHaltReport MessageKind = 13
 
 // haltReport says that a node obeys the halt with the number nonce.

@@ -31,7 +31,7 @@ const (
 // invalid.
 const graceRefillTicks = 64
 
-// kindNotice is unknown to releases before 0.3.0, which drop such a message.
+// kindNotice is the kind of a notice.
 const kindNotice MessageKind = 12
 
 // notice announces that a batch of the leader, the next one or one in flight, will take long.

@@ -42,7 +42,7 @@ func TestReplyThatTrickles(t *testing.T) {
 	}
 }
 
-// Released nodes repeat a request while its reply is arriving.
+// A peer may repeat a request while its reply is arriving.
 func TestRepetitionIsNotAnsweredInFull(t *testing.T) {
 	w := newWorld(4, 0, scenarioLimits(), noMutant)
 	for _, n := range w.nodes {

@@ -41,9 +41,9 @@ func (c *Core) startRecall() {
 }
 
 // askRecall sends the request to the voters that have not answered. It is a sync request for 0
-// bytes, so that even nodes of releases without recalls answer it. It is not sent while the gate is
-// closed, that is, while all messages wait for a write to reach the disk (see outbox.gate). Its
-// repetitions would otherwise pile up and be sent all at once.
+// bytes. It is not sent while the gate is closed, that is, while all messages wait for a write to
+// reach the disk (see outbox.gate). Its repetitions would otherwise pile up and be sent all at
+// once.
 func (c *Core) askRecall() {
 	if !c.recall.asking || c.recall.over || c.out.persisted < c.out.gate {
 		return

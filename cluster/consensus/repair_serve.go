@@ -7,9 +7,7 @@ import (
 	"juno"
 )
 
-// A repair request is a sync request whose commit position is zero (X2). Nodes of earlier releases
-// answer it like any other sync request (Y1). That answer supplies lost entries and certificates,
-// but no lost epoch record.
+// A repair request is a sync request whose commit position is zero (X2).
 
 // endOfEpoch, as the first index of a repair request, asks for the entry that ended the epoch of
 // the request, with its certificate.

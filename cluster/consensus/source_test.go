@@ -72,7 +72,7 @@ func fetchWith(t *testing.T, w *world, change func(*consensus.SyncReply)) {
 	t.Fatalf("node 4 has committed %s, want %d", w.node(4).core.Status().Committed, want)
 }
 
-// Released nodes send a certificate beyond the entries of a reply, also if these reach another one.
+// A peer may send a certificate beyond the entries of a reply, also if these reach another one.
 func TestCertificatesAheadOfTheEntries(t *testing.T) {
 	w := leftBehind(t, 20)
 	fetchWith(t, w, func(m *consensus.SyncReply) {
@@ -104,7 +104,7 @@ func TestSourceThatProvesNothing(t *testing.T) {
 	}
 }
 
-// Released nodes at rest refuse every second request. The repetition must come soon each time, and
+// A peer that refuses every second request is asked again. The repetition must come soon, and
 // cost little in case the first request was only slow.
 func TestSourceThatRefusesRequests(t *testing.T) {
 	w := leftBehind(t, 100)

@@ -83,7 +83,6 @@ func TestQueryHash(t *testing.T) {
 		"name":   changed(func(q *Query) { q.Args = []juno.Arg{juno.Named("a", q.Args[0].Value)} }),
 		"none":   changed(func(q *Query) { q.Args = nil }),
 		"more":   changed(func(q *Query) { q.Args = append(base.Args, juno.Arg{}) }),
-		"plain":  changed(func(q *Query) { q.Args, q.Plain = nil, true }),
 	} {
 		if other, ok := seen[h]; ok {
 			t.Errorf("%s and %s are one question", name, other)
@@ -92,25 +91,5 @@ func TestQueryHash(t *testing.T) {
 	}
 	if changed(func(q *Query) { q.EndOnly = true }) != base.Hash() {
 		t.Error("to ask for the end alone is another question")
-	}
-}
-
-// TestPlainColumns: an older program is told the kinds that it knows.
-func TestPlainColumns(t *testing.T) {
-	all := []juno.Column{
-		{Name: "a", Kind: juno.Boolean},
-		{Name: "b", Kind: juno.LogIndex},
-		{Name: "c", Kind: juno.Instant},
-		{Name: "d", Kind: juno.Exact},
-		{Name: "e"},
-	}
-	want := []juno.ValueKind{juno.Integer, juno.Integer, juno.Text, juno.Exact, juno.Null}
-	for i, c := range (&Query{Plain: true}).columns(all) {
-		if c.Name != all[i].Name || c.Kind != want[i] {
-			t.Errorf("column %s is %s, want %s", all[i].Name, c.Kind, want[i])
-		}
-	}
-	if got := (&Query{}).columns(all); got[2].Kind != juno.Instant || all[0].Kind != juno.Boolean {
-		t.Errorf("got %v of %v", got, all)
 	}
 }

@@ -134,7 +134,6 @@ func samples() []sample {
 		&Hello{Epochs: 2, Genesis: true},
 		testSubmit(),
 		&Ask{[]juno.RequestID{5, 400}},
-		&Query{Text: "SELECT 1", RowsMax: 10, At: 9, EndOnly: true, Plain: true},
 		&Credit{Of: 299, Frames: 4},
 		&Cancel{Of: 299},
 		&Position{Nonce: testHash(5)},

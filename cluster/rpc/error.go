@@ -167,12 +167,11 @@ func (e *Error) AsQuery() error {
 	return q
 }
 
-// stateInHint matches the SQLSTATE at the end of a hint. The frame has no field for it, and clients
-// of earlier releases simply display it as part of the hint.
+// stateInHint matches the SQLSTATE at the end of a hint. The frame has no field for it.
 var stateInHint = regexp.MustCompile(`(?:^|; )SQLSTATE ([0-9A-Z]{5})$`)
 
 // stateReplaced is the SQLSTATE that marks a CodeRefused as an outcome.ErrReplaced. That error has
-// no code of its own, because clients of earlier releases would reject an unknown code.
+// no code of its own, because a client rejects a code that it does not know.
 const stateReplaced = "58000"
 
 // withState appends a SQLSTATE to a hint, in the form that stateInHint matches.

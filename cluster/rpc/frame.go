@@ -12,12 +12,11 @@ import (
 // RequestKind is the kind of a request.
 type RequestKind uint8
 
-// The kinds of requests. The numbers are part of the protocol.
+// The kinds of requests. The numbers are part of the protocol. The number 4 is reserved.
 const (
 	KindHello      RequestKind = 1
 	KindSubmit     RequestKind = 2
 	KindAsk        RequestKind = 3
-	KindPlainQuery RequestKind = 4 // used if the client or the node is older than KindQuery
 	KindCredit     RequestKind = 5
 	KindCancel     RequestKind = 6
 	KindPosition   RequestKind = 7
@@ -29,7 +28,7 @@ const (
 	KindQuery      RequestKind = 13
 	KindPart       RequestKind = 14
 	KindScrub      RequestKind = 15
-	KindNotedQuery RequestKind = 16 // if a node does not know it, the client sends KindQuery
+	KindNotedQuery RequestKind = 16 // a KindQuery whose End may have Notes
 	KindExport     RequestKind = 17
 )
 
@@ -156,8 +155,7 @@ var requestDecoders = map[RequestKind]func(*juno.Decoder) Request{
 	KindHello:      func(d *juno.Decoder) Request { return decodeHello(d) },
 	KindSubmit:     func(d *juno.Decoder) Request { return decodeSubmit(d) },
 	KindAsk:        func(d *juno.Decoder) Request { return decodeAsk(d) },
-	KindPlainQuery: func(d *juno.Decoder) Request { return decodeQuery(d, true) },
-	KindQuery:      func(d *juno.Decoder) Request { return decodeQuery(d, false) },
+	KindQuery:      func(d *juno.Decoder) Request { return decodeQuery(d) },
 	KindCredit:     func(d *juno.Decoder) Request { return decodeCredit(d) },
 	KindCancel:     func(d *juno.Decoder) Request { return &Cancel{Of: d.Uvarint()} },
 	KindPosition:   func(d *juno.Decoder) Request { return &Position{Nonce: d.Hash()} },

@@ -47,10 +47,9 @@ func decodeNotedEnd(d *juno.Decoder) *End {
 	return e
 }
 
-// decodeNotedQuery reads a request of KindNotedQuery. Its body is the body of a KindQuery, with
-// arguments, so it is not plain.
+// decodeNotedQuery reads a request of KindNotedQuery. Its body is the body of a KindQuery.
 func decodeNotedQuery(d *juno.Decoder) *Query {
-	q := decodeQuery(d, false)
+	q := decodeQuery(d)
 	q.Noted = true
 	return q
 }

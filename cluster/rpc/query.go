@@ -1,7 +1,6 @@
 package rpc
 
 import (
-	"crypto/sha256"
 	"math"
 	"slices"
 
@@ -13,14 +12,9 @@ import (
 // End.
 //
 // Body: Text (text), RowsMax (uvarint), At (8), EndOnly (1), arguments (reading.AppendArgs).
-//
-// Clients of early releases know neither arguments nor the column kinds after juno.Blob, such as
-// juno.Boolean. They send a plain query (KindPlainQuery), whose body has no arguments. Its columns
-// are reported with the older kinds that juno.ValueKind.Cells returns, so that nodes of all
-// releases sign the same result.
 type Query struct {
 	Text    string     // the statement, including any AS OF clause
-	Args    []juno.Arg // none if Plain
+	Args    []juno.Arg // the values of its parameters
 	RowsMax int        // 0: the server's limit
 	// At is the index at which the statement reads, unless it has its own AS OF. The node waits
 	// until it has executed that far. 0 means the newest index that the node has executed.
@@ -28,70 +22,32 @@ type Query struct {
 	// EndOnly asks for the End without the rows, so that the client can compare its hash with the
 	// rows of another node.
 	EndOnly bool
-	// Plain makes the request a plain query, as described above.
-	Plain bool
-	// Noted says that the client accepts an End with Notes. It is ignored if Plain is set. It
-	// changes only the kind of the request, and neither its body nor its hash.
+	// Noted says that the client accepts an End with Notes. It changes only the kind of the
+	// request, and neither its body nor its hash.
 	Noted bool
 }
 
 func (q *Query) requestKind() RequestKind {
-	if q.Plain {
-		return KindPlainQuery
-	} else if q.Noted {
+	if q.Noted {
 		return KindNotedQuery
 	}
 	return KindQuery
 }
 
 func (q *Query) appendTo(b []byte) []byte {
-	b = juno.AppendBool(q.appendQuestion(b), q.EndOnly)
-	if q.Plain {
-		return b
-	}
+	b = juno.AppendBool(reading.AppendQuestion(b, q.Text, q.RowsMax, q.At), q.EndOnly)
 	return reading.AppendArgs(b, q.Args)
 }
 
-// appendQuestion appends the text, the row limit and the index. They begin the body of a query, and
-// follow the tag in the input of a plain query's hash.
-func (q *Query) appendQuestion(b []byte) []byte {
-	return reading.AppendQuestion(b, q.Text, q.RowsMax, q.At)
-}
-
-// plainQueryTag is the domain tag for the hash of a plain query. Neither it nor the tag of
-// reading.Asked is a prefix of the other, so the two hashes never have the same input.
-const plainQueryTag = "juno1/query"
-
 // Hash identifies the query in a juno.Reading. It covers the text, the row limit, the index and the
 // arguments, so a signed result cannot be passed off as the result for other arguments.
-func (q *Query) Hash() juno.Hash {
-	if q.Plain {
-		return sha256.Sum256(q.appendQuestion([]byte(plainQueryTag)))
-	}
-	return reading.Asked(q.Text, q.RowsMax, q.At, q.Args)
-}
+func (q *Query) Hash() juno.Hash { return reading.Asked(q.Text, q.RowsMax, q.At, q.Args) }
 
-func decodeQuery(d *juno.Decoder, plain bool) *Query {
-	q := &Query{
+func decodeQuery(d *juno.Decoder) *Query {
+	return &Query{
 		Text: d.Text(QueryBytesMax), RowsMax: d.Count(math.MaxInt32),
-		At: juno.Index(d.U64()), EndOnly: d.Bool(), Plain: plain,
+		At: juno.Index(d.U64()), EndOnly: d.Bool(), Args: decodeArgs(d),
 	}
-	if !plain {
-		q.Args = decodeArgs(d)
-	}
-	return q
-}
-
-// columns returns the columns of the result as they are reported to this query's client.
-func (q *Query) columns(all []juno.Column) []juno.Column {
-	if !q.Plain {
-		return all
-	}
-	plain := slices.Clone(all)
-	for i := range plain {
-		plain[i].Kind = plain[i].Kind.Cells()
-	}
-	return plain
 }
 
 // Credit allows a stream to send more frames.

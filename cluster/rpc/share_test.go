@@ -41,7 +41,7 @@ func TestOneBudgetPerKey(t *testing.T) {
 func TestQueryLengthBoundary(t *testing.T) {
 	for _, n := range []int{QueryBytesMax, QueryBytesMax + 1} {
 		d := juno.NewDecoder((&Query{Text: strings.Repeat(" ", n)}).appendTo(nil))
-		if decodeQuery(d, false); (d.Done() == nil) != (n == QueryBytesMax) {
+		if decodeQuery(d); (d.Done() == nil) != (n == QueryBytesMax) {
 			t.Errorf("a query of %d bytes: %v", n, d.Done())
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"os"
 	"time"
 
-	"juno"
 	"juno/cluster/wire"
 	"juno/internal/sys/network"
 )
@@ -161,15 +160,10 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 		"connections?", wire.ErrUnreachable, causeOf(err))
 }
 
-// refused returns the error for a node that does not admit the local key. A signed hello means that
-// an external signer holds the key, which old releases do not support.
+// refused returns the error for a node that does not admit the local key.
 func (c *outbound) refused() error {
-	release := ""
-	if c.Hello.Signature != (juno.Signature{}) {
-		release = " Releases up to 0.2.0 refuse every key of an agent or another external signer."
-	}
 	return fmt.Errorf("%w: the node refused key %s; is it the key of a member or of a registered "+
-		"client there?%s", wire.ErrNotAdmitted, c.Hello.Key.ID(), release)
+		"client there?", wire.ErrNotAdmitted, c.Hello.Key.ID())
 }
 
 // errSilent reports a remote end that does not answer in time.

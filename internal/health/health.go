@@ -9,8 +9,7 @@
 // a node is its consensus protocol: Juno's own, or CometBFT.
 //
 // A node detects on its own that its writes do not complete, and reports that stall in
-// juno.NodeReport.Stalled (see cluster/progress.go). Nodes of earlier releases do not, so only
-// the other fields of their reports count.
+// juno.NodeReport.Stalled (see cluster/progress.go).
 //
 // Reports are unverified claims. If all other voters work, the false reports of up to f voters
 // cannot make the cluster look stalled or halted.

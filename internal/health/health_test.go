@@ -12,15 +12,14 @@ import (
 func TestOfCluster(t *testing.T) {
 	config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
 	for name, fault := range map[string]func(r *juno.NodeReport){
-		"restored":       func(r *juno.NodeReport) { r.Forgotten = true },
-		"without key":    func(r *juno.NodeReport) { r.Observing = true },
-		"in old release": func(r *juno.NodeReport) { r.Role = "observer (its key does not vote)" },
-		"starting":       func(r *juno.NodeReport) { r.Recalling = true },
-		"quarantined":    func(r *juno.NodeReport) { r.Role, r.Quarantine = roleQuarantined, "H2" },
-		"cut off":        func(r *juno.NodeReport) { r.Reachable = false },
-		"stalled":        func(r *juno.NodeReport) { r.Stalled = "disk" },
-		"fetching":       func(r *juno.NodeReport) { r.Fetching = 9 },
-		"halted":         func(r *juno.NodeReport) { r.Halted = true },
+		"restored":    func(r *juno.NodeReport) { r.Forgotten = true },
+		"without key": func(r *juno.NodeReport) { r.Observing = true },
+		"starting":    func(r *juno.NodeReport) { r.Recalling = true },
+		"quarantined": func(r *juno.NodeReport) { r.Role, r.Quarantine = roleQuarantined, "H2" },
+		"cut off":     func(r *juno.NodeReport) { r.Reachable = false },
+		"stalled":     func(r *juno.NodeReport) { r.Stalled = "disk" },
+		"fetching":    func(r *juno.NodeReport) { r.Fetching = 9 },
+		"halted":      func(r *juno.NodeReport) { r.Halted = true },
 	} {
 		for faulty := range 3 {
 			var voters []*juno.NodeReport

@@ -33,8 +33,8 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 }
 
 // SharedArchive returns an archive that so many voters have in their settings that the
-// remaining ones are no quorum; empty if there is none. Nodes before 0.7.0 report an S3
-// location without its prefix, and such a report does not count.
+// remaining ones are no quorum; empty if there is none. A location whose path the node has
+// hidden in its report does not count.
 func SharedArchive(config *juno.EpochConfig, voters []*juno.NodeReport) string {
 	named := map[string]int{}
 	for _, r := range voters {

@@ -2,7 +2,6 @@ package health
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"juno"
@@ -110,11 +109,9 @@ func OfGateway(outage time.Duration) Verdict {
 // engine, a node whose state is wrong or damaged normally goes on voting, because votes need only
 // the log (docs/SPECIFICATION.md, H4).
 func Votes(r *juno.NodeReport) bool {
-	// Nodes of the first release report that they do not vote only in their role.
-	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
 	// CometBFT stores the hash of the state with its blocks, so a wrong state stops the node.
 	stopped := r.Role == roleQuarantined || r.Quarantine != "" && onOtherEngine(r)
-	return !byRole && !stopped && !r.Observing && !r.Forgotten && !r.Recalling
+	return r.Role != "observer" && !stopped && !r.Observing && !r.Forgotten && !r.Recalling
 }
 
 // Answers reports whether a node has a state from which it can sign the results of new commands.

@@ -16,29 +16,18 @@ import (
 	"juno/cluster/rpc"
 )
 
-// Code returns what a verdict means. For two cases, released nodes give a misleading code, and only
-// their text tells them apart:
-//
-//   - A node reports a request number as reused even while the other command with that number is
-//     only in its queue. The leader may still commit the caller's command, so Code returns
-//     rpc.CodeBusy.
-//   - Up to release 0.6.0, a halted node gives the code of a refusal for a copy that it has
-//     forwarded. Code returns rpc.CodeUnknown.
+// Code returns what a verdict means. A node reports a request number as reused even while the other
+// command with that number is only in its queue, and only its text says so. The leader may still
+// commit the caller's command, so Code returns rpc.CodeBusy then.
 func Code(v *rpc.Verdict) rpc.Code {
-	switch {
-	case v.Code == rpc.CodeReused && strings.HasSuffix(v.Text, "it is on its way"):
+	if v.Code == rpc.CodeReused && strings.HasSuffix(v.Text, "it is on its way") {
 		return rpc.CodeBusy
-	case strings.HasPrefix(v.Text, "outcome unknown"):
-		return rpc.CodeUnknown
 	}
 	return v.Code
 }
 
 // Error returns the error of a submission whose only copy has got a verdict.
 func Error(v *rpc.Verdict) error {
-	if Code(v) == rpc.CodeUnknown {
-		return &rpc.Error{Code: rpc.CodeUnknown, Text: v.Text, Offset: -1}
-	}
 	return &rpc.Error{Code: v.Code, Text: v.Text, Offset: -1}
 }
 

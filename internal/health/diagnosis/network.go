@@ -65,8 +65,6 @@ func (s *Cluster) quorumOutOfReach() bool {
 			voters++
 		}
 	}
-	// An earlier release reports the quorum size as 0, which makes the result false. That is
-	// intended: such a node reports no stall either, so it is not known to work.
 	return len(answering) > 0 && !slices.ContainsFunc(answering, func(n *Node) bool {
 		return voters >= n.Report.Quorum || !health.Works(&n.Report)
 	})

@@ -4,8 +4,7 @@ import "juno"
 
 const (
 	// frameKind is the first byte of a report's frame, the message that carries it between
-	// nodes. No frame of either consensus engine begins with it, and nodes up to release 0.7.0
-	// drop such a frame.
+	// nodes. No frame of either consensus engine begins with it.
 	frameKind     = 32
 	reportVersion = 1
 	// signedKind is the kind under which a report is signed. It differs from a checkpoint's
