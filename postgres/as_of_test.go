@@ -59,12 +59,6 @@ func checkDates(t *testing.T, rules uint8, bare string) {
 			}
 		}
 	}
-	// A form of SQLite makes the port translate the query. In UTC the day has one more entry.
-	translated := count + "AS OF (DATE '2025-03-31') WHERE 1 < 2 = true"
-	want := map[string]string{"1": "1", "2": "3"}[bare]
-	if got := extended(t, connect(t, listen(t, b, Options{})), translated, 0); got != want {
-		t.Errorf("%s: got %s, want %s", translated, got, want)
-	}
 	simple(t, conn, "SET juno.as_of = '2025-03-31'")
 	if got := extended(t, conn, count, 0); got != bare {
 		t.Errorf("juno.as_of: got %s, want %s", got, bare)

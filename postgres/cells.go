@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/binary"
 	"encoding/hex"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -50,19 +49,7 @@ func describes(oid uint32, kind juno.ValueKind) bool {
 	if kind == juno.LogIndex {
 		kind = juno.Integer
 	}
-	t := types.Type(oid)
-	return oid != 0 && (schema.KindOf(t) == kind || slices.Contains(restatedKinds[t], kind))
-}
-
-// restatedKinds lists the further kinds that a column of a type may have. They occur when package
-// restate has rewritten a query into the dialect juno, where a boolean, for example, may be an
-// integer. juno.Null stands for a column without a declared kind.
-var restatedKinds = map[types.Type][]juno.ValueKind{
-	types.Bool: {juno.Integer, juno.Null}, types.Numeric: {juno.Integer, juno.Null},
-	types.Int2: {juno.Null}, types.Int4: {juno.Null}, types.Int8: {juno.Null},
-	types.Float8: {juno.Integer, juno.Null}, types.Text: {juno.Null}, types.Varchar: {juno.Null},
-	types.Date: {juno.Null}, types.Time: {juno.Null}, types.Bytea: {juno.Null},
-	types.Timestamp: {juno.Instant}, types.Timestamptz: {juno.Null},
+	return oid != 0 && schema.KindOf(types.Type(oid)) == kind
 }
 
 // sizes has the length in bytes of the common fixed-length types. Any other type, such as xid, is

@@ -154,7 +154,7 @@ func TestFormsOfEarlierReleases(t *testing.T) {
 		WITH c(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c WHERE n < 2) TABLE c => 1;2;
 		SELECT -amount AS amount FROM transfers WHERE amount > 50 => -100;SELECT 1;
 		WITH c AS (SELECT 1 n) (WITH c AS (SELECT n + 1 FROM c) TABLE c) UNION SELECT 2 => 2;SELECT
-		SELECT X'00' => \x00;
+		SELECT X'00' => 0A000
 		SELECT length(X'00') => 0A000
 		SELECT source > 5 FROM transfers => 42883`)
 }

@@ -42,7 +42,7 @@ func (f *failure) advise(hint string) *failure {
 	return f
 }
 
-// misplaced wraps an error of a statement whose offset refers to a translated text. It maps the
+// misplaced wraps an error of a statement whose offset refers to a text with a prefix. It maps the
 // offset back to the text that the client sent.
 type misplaced struct {
 	error

@@ -298,7 +298,9 @@ func (s *session) fail(err error) {
 		s.noteWrite(true)
 	}
 	s.takeBack(err)
-	s.out.send(responseTo(s.abort(err)))
+	r := responseTo(s.abort(err))
+	s.suggestDialect(r, err)
+	s.out.send(r)
 }
 
 // notice sends a NoticeResponse, unless client_min_messages suppresses it.

@@ -45,7 +45,7 @@ func (p *prepared) place(err error) error {
 	}
 	// The ledger's offsets refer to p.query, whose prefix may differ in length from the prefix of
 	// statement.Text. Convert them to statement.Text first, and then to the client's text.
-	return &misplaced{err, p.text, func(at int) int {
+	return &misplaced{ofQuery(p.with, p.text, err), p.text, func(at int) int {
 		return p.statement.Offset(at-len(p.query)+len(p.statement.Text)) - p.shift
 	}}
 }
@@ -91,6 +91,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
 			return nil, transaction.ErrAborted
 		}
+		err = ofQuery(p.with, text, err)
 		return nil, &misplaced{err, text, func(at int) int { return at - p.shift }}
 	}
 	p.query = p.statement.Text

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/command/transaction"
-	"juno/internal/query"
 	"juno/postgres/dialect"
 )
 
@@ -92,7 +91,6 @@ func (s *session) write(p *portal) error {
 	if err != nil {
 		return p.of.place(err)
 	}
-	s.acceptSQLiteForms(w)
 	// A simple query has not described the statement, so its columns are sent now.
 	if p.columns == nil && len(w.Returning) > 0 {
 		p.columns = s.returned(w)
@@ -104,7 +102,7 @@ func (s *session) write(p *portal) error {
 	}
 	r, err := s.submit(w, c.Locking, true)
 	if err != nil {
-		return p.of.place(err)
+		return p.of.place(ofInsertedRows(p.of, w, err))
 	}
 	if len(w.Returning) > 0 {
 		if err := s.sendReturned(r, p.columns); err != nil {
@@ -113,24 +111,6 @@ func (s *session) write(p *portal) error {
 	}
 	s.complete(w.Tag(r.Applied()), 0)
 	return nil
-}
-
-// acceptSQLiteForms lets the query of an INSERT … SELECT use the forms of SQLite, as every other
-// query may. If package dialect translates that query into the dialect juno, the translation
-// replaces it.
-func (s *session) acceptSQLiteForms(w *juno.Write) {
-	isJuno := func(text string) bool {
-		with, _, _ := query.Cut(text) // it has been read before
-		return with.Dialect != juno.DialectPostgres
-	}
-	if w.Rows == nil || isJuno(w.Rows.Text) {
-		return
-	}
-	read, err := s.readText(textKey{text: w.Rows.Text})
-	// If the query is invalid, it is left unchanged, and the ledger reports the error.
-	if err == nil && isJuno(read.statement.Text) {
-		w.Rows.Text = read.statement.Text
-	}
 }
 
 // submit executes or buffers an INSERT, a CALL or a COPY, under the request number in juno.request

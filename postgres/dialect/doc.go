@@ -12,8 +12,7 @@
 // [Split] cuts a text into statements, and [Read] parses one. Queries are parsed and resolved by
 // the front end that juno/db/sql uses too; this package adds the statements of a session, such as
 // SET, COPY and DECLARE. A query may begin with a prefix, SET STATEMENT … FOR, whose settings
-// select its dialect, postgres or juno. A query is translated only if PostgreSQL's rules refuse a
-// form that SQLite accepts, and then into the dialect juno (sqlite_forms.go).
+// select its dialect, postgres or juno.
 //
 // Unsupported SQL gives an [Error] with a SQLSTATE, a position in the text and, where there is one,
 // another way to write it. The package is pure: the same text gives the same result, given the same

@@ -16,7 +16,6 @@ const (
 	StateNoTable     = "42P01" // undefined_table
 	StateNoColumn    = "42703" // undefined_column
 	StateNoFunction  = "42883" // undefined_function
-	StateValue       = "22P02" // invalid_text_representation
 	StateInternal    = "XX000" // internal_error
 )
 

@@ -111,7 +111,7 @@ func (g generator) query() string {
 		g.condition(), g.text())
 }
 
-// atRandom: a statement that is translated answers as PostgreSQL does. It may be refused, and must
+// atRandom: a generated statement answers as PostgreSQL does. It may be refused, and must
 // not be answered otherwise.
 func (p *pair) atRandom(t *testing.T) {
 	// Each asks a server: some are enough unless somebody wants more.

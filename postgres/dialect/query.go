@@ -17,33 +17,17 @@ import (
 func (p *parser) query(s *Statement) {
 	start := p.Peek().Start
 	p.ReadExplain()
-	q := p.readQuery()
+	q := p.ReadQuery()
 	p.End()
 	p.resolve(s, start, q)
 }
 
-// readQuery reads a query. In the dialect postgres it sets isQuery, which allows a second attempt
-// with SQLite's forms if the query is refused (sqlite_forms.go).
-func (p *parser) readQuery() *parse.Query {
-	p.isQuery = !p.Profile.SQLiteTokens
-	return p.ReadQuery()
-}
-
 // resolve resolves a query that begins at the offset start, and stores its text and types in s.
 func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
-	if p.asSQLite {
-		if err := p.resolveAsSQLite(s, start, p.Finish(q)); err != nil {
-			parse.Abort(err)
-		}
-		return
-	}
 	s.setText(p.prefix(start, q.End), p.Text, start, q.End)
-	resolved, err := p.describe(s, p.Finish(q))
-	if err != nil {
+	if err := p.describe(s, p.Finish(q)); err != nil {
 		parse.Abort(err)
 	}
-	// A query that may fail when it runs is also tried with SQLite's forms.
-	p.mayFail = resolved == nil || failsWhenRun(q, resolved)
 }
 
 // prefix returns SET STATEMENT … FOR with the settings for the query from start to end. The user
@@ -76,15 +60,15 @@ func (w *watched) Table(name string) (*schema.Table, error) {
 }
 
 // describe stores the types of a query's parameters and result columns in s. If the query names an
-// unknown table of a contract, it returns nil without an error: the contract may have been deployed
-// since the schema was read, so the ledger must decide.
-func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement, error) {
+// unknown table of a contract, it stores no types and returns no error: the contract may have been
+// deployed since the schema was read, so the ledger must decide.
+func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	contracts := &watched{Contracts: p.contracts}
 	resolved, err := p.outline(query, contracts)
 	if s.Locking = query.Locking; err != nil && contracts.missed {
-		return nil, nil
+		return nil
 	} else if err != nil {
-		return nil, err
+		return err
 	}
 	s.Catalog, s.Params = resolved.Catalog, len(resolved.Params)
 	s.ParamTypes, s.Types = oidsOf(resolved.Params), []uint32{}
@@ -101,7 +85,7 @@ func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement
 	if s.Catalog {
 		s.Objects, s.Public = publicObjects(resolved.Query)
 	}
-	return resolved, nil
+	return nil
 }
 
 // outline resolves a query for its parameters and result columns. They can differ before and since

@@ -49,20 +49,7 @@ func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
 func (d *Dialect) ReadMetered(
 	text string, rules func() uint8, meter resolve.Meter,
 ) (*Statement, error) {
-	first := &parser{contracts: d.contracts, rules: rules, meter: meter}
-	s, err := first.read(text)
-	// If PostgreSQL's rules refuse a query, now or when it runs, try it with the forms of SQLite;
-	// see sqlite_forms.go.
-	if first.isQuery && (mayBeSQLite(err) || err == nil && first.mayFail) {
-		second := &parser{contracts: d.contracts, rules: rules, meter: meter, asSQLite: true}
-		other, refusal := second.read(text)
-		// An invalid literal stays an error, unless the translation has a form in which SQLite
-		// accepts it; see isBadLiteral.
-		literalsFit := second.mixes || second.hasRatio || !isBadLiteral(err)
-		if refusal == nil && second.restated && literalsFit {
-			return other, nil
-		}
-	}
+	s, err := (&parser{contracts: d.contracts, rules: rules, meter: meter}).read(text)
 	if err != nil {
 		return nil, wrap(err)
 	}
@@ -75,19 +62,6 @@ type parser struct {
 	contracts schema.Contracts
 	rules     func() uint8
 	meter     resolve.Meter
-	// The remaining fields steer the two attempts that sqlite_forms.go describes.
-	isQuery bool // the statement has a query in the dialect postgres
-	// mayFail is true if that query has been accepted, but may fail on the ledger.
-	mayFail bool
-	// asSQLite is true in the second attempt, which accepts SQLite's forms.
-	asSQLite bool
-	// restated is true if the second attempt has produced a translation that may be used; see
-	// resolveAsSQLite.
-	restated bool
-	// mixes is true if the translation has an expression of no fixed type, such as a CASE with a
-	// number and a text.
-	mixes    bool
-	hasRatio bool // it has a literal such as '1%3'
 }
 
 // read parses one statement. Errors unwind the parser by a panic, which parse.Catch recovers.
@@ -102,8 +76,6 @@ func (p *parser) read(text string) (s *Statement, err error) {
 		return s, nil
 	}
 	p.Parser = parse.NewWith(text, start, with, p.meter)
-	// Chained allows comparisons in a row, such as a < b = c, as SQLite does.
-	p.Chained = p.asSQLite
 	s = &Statement{}
 	for p.Symbol(";") {
 	}

@@ -139,7 +139,7 @@ func (p *parser) copy(s *Statement) {
 		s.Copy.Format = "binary"
 	}
 	if p.Symbol("(") {
-		q := p.readQuery()
+		q := p.ReadQuery()
 		p.resolve(s, q.Start, q)
 		p.WantSymbol(")")
 	} else {
@@ -174,7 +174,7 @@ func (p *parser) copyTable(s *Statement) {
 		s.setText(p.prefix(start, start)+"SELECT "+columns+" FROM ", p.Text, start, table.End)
 		query, err := parse.Parse(s.Text, nil)
 		if err == nil {
-			_, err = p.describe(s, query)
+			err = p.describe(s, query)
 		}
 		// The error's offset refers to the generated SELECT, so convert it to the client's text.
 		// Only a QueryError is reported here.

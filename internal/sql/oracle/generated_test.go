@@ -13,11 +13,9 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/sql/types"
 	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
-	"juno/postgres/dialect"
 )
 
 var (
@@ -57,7 +55,6 @@ func TestGenerated(t *testing.T) {
 		}
 		switch {
 		case got.code != "" && want.code != "":
-		case want.code == "22003" && isExtension(t, ledger, q):
 		case got.code == types.FeatureNotSupported,
 			strings.HasPrefix(got.message, "amounts in "): // PostgreSQL knows no currencies
 			refusals[got.message]++
@@ -82,24 +79,6 @@ func TestGenerated(t *testing.T) {
 	if 10*answered < 9*valid || 10*valid < 8**queries {
 		t.Errorf("%d of %d valid statements are answered: want 90 %%", answered, valid)
 	}
-}
-
-// isExtension reports whether the port translates a query for its constants of 64 bits, and the
-// dialect postgres itself fails as PostgreSQL does.
-func isExtension(t *testing.T, ledger *embedded.Ledger, q juno.Query) bool {
-	s, err := dialect.Read(q.Text)
-	if err != nil || !strings.HasPrefix(s.Text, "SET STATEMENT dialect = 'juno'") {
-		return false
-	}
-	rows, err := ledger.Query(t.Context(), q)
-	if err != nil {
-		return true
-	}
-	defer rows.Close()
-	for more := true; more; {
-		_, more = rows.Next()
-	}
-	return rows.Err() != nil
 }
 
 // orderedMark ends a statement whose rows have one order.

@@ -1,9 +1,6 @@
 package parse
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // The levels of precedence, from the loosest to the tightest, as in PostgreSQL's grammar. In
 // SQLite's, = <> BETWEEN IN and LIKE bind as IS does.
@@ -161,12 +158,8 @@ func (p *Parser) operator(left *Expr, least int) *Expr {
 	p.Take()
 	e := p.operatorRight(left, bind, text)
 	t := p.Peek()
-	// A comparison cannot be compared without parentheses in PostgreSQL's grammar. Parser.Chained
-	// allows forms such as a < b = c and a = b = true, but still not 5 < x < 10 or a = b = c, which
-	// are likely mistakes.
-	chained := p.Chained && slices.Contains([]string{"=", "<>", "!="}, t.Text) &&
-		(text != t.Text || p.IsWord(1, "true") || p.IsWord(1, "false"))
-	if !p.sqlite && !chained && bind == bindCompare && e.Op == OpBinary &&
+	// A comparison cannot be compared without parentheses in PostgreSQL's grammar.
+	if !p.sqlite && bind == bindCompare && e.Op == OpBinary &&
 		t.Kind == TokenOperator && operatorBinds[t.Text] == bindCompare {
 		p.FailHere("parentheses around a comparison that is compared")
 	}

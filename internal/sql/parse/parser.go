@@ -43,12 +43,10 @@ const tokenBytes = 256
 type Parser struct {
 	// Statement has what has been read so far, but no Query.
 	Statement
-	// Chained accepts a < b = c, and reads it from left to right.
-	Chained bool
-	sqlite  bool
-	tokens  []Token
-	pos     int
-	depth   int
+	sqlite bool
+	tokens []Token
+	pos    int
+	depth  int
 	// defaultsAt is the offset of the query of an INSERT, or 0. If that query is a VALUES, its rows
 	// may contain DEFAULT.
 	defaultsAt int

@@ -49,7 +49,7 @@ func (r *resolver) common(values []value, construct string) value {
 			construct,
 			values[bad].Type, t)
 	case bad >= 0:
-		r.fail(stateMismatch, values[bad].start(), castHint+", "+dialectHint,
+		r.fail(stateMismatch, values[bad].start(), castHint,
 			"%s types %s and %s cannot be matched", construct, t, values[bad].Type)
 	}
 	// index and null start as true where they can apply, and the loop below clears each if some

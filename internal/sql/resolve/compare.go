@@ -164,9 +164,6 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.inferIndexes(values...)
 	r.noteNamed(values...)
 	r.adaptCompared(values)
-	if r.LooseTypes {
-		r.noteCompared(operator, values)
-	}
 	if r.LooseTypes &&
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
 		r.unifyLoosely(operator, values)

@@ -146,7 +146,7 @@ func (r *resolver) checkRecursion(e *cte) {
 	}
 	q, name := e.tree.Query, e.def.Name
 	if q.Order != nil || q.Limit != nil || q.Offset != nil {
-		r.unsupported(name.Start, "end the recursion with WHERE, "+dialectHint,
+		r.unsupported(name.Start, "end the recursion with WHERE",
 			"ORDER BY, LIMIT or OFFSET in a recursive query")
 	}
 	if e.reads > 1 {

@@ -263,8 +263,6 @@ func (r *resolver) condition(v value, clause string) value {
 		r.fail(stateMismatch, v.start(), r.written(v.src)+" <> 0", "an amount is not a condition")
 	}
 	// Juno's dialect accepts any other value of a classic type as a condition, as SQLite does.
-	r.unlike.certain = r.unlike.certain || !isNumeric(v.Type) && v.Type != types.Dynamic
-	r.unlike.compares = r.unlike.compares || v.Type == types.Dynamic
 	if v.Type == types.Int8 {
 		return comparison("<>", v.Offset, v, constant(v.Type, types.Int(0), v.Offset))
 	}

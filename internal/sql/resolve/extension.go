@@ -14,11 +14,8 @@ import (
 // programs written for earlier releases of the PostgreSQL port rely on them. Each rule applies only
 // where PostgreSQL's own rules end in an error, and so changes no result that PostgreSQL has.
 
-// The hints for types that do not fit.
-const (
-	castHint    = "add explicit type casts"
-	dialectHint = "or use the dialect juno"
-)
+// castHint is the hint for types that do not fit.
+const castHint = "add explicit type casts"
 
 // isTextParameter reports whether a value is a parameter that its client declares as a text, or as
 // an array of texts. Drivers do so for every string, whatever it stands for.

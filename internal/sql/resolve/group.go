@@ -262,7 +262,7 @@ func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 	if c := r.ungrouped(sc, *e); c != nil {
 		name := c.Source.Columns[c.Index].Name
 		if !r.LooseNames {
-			r.fail(stateGrouping, c.Offset, "group by it or aggregate it, "+dialectHint,
+			r.fail(stateGrouping, c.Offset, "group by it or aggregate it",
 				"column %.160q must appear in the GROUP BY clause or be "+
 					"used in an aggregate function", c.Source.Alias+"."+name)
 		}

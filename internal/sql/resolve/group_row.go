@@ -54,7 +54,6 @@ func (r *resolver) noteAnyRow(rel *relation) {
 	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
 	if reads(rel.query.Select.Having) ||
 		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) {
-		r.unlike.certain = true
 		r.warn(types.AnyRowWarning)
 	}
 	// In SELECT sum(amount) AS amount … HAVING amount > 0, the name means the table's column.

@@ -243,6 +243,10 @@ func (r *resolver) inMillis(v value) value {
 	return v.with(call.Expr)
 }
 
+// secondsMax separates two units of a time since 1970. As seconds it is in the year 5138, and as
+// milliseconds in March 1973.
+const secondsMax = 100_000_000_000
+
 // toMillis guesses the unit of an integer that stands for a time. If it would be before March 1973
 // as milliseconds, it is taken as seconds. If it would be that early as seconds too, it is more
 // likely a year or a date, such as 2026 or 20260331, and is refused. Numbers below 1000 stay
@@ -318,7 +322,6 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 		}
 		t = loosePair(t, own)
 	}
-	r.unlike.mixes = r.unlike.mixes || t == types.Dynamic
 	if t == types.Unknown && slices.ContainsFunc(values, r.isOpen) {
 		return types.Text
 	} else if t == types.Unknown {

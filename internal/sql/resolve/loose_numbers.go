@@ -167,7 +167,6 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 	if !open && (!column || pair[0].money || pair[1].money) {
 		return value{}, false
 	}
-	r.noteCompared(operator, pair)
 	order := r.scalar("order", orderOf, 0, types.Int8, at, r.typed(pair[0]), r.typed(pair[1]),
 		boolean(column, at))
 	return comparison(operator, at, order, constant(types.Int8, types.Int(0), at)), true

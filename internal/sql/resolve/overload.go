@@ -255,10 +255,8 @@ func isPostgresFunction(name string, args int) bool {
 
 // failCall reports a call that no overload fits.
 func (r *resolver) failCall(name string, at int, args []value) {
-	hint := r.wording(castHint, castHint+", "+dialectHint)
+	hint := castHint
 	switch {
-	case strings.HasPrefix(name, "?"): // the dialect juno reads ? as a parameter
-		hint = castHint
 	case name == "balance" && len(args) > 1 && args[1].Type.Category() == 'D':
 		hint = "the second argument is a log index: write index_at(" + r.written(args[1].src) + ")"
 	case hasType(args, types.Interval) && isComparison(name):

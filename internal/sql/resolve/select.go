@@ -204,7 +204,7 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 		}
 		for i, o := range q.Order {
 			if !r.LooseNames && r.position(results, o.Expr) < 0 {
-				r.fail(stateReference, order[i].Expr.Start, "select it too, "+dialectHint,
+				r.fail(stateReference, order[i].Expr.Start, "select it too",
 					"for SELECT DISTINCT, ORDER BY expressions must appear in select list")
 			}
 		}

@@ -98,8 +98,6 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		if merges {
 			r.needOrder(v, "an equality")
 		}
-		// INTERSECT and EXCEPT may compare a text with a number in a Dynamic column.
-		r.unlike.compares = r.unlike.compares || op.Op != "UNION" && v.Type == types.Dynamic
 		left, right := &rel.left.outputs[i], &rel.right.outputs[i]
 		r.markCurrency(&v, &left.value, &right.value)
 		rel.outputs[i] = output{name: left.name, defined: left.defined, value: v}

@@ -17,10 +17,6 @@ type Translation struct {
 	Types []types.Type
 }
 
-// InJuno translates a query of the dialect postgres. The result has the same column names, order of
-// NULL and meaning of operators. The error is a *juno.QueryError.
-func InJuno(s *parse.Statement) (Translation, error) { return translate(s, Current) }
-
 func translate(s *parse.Statement, node Node) (t Translation, err error) {
 	defer parse.Catch(&err)
 	checkZone(s, nil)

@@ -35,11 +35,6 @@ type Statement struct {
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
 	ByRules bool // it may mean something else under another rules version
-	// Unlike is set if the result may differ from anything that PostgreSQL would accept, because it
-	// rests on SQLite's order of types, in which every number is less than every text, on a text
-	// that is taken for a condition, or on an arbitrary row of a group. Such a row counts only if a
-	// result column or HAVING reads it outside any subquery or window.
-	Unlike bool
 	// AnyRow is set if an ungrouped column is read from an arbitrary row of its group. ExtremeRow
 	// is set if one is read from the row of a single min or max, which is arbitrary only if there
 	// are ties.
