@@ -2,7 +2,6 @@ package dataset
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -93,7 +92,8 @@ func TestPendingEntries(t *testing.T) {
 	}
 }
 
-// withoutPending is a ledger whose pending entries are empty, or as in release eb8a9c4 absent.
+// withoutPending is a ledger whose pending entries are empty. If released is set, its journal also
+// has only the columns of release 0.3.0, so that it yields the files of that release.
 type withoutPending struct {
 	*books
 	released bool
@@ -102,9 +102,8 @@ type withoutPending struct {
 func (b withoutPending) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	switch {
 	case b.released && strings.Contains(q.Text, "captures_reference"):
-		return nil, errors.New("no such column: captures_reference")
-	case strings.Contains(q.Text, "FROM pending_entries"),
-		b.released && strings.Contains(q.Text, "'pending_entries'"):
+		q.Text = beforeAtomic[journalTable]
+	case strings.Contains(q.Text, "FROM pending_entries"):
 		q.Text = "SELECT 1 WHERE FALSE"
 	}
 	return b.books.Query(ctx, q)

@@ -264,11 +264,7 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 // scans. The file may have been written from those blocks, so this is an independent check. A
 // cluster is the exception, because its protocol carries neither this request nor transit.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
-	current, err := f.queryFor(ctx, v.Against)
-	if err != nil {
-		return err
-	}
-	q := query.Request{Query: current, FromLog: true, Transit: transit}
+	q := query.Request{Query: f.query(), FromLog: true, Transit: transit}
 	rows, err := v.Against.Query(ctx, q.Encode())
 	if err != nil {
 		return err

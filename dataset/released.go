@@ -171,11 +171,6 @@ func rulesBelow(ctx context.Context, ledger Ledger, at juno.Index, version int64
 	})
 }
 
-// hasTable reports whether the release of a ledger has a table.
-func hasTable(ctx context.Context, ledger Ledger, name string) (bool, error) {
-	return hasRow(ctx, ledger, juno.Query{Text: "SELECT 1 FROM tables WHERE name = '" + name + "'"})
-}
-
 // hasRow reports whether a query has a row.
 func hasRow(ctx context.Context, ledger Ledger, q juno.Query) (bool, error) {
 	rows, err := ledger.Query(ctx, q)

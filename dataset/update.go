@@ -235,14 +235,7 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	}
 	u.manifest.Head.Index = u.manifest.From - 1
 	if u.tables = u.Tables; u.tables == nil {
-		// Nodes of earlier releases have no journal.
-		has, err := hasTable(ctx, u.Ledger, journalTable)
-		if err != nil {
-			return err
-		}
-		u.tables = slices.DeleteFunc(slices.Clone(Tables), func(table string) bool {
-			return table == journalTable && !has
-		})
+		u.tables = Tables
 	}
 	if !slices.Contains(u.tables, "log") {
 		return fmt.Errorf("tables %s: want log among them, which proves the others' head",

@@ -43,10 +43,7 @@ func (r cutRows) Head() juno.Head {
 // rowsOf returns the rows of a file, with its last entry as their head. cut is true if an atomic
 // batch may continue in the next file.
 func rowsOf(ctx context.Context, l Ledger, f *File, cut bool) (juno.Rows, error) {
-	q, err := f.queryFor(ctx, l)
-	if err != nil {
-		return nil, err
-	}
+	q := f.query()
 	if !cut {
 		return l.Query(ctx, q)
 	}

@@ -16,8 +16,6 @@ func TestTextsThatReleasedClientsParse(t *testing.T) {
 	e := newRehearsal(t, &bookDraw{writer: w}).engine
 	const refused = "the writes of the transaction are refused: "
 	for _, c := range []struct{ text, writes, want string }{
-		{"SELECT nothing_like_it FROM journal", "", "no such column: nothing_like_it"},
-		{"SELECT 1 FROM nothing_like_it", "", "no such table: nothing_like_it"},
 		{
 			"SELECT 1", payment(`ref "r"`, "plain", "income", 2),
 			refused + `E-REFERENCE: reference "r" was used by entry 8 `,

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
-	"juno/internal/query"
 )
 
 // These queries read only columns that never change once an entry is committed, so that a line of
@@ -22,11 +21,8 @@ const (
 	feedJournal = feedJournalColumns + feedJournalRange
 	// wholeJournal is for pending=all. Its two further columns are left out of the other forms,
 	// because released client libraries refuse members that they do not know.
-	wholeJournal = feedJournalColumns + ", nullif(reverses_actor, actor), forced" + feedJournalRange
-	// releasedJournal is for nodes of earlier releases, which have no pending entries and no
-	// command Tag, and so lack some columns of feedJournal.
-	releasedJournal = "SELECT log_index, entry, tags, date, reference, memo, " +
-		"reverses_reference, NULL, NULL" + feedJournalRange
+	wholeJournal = feedJournalColumns + ", nullif(reverses_actor, actor), forced" +
+		feedJournalRange
 	feedJournalRange = " FROM journal WHERE log_index >= ? AND log_index < ? " +
 		"ORDER BY log_index, entry"
 	feedPostings = "SELECT log_index, entry, account, iif(side = 'D', 'debit', 'credit'), " +
@@ -42,8 +38,6 @@ type journalReader struct {
 	to     juno.Index
 	lineForm
 	entries, postings, pending, changes, balanceNames cursor
-
-	released bool // the nodes have refused feedJournal
 }
 
 // subject describes a log entry, and decides which JSON members its line may have.
@@ -142,22 +136,11 @@ func (j *journalReader) close() {
 func (j *journalReader) appendJournal(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
-	index := s.index
+	index, entries := s.index, feedJournal
 	if j.allPending {
-		err = j.open(ctx, &j.entries, wholeJournal, index)
-	} else if !j.released {
-		err = j.open(ctx, &j.entries, feedJournal, index)
-		j.released = query.IsUndefined(err)
+		entries = wholeJournal
 	}
-	// Nodes of an earlier release have no scheduled payments, so an entry without a command posts
-	// nothing there.
-	if j.released && s.step {
-		return b, nil
-	}
-	if j.released {
-		err = j.open(ctx, &j.entries, releasedJournal, index)
-	}
-	if err != nil {
+	if err := j.open(ctx, &j.entries, entries, index); err != nil {
 		return b, err
 	}
 	if err := j.open(ctx, &j.postings, feedPostings, index); err != nil {

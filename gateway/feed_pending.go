@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query"
 )
 
 // feedPending reads the events of pending entries, except captures, which are journal entries. The
@@ -57,20 +56,6 @@ const feedChanges = "SELECT log_index, entry, event, reference, actor, holder, s
 	"expires_at, scheduled, error_code, account, iif(side = 'D', 'debit', 'credit'), currency, " +
 	"amount, delta, captured, released FROM pending_changes " +
 	"WHERE log_index >= ? AND log_index < ? ORDER BY log_index, entry"
-
-// hasPendingChanges reports whether the nodes have the table pending_changes, which earlier
-// releases lack.
-func hasPendingChanges(ctx context.Context, l Ledger) (bool, error) {
-	rows, err := l.Query(ctx, juno.Query{
-		Text: "SELECT 1 FROM pending_changes LIMIT 0", At: l.Head().Index,
-	})
-	if err == nil {
-		rows.Close()
-	} else if query.IsUndefined(err) {
-		return false, nil
-	}
-	return err == nil, err
-}
 
 // appendChanges appends the member "pending_changes" of an entry, unless it changed no pending
 // entry.

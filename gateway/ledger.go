@@ -138,15 +138,7 @@ func (g *Gateway) account(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	rules, err := g.rules.At(r.Context(), g.read(r).Query, 0)
-	if err != nil {
-		return err
-	}
-	funds := ", pending_debits, pending_credits, available"
-	// Under earlier rules nothing is pending, and some nodes may lack these columns.
-	if rules < juno.RulesAtomic {
-		funds = ", exact(0) AS pending_debits, exact(0) AS pending_credits, balance AS available"
-	}
+	const funds = ", pending_debits, pending_credits, available"
 	return g.answerRows(w, r, juno.Query{
 		Text: accountColumns + funds + " FROM accounts WHERE name = ? ORDER BY currency", At: at,
 		Args: juno.Args(juno.TextValue(r.PathValue("name"))),

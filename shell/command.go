@@ -258,15 +258,11 @@ func outcomeRow(o *juno.Outcome) []juno.Value {
 }
 
 // changes prints the balances of the accounts that an entry touched, before and after. It uses book
-// balances if the ledger has them; see hasBooks.
+// balances, which have the sign that an accountant expects for the kind of account.
 func (s *session) changes(ctx context.Context, index juno.Index) error {
 	s.readPlaces(ctx, FormatTable)
-	text := changesText
-	if s.hasBooks(ctx) {
-		text = bookChangesText
-	}
 	rows, err := s.ledger.Query(ctx,
-		juno.Query{Text: text, Args: juno.Args(juno.IndexValue(index))})
+		juno.Query{Text: bookChangesText, Args: juno.Args(juno.IndexValue(index))})
 	if err != nil {
 		return err
 	}

@@ -131,15 +131,6 @@ func (s *session) describeFunctions(_ context.Context, args []string) error {
 	return s.answer(t)
 }
 
-// hasBooks reports whether the table accounts has the columns kind and book_balance, which nodes of
-// the first releases lack. A book balance has the sign that an accountant expects for the kind of
-// account. Only a remote ledger has to be asked, and a positive answer is remembered.
-func (s *session) hasBooks(ctx context.Context) bool {
-	probe := juno.Query{Text: "SELECT book_balance FROM accounts LIMIT 0"}
-	s.books = s.books || !s.ledger.Identity().Remote || s.collect(ctx, table(), probe) == nil
-	return s.books
-}
-
 // onScreen reports whether results are tables on a terminal, whose columns no program relies on.
 func (s *session) onScreen() bool {
 	return s.screen.outTerminal && s.file == nil && s.format == FormatTable
@@ -147,15 +138,11 @@ func (s *session) onScreen() bool {
 
 // accounts is \accounts.
 func (s *session) accounts(ctx context.Context, args []string) error {
-	columns := "name, currency, balance, status, updated_index, updated_at"
-	// An old node gets the basic columns. On a screen the most useful columns are chosen. Elsewhere
-	// new columns go last, because programs rely on the order.
-	switch {
-	case !s.hasBooks(ctx):
-	case s.onScreen():
+	// On a screen the most useful columns are chosen. Elsewhere new columns go last, because
+	// programs rely on the order.
+	columns := "name, currency, balance, status, updated_index, updated_at, kind, book_balance"
+	if s.onScreen() {
 		columns = "name, kind, currency, book_balance, status, updated_at"
-	default:
-		columns += ", kind, book_balance"
 	}
 	all := "SELECT " + columns + " FROM accounts "
 	if len(args) == 0 {

@@ -53,7 +53,6 @@ type session struct {
 	bindings   *bindings // from --arg and \bind
 	views      expand.Views
 	places     places // for \places
-	books      bool   // the ledger is known to have the accounting columns; see hasBooks
 	preset     string // the initial text of the next prompt, after \e
 
 	// waiting guards the ledger while the shell waits for input. Two goroutines can use the ledger

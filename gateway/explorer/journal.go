@@ -270,11 +270,7 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
 	}
-	forced, err := v.forcedSQL()
-	if err != nil {
-		return err
-	}
-	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further+", "+forced), func(row []juno.Value) {
+	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further+", j.forced"), func(row []juno.Value) {
 		e := &journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
 			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),

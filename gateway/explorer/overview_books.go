@@ -65,7 +65,7 @@ func (v *visit) hasKinds() (kinds, few bool, _ error) {
 }
 
 // unlessRefused returns nil for the error of a statement that the nodes have refused, for example
-// because their release lacks a table or they lack the history. It returns other errors unchanged.
+// because they lack the history. It returns other errors unchanged.
 func unlessRefused(err error) error {
 	if _, refused := errors.AsType[*juno.QueryError](err); refused {
 		return nil

@@ -10,27 +10,13 @@ import (
 )
 
 // atomicRules reports whether the ledger had juno.RulesAtomic at the entry that is shown. Only then
-// can it have pending entries, and only then are all its nodes sure to have the tables and columns
-// for them.
-func (v *visit) atomicRules() (bool, error) { return v.hasRules(juno.RulesAtomic) }
-
-// forcedSQL returns a SQL expression that says whether the journal entry j was forced. Before
-// juno.RulesHold no entry was forced, and some nodes may lack the column.
-func (v *visit) forcedSQL() (string, error) {
-	if has, err := v.hasRules(juno.RulesHold); !has {
-		return "false", err
-	}
-	return "j.forced", nil
-}
-
-// hasRules reports whether the ledger had at least a rules version at the entry that is shown.
-// Genesis.Contracts is the version with which the ledger began.
-func (v *visit) hasRules(version uint8) (bool, error) {
-	if v.site.ledger.Genesis().Contracts >= version {
+// can it have pending entries. Genesis.Contracts is the version with which the ledger began.
+func (v *visit) atomicRules() (bool, error) {
+	if v.site.ledger.Genesis().Contracts >= juno.RulesAtomic {
 		return true, nil
 	}
 	row, err := v.one("SELECT 1 FROM settings WHERE name = 'rules_version' AND "+
-		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(int64(version)))
+		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(juno.RulesAtomic))
 	return row != nil, err
 }
 

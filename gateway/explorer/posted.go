@@ -1,8 +1,6 @@
 package explorer
 
 import (
-	"fmt"
-
 	"juno"
 )
 
@@ -23,15 +21,15 @@ const (
 	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
 	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
 		"WHERE log_index = ? AND entry = ?"
-	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. Its format argument is the result of
-	// forcedSQL. A fact that is NULL is not shown, so the original tags appear only if they were
-	// changed, and a reversal is shown as either whole or partial.
+	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. A fact that is NULL is not shown, so
+	// the original tags appear only if they were changed, and a reversal is shown as either whole
+	// or partial.
 	atomicFactsSQL = "SELECT date, reference, memo, tags, " +
 		"iif(tags IS original_tags, NULL, coalesce(original_tags, 'none')) AS original_tags, " +
 		"captures_reference AS captures, iif(" + reversesPart + ", NULL, reverses) AS reverses, " +
 		"iif(" + reversesPart + ", reverses, NULL) AS reverses_part, reversed_by, " +
 		refundedSoFar + " AS refunded, " +
-		"iif(%s, 'whatever the floors and the status blocked', NULL) AS forced " +
+		"iif(j.forced, 'whatever the floors and the status blocked', NULL) AS forced " +
 		"FROM journal j WHERE log_index = ? AND entry = ?"
 	// reversesPart is a condition that holds if the journal entry j reverses less than the whole
 	// entry that it names, in some currency. A group, which is a command with several statements,
@@ -55,11 +53,7 @@ const (
 func (e *entryPage) journal(v *visit, atomic bool) error {
 	at, facts := juno.IndexValue(e.Index), postedFactsSQL
 	if atomic {
-		forced, err := v.forcedSQL()
-		if err != nil {
-			return err
-		}
-		facts = fmt.Sprintf(atomicFactsSQL, forced)
+		facts = atomicFactsSQL
 	}
 	var places []juno.Value
 	err := v.each(postedPlacesSQL, func(row []juno.Value) { places = append(places, row[0]) }, at,

@@ -203,8 +203,8 @@ func lineCounterparties(aggregate string) string {
 // it paid; otherwise, the accounts that paid it. The condition same selects the rows x that belong
 // to the same journal entry or log entry, and have the same currency.
 //
-// In some transfers, nodes of release 0.3.0 (eb8a9c4) name only the transit account, a placeholder
-// for several accounts. The expression then uses the postings on the other side instead.
+// Some transfers name only the transit account, a placeholder for several accounts. The expression
+// then uses the postings on the other side instead.
 func counterparties(aggregate, account, paid, same string) string {
 	other := "iif(" + paid + ", x.target, x.source)"
 	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +

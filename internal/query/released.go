@@ -12,9 +12,10 @@ import (
 	"juno"
 )
 
-// The Go type of an error does not cross the network, and nodes of earlier releases send no
-// SQLSTATE either. This file is the one place that recognizes such errors by their texts.
-// Released programs do that too, so the texts are part of the protocol, and tests pin them.
+// The Go type of an error does not cross the network, and nodes of release 0.9.0 send some errors
+// without a SQLSTATE that identifies them. This file is the one place that recognizes such errors
+// by their texts. Programs of that release do so too, so the texts are part of the protocol, and
+// tests pin them.
 
 // pattern compiles an expression on first use, because most runs of a program need none.
 func pattern(expression string) func() *regexp.Regexp {
@@ -34,7 +35,7 @@ var missingHistory = []struct {
 	{pattern(`^there is no state at ()`), MissingStateAtTime},
 }
 
-// AsMissingHistory recognizes the errors of history.go, from this process or a node of any release.
+// AsMissingHistory recognizes the errors of history.go, from this process or from a node.
 func AsMissingHistory(err error) (MissingHistory, bool) {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok {
@@ -49,36 +50,22 @@ func AsMissingHistory(err error) (MissingHistory, bool) {
 	return MissingHistory{}, false
 }
 
-// states maps the messages of errors that come without a SQLSTATE to their SQLSTATEs. It is
-// tried in order.
+// states maps the messages of errors that come without a SQLSTATE to their SQLSTATEs. Those are the
+// errors of juno.CheckArgs, and the refusals of a contract or a command that a query has run. The
+// list is tried in order.
 var states = []struct {
 	message func() *regexp.Regexp
 	state   string
 }{
-	{pattern(`^no such table`), "42P01"},
-	{pattern(`^no such column`), "42703"},
-	{pattern(`^relation .* does not exist$`), "42P01"},
-	{pattern(`^schema .* does not exist$`), "3F000"},
-	{pattern(`^(type|role) .* does not exist$`), "42704"},
-	{pattern(`^ambiguous column`), "42702"},
-	{pattern(`^(no such function|wrong number of arguments)`), "42883"},
-	{pattern(`^parameter \S+ has no value`), "42P02"},
-	{pattern(`^\d+ (arguments|parameters), at most`), "54023"},
+	{pattern(`^\d+ arguments, at most`), "54023"},
 	{pattern(`^arguments of more than`), "54000"},
 	{pattern(`is not (a time|a date)$`), "22007"},
 	{pattern(`is not an amount$`), "22P02"},
 	{pattern(`(overflow|out of range)`), "22003"},
 	{pattern(`division by zero`), "22012"},
-	{pattern(`^more than one row returned`), "21000"},
-	{pattern(`^LIMIT must not`), "2201W"},
-	{pattern(`^OFFSET must not`), "2201X"},
-	{pattern(`^the statement ran longer`), "57014"},
-	{pattern(`^the answer has more than`), "54000"},
 	{pattern(`memory`), "53200"},
 	{pattern(`^entry \d+ is not there`), "22023"},
-	{pattern(`^(cannot|an? [a-z-]+ (meets|is not)|.* (wants|takes) )`), "42804"},
-	{pattern(`must appear in GROUP BY|neither grouped`), "42803"},
-	{pattern(`^the SQL engine failed`), "XX000"},
+	{pattern(` (wants|takes) `), "42804"},
 }
 
 // StateOf returns the SQLSTATE of a query's error, or "" if none is known.
@@ -98,33 +85,6 @@ func StateOf(err error) string {
 		}
 	}
 	return ""
-}
-
-// IsUndefined reports whether an error says that a query names a table or a column that the
-// node does not have.
-func IsUndefined(err error) bool {
-	state := StateOf(err)
-	return state == "42P01" || state == "42703"
-}
-
-// RefusesClock reports whether an error is the refusal by release 0.3.0 of a setting that later
-// releases added to the prefix, such as the clock.
-func RefusesClock(err error) bool {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	return ok && q.Message == "SET STATEMENT: want dialect, timezone or quotients"
-}
-
-// unknownToken matches the errors of the lexer of release 0.2.0, which reads the whole text before
-// it meets the prefix. A current node reports one only for a text that no release accepts.
-var unknownToken = pattern(
-	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
-
-// RefusesPrefix reports whether an error may come from release 0.2.0 or an earlier one, which
-// accept no prefix at all.
-func RefusesPrefix(err error) bool {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	return ok && (q.Offset == 0 && strings.EqualFold(q.Message, `syntax error near "SET"`) ||
-		unknownToken().MatchString(q.Message))
 }
 
 var commandTooLong = pattern(`text of \d+ bytes, at most`)

@@ -66,9 +66,8 @@ func TestStateOfReleasedErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"receipt of entry 3: entries 1 to 7 are not held here":     "55000",
 		"the report needs entries 1 to 7, which are not held here": "55000",
-		"no such table: journal":                                   "42P01",
-		"no such column: payment_id":                               "42703",
-		"division by zero":                                         "22012",
+		"40000 arguments, at most 32766":                           "54023",
+		"E-DIV0: division by zero":                                 "22012",
 		"something else":                                           "",
 	} {
 		if got := StateOf(&juno.QueryError{Message: text}); got != want {

@@ -55,7 +55,7 @@ const (
 // and TimeZone.
 func Decode(q juno.Query) (r Request, err error) {
 	fields := Settings{Dialect: q.Dialect, TimeZone: q.TimeZone}
-	if fields.Dialect == juno.DialectJuno { // so that older nodes accept it
+	if fields.Dialect == juno.DialectJuno { // the default needs no prefix
 		fields.Dialect = ""
 	}
 	r.Query = q

@@ -55,7 +55,7 @@ type Writes struct {
 	// the preceding entry. It decides default dates, so a transaction passes the time of its newest
 	// write.
 	Time juno.Millis
-	// Steps would be committed as one atomic batch. Nodes of earlier releases refuse them.
+	// Steps would be committed as one atomic batch.
 	Steps []Step
 	// Sums are applied in the entry of the last step, which must be empty. A request with a Report
 	// cannot have sums.

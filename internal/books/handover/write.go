@@ -56,13 +56,8 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	}
 	claim.First = firstHeld(ctx, ledger)
 	report, err := write(ctx, ledger, path, claim, &o)
-	// The queries of the newest version may use a table that the nodes do not have, or need entries
-	// that the ledger lacks.
-	if query.IsUndefined(err) {
-		claim.Reduced = "the nodes run an earlier release"
-		err = fmt.Errorf("--after, --currency and packages of version %d need upgraded nodes: %w",
-			Version, err)
-	} else if err != nil && query.StateOf(err) == query.StateNotHeld {
+	// The queries of the newest version may need entries that the ledger lacks.
+	if query.StateOf(err) == query.StateNotHeld {
 		claim.Reduced = "the ledger lacks early entries"
 	}
 	// Fall back to version 1, unless the caller has asked for a version or for something that needs

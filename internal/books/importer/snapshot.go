@@ -51,10 +51,10 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	if err == nil || query.IsMissing(err, query.MissingForReport) {
 		return found || err != nil
 	}
-	// The query has failed for another reason: the balances do not fit a report, or the nodes are
-	// of an earlier release. Fall back to two queries that need little memory. The first fails if
-	// the ledger lacks the history for the day before. The second finds entries that were dated
-	// ahead, but reads every reference.
+	// The query has failed for another reason, for example because the balances do not fit a
+	// report. Fall back to two queries that need little memory. The first fails if the ledger lacks
+	// the history for the day before. The second finds entries that were dated ahead, but reads
+	// every reference.
 	ignore := func([]juno.Value) error { return nil }
 	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date))
 	if err == nil && b.rules >= juno.RulesAtomic {
@@ -84,7 +84,7 @@ func (c *checker) dateLost(
 		later = minus(later, booked)
 		return nil
 	}, g.through.String(), g.account, g.currency)
-	if err != nil { // nodes of earlier releases report missing history like any other failure
+	if err != nil { // the ledger may lack the history for that day
 		g.estimated = true
 		return present, c.books.ctx.Err()
 	}

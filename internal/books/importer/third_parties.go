@@ -73,7 +73,7 @@ func (c *checker) isThirdParty(g *register, it *item, o imports.Origin) bool {
 	if g.open == nil {
 		g.open = map[imports.Place]bool{}
 		const query = "SELECT log_index, entry, reference FROM open_items(?, ?)"
-		// Nodes of an earlier release, or without the whole log, cannot tell.
+		// Nodes without the whole log cannot tell.
 		_ = c.books.each(query, func(row []juno.Value) error {
 			g.open[placeIn(row)] = true
 			return nil

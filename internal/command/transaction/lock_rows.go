@@ -41,9 +41,8 @@ func mayLock(q juno.Query) bool {
 // returns the query to run. If COMMIT should check a different query, it also returns that query's
 // text.
 //
-// rows.Without(nil) is the user's query without SKIP LOCKED, which nodes of earlier releases
-// refuse. leftUnlocked matters only for a valid query, since an invalid one gets an error instead
-// of a warning.
+// leftUnlocked matters only for a valid query, since an invalid one gets an error instead of a
+// warning.
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,
 ) (q juno.Query, checked string, err error) {
@@ -55,7 +54,7 @@ func (s *Session) lockRows(
 	clause, _ := rows.Lock()
 	// skips says that the clause has SKIP LOCKED. named has the keys that the query's conditions
 	// name, and all says that there is nothing else to lock.
-	skips := clause.Skip != [2]int{}
+	skips := clause.Skip
 	named, all := namedWithin(scope.From(ctx), rows)
 	// SKIP LOCKED has to leave busy rows out of the result, which only the loop below does. That
 	// needs a table with a key column, which Listed reports.
@@ -113,7 +112,7 @@ func (s *Session) lockRows(
 func (s *Session) lockAll(
 	ctx context.Context, rows []reach.Row, clause parse.Lock,
 ) (fresh bool, busy []reach.Row, _ error) {
-	mode, skips := lockShare, clause.Skip != [2]int{}
+	mode, skips := lockShare, clause.Skip
 	if clause.Exclusive {
 		mode = lockExclusive
 	}

@@ -223,11 +223,8 @@ func isReader(ctx context.Context, query Query, client string) bool {
 // entriesAt returns the journal entries of one command.
 func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.PostedEntry, error) {
 	const text = "SELECT entry, actor, reference, date, memo, tags, reverses_reference, " +
-		"reversed_by, committed_at, %s FROM journal WHERE log_index = ? ORDER BY entry"
-	heads, _, err := query.All(ctx, at, fmt.Sprintf(text, "forced"), juno.IndexValue(index))
-	if sqlquery.IsUndefined(err) { // nodes of earlier releases force nothing
-		heads, _, err = query.All(ctx, at, fmt.Sprintf(text, "0"), juno.IndexValue(index))
-	}
+		"reversed_by, committed_at, forced FROM journal WHERE log_index = ? ORDER BY entry"
+	heads, _, err := query.All(ctx, at, text, juno.IndexValue(index))
 	if err != nil {
 		return nil, err
 	}
@@ -278,9 +275,6 @@ func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]st
 	}
 	rows, _, err = query.All(ctx, at, "SELECT entry, payment_id FROM transfers "+
 		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
-	if sqlquery.IsUndefined(err) {
-		return nil, nil // nodes of earlier releases have neither the column nor ids
-	}
 	for _, row := range rows {
 		ids[row[0].Integer] = syntax.StatementID(row[1].Text)
 	}

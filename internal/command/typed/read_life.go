@@ -94,9 +94,6 @@ func (l *life) around(first []lifeEvent) ([]juno.PaymentEvent, error) {
 
 // result returns the collected events in the order of the log.
 func (l *life) result() (all []juno.PaymentEvent, _ error) {
-	if sqlquery.IsUndefined(l.err) {
-		return nil, nil // nodes of earlier releases lack the columns
-	}
 	slices.SortStableFunc(l.events, func(a, b lifeEvent) int {
 		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.entry, b.entry))
 	})

@@ -2,7 +2,6 @@ package backend
 
 import (
 	"context"
-	"regexp"
 
 	"juno"
 	"juno/client"
@@ -148,32 +147,7 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 		}
 		args, columns, err = sql.Describe(text, given, schema.Tables)
 	}
-	if err != nil || !selectsAll.MatchString(text) || !k.lacksColumns(ctx) {
-		return args, columns, err
-	}
-	// Only the nodes know what * stands for in their release, so the statement is run with NULL
-	// arguments to learn its columns.
-	q := juno.Query{Text: text, Args: make([]juno.Arg, len(args))}
-	if rows, err := unordered(k).Query(ctx, q); err == nil {
-		columns = rows.Columns()
-		_ = rows.Close() // it was only read
-	}
-	return args, columns, nil
-}
-
-// selectsAll matches a query that may have * among its results.
-var selectsAll = regexp.MustCompile(`(?i)\*\s*(,|from\b)|\btable\b`)
-
-// lacksColumns reports whether the nodes run a release whose tables have fewer columns. The nodes
-// are no longer asked once they have the columns, so a later downgrade goes unnoticed.
-func (k *Remote) lacksColumns(ctx context.Context) bool {
-	if k.schemas.complete.Load() {
-		return false
-	}
-	v, err := k.value(ctx,
-		"SELECT count(*) FROM columns WHERE table_name = 'accounts' AND name = 'available'")
-	k.schemas.complete.Store(err == nil && v.Integer > 0)
-	return err == nil && v.Integer == 0
+	return args, columns, err
 }
 
 // ClientOf implements Backend.

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"juno"
@@ -18,8 +17,6 @@ type schemas struct {
 	schemaCache
 	// ofOneNode is for local reads, which must not queue behind a read that awaits a quorum.
 	ofOneNode schemaCache
-	// complete says that the nodes have been seen to have the columns of this release.
-	complete atomic.Bool
 }
 
 // schemaCache has the schema that each scope has last read.

@@ -44,8 +44,7 @@ type Statement struct {
 type Lock struct {
 	Exclusive bool // FOR UPDATE or FOR NO KEY UPDATE
 	NoWait    bool
-	// Skip has the start and end offsets of the last SKIP LOCKED, or zeros if there is none.
-	Skip [2]int
+	Skip      bool // some clause has SKIP LOCKED
 	// Queries lists the queries that have such a clause. Of lists the tables after OF, and All is
 	// true if some clause has no OF.
 	Queries []*Query

@@ -135,7 +135,9 @@ func (p *Parser) lockingClause(q *Query) {
 		p.Lock.Of = append(p.Lock.Of, p.WantName("a table").Text)
 	}
 	if p.IsWords("skip", "locked") {
-		p.Lock.Skip = [2]int{p.Take().Start, p.Take().End}
+		p.Take()
+		p.Take()
+		p.Lock.Skip = true
 	} else if p.Word("nowait") {
 		p.Lock.NoWait = true
 	}

@@ -133,8 +133,7 @@ func (r *Rows) Named() (rows []Row, all bool) {
 	return rows, all
 }
 
-// Without returns the query with a condition that leaves out the given rows. It also removes the
-// last SKIP LOCKED, which nodes of earlier releases refuse.
+// Without returns the query with a condition that leaves out the given rows.
 func (r *Rows) Without(rows []Row) juno.Query { return r.filtered(rows, "NOT IN") }
 
 // Only returns the text of the query restricted to the given rows, or "" if there are no rows or
@@ -147,11 +146,9 @@ func (r *Rows) Only(rows []Row) string {
 }
 
 // filtered returns the query with the condition "key column operator (values of rows)" for each
-// locked table that has some of the rows. operator is IN or NOT IN. The last SKIP LOCKED is
-// replaced by spaces, so that the offsets of the parsed query stay valid.
+// locked table that has some of the rows. operator is IN or NOT IN.
 func (r *Rows) filtered(rows []Row, operator string) juno.Query {
-	out, skip := r.query, r.parsed.Lock.Skip
-	out.Text = out.Text[:skip[0]] + strings.Repeat(" ", skip[1]-skip[0]) + out.Text[skip[1]:]
+	out := r.query
 	var conditions []string
 	for place, t := range r.tables {
 		var quoted []string
