@@ -18,8 +18,7 @@ var (
 		Status: http.StatusConflict, Reason: reasonUsed,
 		Title: juno.ErrReused.Error() + ": it is the one at index 1",
 	}
-	saysTooOld         = problem{Status: http.StatusConflict, Reason: reasonTooOld, Title: "old"}
-	releasedSaysTooOld = problem{Status: http.StatusConflict, Title: juno.ErrTooOld.Error()}
+	saysTooOld = problem{Status: http.StatusConflict, Reason: reasonTooOld, Title: "old"}
 )
 
 // falseConflict is a proxy that forwards every command, and reports a conflict.
@@ -140,21 +139,19 @@ func TestClientsPayOnceAfterAFalseConflict(t *testing.T) {
 func TestClientsPayOnceAfterAFalseTooOld(t *testing.T) {
 	const postings = `debit "alice" 0.01 USD, credit "bob" 0.01 USD`
 	eachLibrary(t, func(t *testing.T, d *driver) {
-		for _, says := range []*problem{&saysTooOld, &releasedSaysTooOld} {
-			s := newSite(t, Options{})
-			l := d.open(s, &falseConflict{site: s, says: says}, true)
-			for i, text := range []string{
-				cent, `Post ` + postings, `Post memo " ref \"r\"" ` + postings,
-				`Post ref "memo"##CODE` + cent,
-			} {
-				l.fails("NumberTooOld", "send", text)
-				if paid := s.count(countCents); paid != i+1 {
-					t.Fatalf("%s: %d payments after %d calls", text, paid, i+1)
-				}
-			}
-		}
 		s := newSite(t, Options{})
 		l := d.open(s, &falseConflict{site: s, says: &saysTooOld}, true)
+		for i, text := range []string{
+			cent, `Post ` + postings, `Post memo " ref \"r\"" ` + postings,
+			`Post ref "memo"##CODE` + cent,
+		} {
+			l.fails("NumberTooOld", "send", text)
+			if paid := s.count(countCents); paid != i+1 {
+				t.Fatalf("%s: %d payments after %d calls", text, paid, i+1)
+			}
+		}
+		s = newSite(t, Options{})
+		l = d.open(s, &falseConflict{site: s, says: &saysTooOld}, true)
 		l.fails("NumberTooOld", "post", pay("alice", "bob", "0.01"), named{"reference": "r"})
 		l.fails("NumberTooOld", "post", pay("alice", "bob", "0.01"), named{"idempotency_key": "k"})
 		if paid := s.count(countCents); paid != 2 {

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"net/http"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -12,24 +13,27 @@ func TestClientsSignEachAsOneBatch(t *testing.T) {
 	calls := slices.Concat(everyCall, []any{dear, inner("command", "(+ 1 2)"), dear})
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		var outcomes [2][]struct{ Status, Code, Message, Value string }
-		for i, want := range []int{2, 0} { // the program begins a second batch
-			s := signingSite(t)
-			s.options.Sign = nil
-			var batches atomic.Int64
-			l := d.open(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				if each := r.URL.Path == "/v1/batches/each"; each && want == 0 {
-					r.Body = http.NoBody // this gives the answer of release 0.5.0
-				} else if each {
-					batches.Add(1)
-				}
-				s.ServeHTTP(w, r)
-			}), true)
-			l.get(&outcomes[i], "apply_each", calls...)
-			if got := batches.Load(); got != int64(want) {
-				t.Errorf("%d batches, want %d", got, want)
+		s := signingSite(t)
+		s.options.Sign = nil
+		var batches atomic.Int64
+		l := d.open(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Path == "/v1/batches/each" {
+				batches.Add(1)
 			}
-			s.wantCell("17.5", bobBalance)
+			s.ServeHTTP(w, r)
+		}), true)
+		l.get(&outcomes[0], "apply_each", calls...)
+		if got := batches.Load(); got != 2 { // the program begins a second batch
+			t.Errorf("%d batches, want 2", got)
 		}
+		s.wantCell("17.5", bobBalance)
+
+		// A batch has no cosigners, so a cosigned list is sent one command at a time.
+		s = signingSite(t)
+		bob := filepath.Join(s.ledger.Directory().Path, "keys", "bob.key")
+		d.open(s, s, true).get(&outcomes[1], "with_options", inner("apply_each", calls...),
+			named{"cosigners": []string{bob}})
+		s.wantCell("17.5", bobBalance)
 		if len(outcomes[0]) != len(calls) || !slices.Equal(outcomes[0], outcomes[1]) {
 			t.Errorf("in batches: %+v\none by one: %+v", outcomes[0], outcomes[1])
 		}

@@ -100,7 +100,7 @@ func TestClientsIdleWorker(t *testing.T) {
 // conflicts answers the first commands with a conflict, and keeps the bodies of all.
 type conflicts struct {
 	*site
-	title  string
+	says   *problem
 	first  int32
 	seen   atomic.Int32
 	bodies sync.Map
@@ -115,7 +115,7 @@ func (c *conflicts) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = body.ReadFrom(r.Body)
 	c.bodies.Store(body.String(), true)
 	if c.seen.Add(1) <= c.first {
-		refuse(w, &problem{Status: http.StatusConflict, Title: c.title})
+		refuse(w, c.says)
 		return
 	}
 	again := httptest.NewRequest(r.Method, "http://"+r.Host+r.URL.Path, &body)
@@ -128,15 +128,15 @@ func TestClientsSignAgainOnlyAfterAFinalConflict(t *testing.T) {
 		const signedMax = 64
 		const text = `Post ref "r" debit "alice" 1 USD, credit "bob" 1 USD`
 		for _, c := range []struct {
-			title             string
+			says              *problem
 			conflicts, signed int32
 			exception         string
 		}{
-			{juno.ErrReused.Error() + ": it is on its way", 2, 1, ""},
-			{juno.ErrTooOld.Error(), signedMax - 1, signedMax, ""},
-			{juno.ErrTooOld.Error(), signedMax, signedMax, "NumberTooOld"},
+			{&saysTaken, 2, 1, ""},
+			{&saysTooOld, signedMax - 1, signedMax, ""},
+			{&saysTooOld, signedMax, signedMax, "NumberTooOld"},
 		} {
-			h := &conflicts{site: newSite(t, Options{}), title: c.title, first: c.conflicts}
+			h := &conflicts{site: newSite(t, Options{}), says: c.says, first: c.conflicts}
 			if l := d.open(h.site, h, true); c.exception == "" {
 				l.applied("send", text)
 			} else {
@@ -147,7 +147,7 @@ func TestClientsSignAgainOnlyAfterAFinalConflict(t *testing.T) {
 				signed++
 			}
 			if signed != c.signed {
-				t.Errorf("%d times %q: signed %d times, want %d", c.conflicts, c.title, signed,
+				t.Errorf("%d times %q: signed %d times, want %d", c.conflicts, c.says.Title, signed,
 					c.signed)
 			}
 		}

@@ -252,7 +252,7 @@ func TestClientsRefuseBadAmendments(t *testing.T) {
 // After "too old", which cannot be verified, only a command with its own reference is signed again.
 func TestClientsSignAmendmentsAgain(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
-		h := &conflicts{site: newSite(t, Options{}), title: juno.ErrTooOld.Error(), first: 1}
+		h := &conflicts{site: newSite(t, Options{}), says: &saysTooOld, first: 1}
 		l := d.open(h.site, h, true)
 		for _, text := range []string{
 			`Capture "r" of "bob" id "i"%s amount 1 USD keep`, `Adjust "r"%s for 1 days`,

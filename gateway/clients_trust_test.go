@@ -66,6 +66,7 @@ var feedForgeries = []struct{ pattern, with, want string }{
 	{`12\.50 USD`, "92.50 USD", "the content of entry 6"},
 	{`31322e3530(.*)12\.50`, "39322e3530${1}92.50", "the content of entry 6"},
 	{`,"payload":"\w*"(.*)12\.50`, "${1}92.50", "the content of entry 6"},
+	{`("index":6,.*),"payload":"\w*"`, "$1", "the content of entry 6"},
 	{`("index":6,.*"request":)`, "${1}1", "the content of entry 6"},
 	{`("index":6,.*),"command":.*`, "$1}", "entry 6 is malformed"},
 	{`("index":6,.*)\}`, `$1,"journal":[]}`, "the content of entry 6"},
@@ -97,17 +98,13 @@ func TestClientsCheckTheFeed(t *testing.T) {
 		entries[last-1]["hash"] = entries[0]["hash"]
 		l.fails("Refused: entry 17 of the feed", "prove_entry", entries[last-1])
 
-		// A gateway that has no payloads, and one that misquotes a command under a key.
+		// A gateway that misquotes a command under a key.
 		honest := s.body("/v1/entries?payload=1")
-		for _, feed := range []string{
-			s.body("/v1/entries"), strings.Replace(honest, "bob, 4 USD", "bob, 9 USD", 1),
-		} {
-			f.answers["/v1/entries"] = feed
-			var got []struct{ Command struct{ Text string } }
-			l.get(&got, "follow", 1, last)
-			if got[11].Command.Text != `a "memo"##CODEtransfer(alice->bob, 4 USD)` {
-				t.Errorf("entry 12 has the text %s", got[11].Command.Text)
-			}
+		f.answers["/v1/entries"] = strings.Replace(honest, "bob, 4 USD", "bob, 9 USD", 1)
+		var got []struct{ Command struct{ Text string } }
+		l.get(&got, "follow", 1, last)
+		if got[11].Command.Text != `a "memo"##CODEtransfer(alice->bob, 4 USD)` {
+			t.Errorf("entry 12 has the text %s", got[11].Command.Text)
 		}
 		for _, forgery := range feedForgeries {
 			pattern := regexp.MustCompile(forgery.pattern)
@@ -168,12 +165,6 @@ func TestClientsFollowEveryMovement(t *testing.T) {
 			t.Errorf("the feed has %d postings, the table %d", postings, want)
 		}
 		honest := s.body("/v1/entries?payload=1&journal=all")
-		f.answers["/v1/entries"] = honest
-		l.fails("Refused: the gateway has postings of journal", "follow", 1, last, all)
-		l = d.open(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Juno-Journal", "all")
-			f.ServeHTTP(w, r)
-		}), false)
 		for _, forged := range []string{`"journal":[{"reference":"r",`, `"journal":[{},{`} {
 			f.answers["/v1/entries"] = strings.Replace(honest, `"journal":[{`, forged, 1)
 			l.fails("Refused: the content of entry 5", "follow", 1, last, all)

@@ -2112,8 +2112,8 @@ class Balance:
     currency: str
     balance: Decimal | Fraction
     book_balance: Decimal | Fraction
-    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
-    # equals one that a program makes of the fields above.
+    # These four are None at a date. They are not compared, so a Balance equals one that a program
+    # makes of the fields above.
     pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
     pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
     available: Decimal | Fraction | None = field(default=None, compare=False)
@@ -2991,8 +2991,7 @@ class Gateway:
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
     ) -> Any:
         """Sends a request as open does, and returns the JSON of the response."""
-        response = self.open(path, body, method, key) if method or key else self.open(path, body)
-        with response:
+        with self.open(path, body, method, key) as response:
             try:
                 return json.load(response)
             except ValueError:
@@ -3026,24 +3025,6 @@ class Gateway:
             if names.count(name) > 1:
                 raise ValueError(f"two columns are named {name!r}: rename one with AS")
         return [dict(zip(names, row)) for row in answer["rows"]]
-
-    def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
-        """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
-        compares a text with its times exactly, and elsewhere takes only milliseconds."""
-        try:
-            return self.ask("/v1/query", body)
-        except Problem as problem:
-            if body["sql"] == sql or problem.details.get("title") != 'syntax error near "SET"':
-                raise
-        try:
-            return self.ask("/v1/query", {**body, "sql": sql})
-        except Problem as problem:
-            if problem.status != 400:
-                raise
-        cut = [query_argument(in_milliseconds(arg)) for arg in args]
-        answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
-        warn_caller("this gateway takes times in whole milliseconds")
-        return answer
 
 
 def is_signed(body: object) -> bool:
@@ -3080,7 +3061,7 @@ def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
 def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
     """Returns the JSON of a query's result, and issues its warnings."""
     body = question_body(sql, args, **options)
-    return with_warnings(retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args)))
+    return with_warnings(retry_read(gateway, functools.partial(gateway.ask, "/v1/query", body)))
 
 
 def with_warnings(answer: Any) -> Any:
@@ -3101,13 +3082,6 @@ def has_microseconds(value: object) -> bool:
     if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
         return False
     return value.astimezone(datetime.UTC).microsecond % 1000 != 0
-
-
-def in_milliseconds(value: object) -> object:
-    if not isinstance(value, datetime.datetime):
-        return value
-    utc = value.astimezone(datetime.UTC)
-    return utc.replace(microsecond=utc.microsecond // 1000 * 1000)
 
 
 def declare_times(sql: str, args: tuple[object, ...]) -> str:
@@ -3158,11 +3132,9 @@ def rules_of(gateway: Gateway) -> int | None:
     """Returns the rules version, or None if the gateway does not say."""
     try:
         rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
-    except (Problem, *LOST) as err:
-        if not isinstance(err, Problem) or err.status != 400:
-            return None
-        rows = []  # an early release has no such table
-    return int(rows[0][0]) if rows else 0
+    except (Problem, *LOST):
+        return None
+    return int(rows[0][0]) if rows else None
 
 
 def refuse_newer_rules(gateway: Gateway, index: int) -> None:
@@ -3708,8 +3680,7 @@ Written = TypeVar("Written")
 
 
 def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
-    """Warns of an explicit None, unless something else makes the call safe to repeat. It is no
-    error, because released programs pass None as the default."""
+    """Warns of an explicit None, unless something else makes the call safe to repeat."""
     if reference is None and not repeatable:
         warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
     return None if isinstance(reference, EllipsisType) else reference
@@ -4070,12 +4041,6 @@ def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> 
     return is_at(find_request(gateway, outcome["client"], request))
 
 
-def is_too_old(conflict: Problem) -> bool:
-    if "reason" in conflict.details:
-        return bool(conflict.details["reason"] == "number_too_old")
-    return "too old" in str(conflict.details.get("title"))  # a gateway of an earlier release
-
-
 def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None]) -> Outcome:
     """prove_taken raises unless it can prove that another command has the request number."""
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
@@ -4086,7 +4051,7 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
     except Problem as err:
         if request is None or err.status != 409:
             raise
-        if is_too_old(err):
+        if err.details.get("reason") == "number_too_old":
             old = NumberTooOld(
                 f"409: the gateway says that request {request} is too old, which cannot be "
                 "verified: check that the command is not in the log before you send it again"
@@ -4185,7 +4150,8 @@ def fits_group(writes: Sequence[Write]) -> bool:
 
 
 def batch_body(writes: Sequence[Write]) -> dict[str, Any]:
-    """Gateways of earlier releases take journal entries only as JSON, and nothing else."""
+    """Returns the body of a batch for the gateway to sign. A journal entry is sent as JSON: the
+    ledger keeps a digest of the texts that the gateway makes of it, which a retry must match."""
     return {
         "entries": [
             w.body if w.path == "/v1/journal" else {"type": "command", "text": w.text}
@@ -4487,28 +4453,6 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
         statement.postings.append(posting | {"amount": amount_text(amount)})
-
-
-def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
-    """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it.
-    Released programs may call it; follow does not."""
-    entry: dict[str, Any] = {"date": day}
-    if verb == "Reverse":
-        entry["reverses"] = unquote(next(tokens, ""))
-    while (word := next(tokens, ";")) not in (";", "}", "run"):
-        if word == "date":
-            entry["date"] = next(tokens, "")
-        elif word in HEADER_FIELDS:
-            if value := unquote(next(tokens, "")):
-                entry[HEADER_FIELDS[word]] = value
-        elif word == "tag":
-            key, value = map(unquote, itertools.islice(tokens, 2))
-            entry.setdefault("tags", {})[key] = value
-        elif word in ("debit", "credit"):
-            account, amount, currency = itertools.islice(tokens, 3)
-            posting = {"account": unquote(account), "side": word, "currency": currency}
-            entry.setdefault("postings", []).append(posting | {"amount": amount_text(amount)})
-    return entry, word
 
 
 # --- deals ----------------------------------------------------------------------------------------
@@ -4831,7 +4775,7 @@ class Dealer:
     def withdrawal(self, file: bytes, *, cancel: bool) -> str:
         if self._signer()[1] not in want_proposal(file).cosigners:
             text = self._own(file).text
-            if not cancel:  # released programs may propose the id again
+            if not cancel:  # the id stays free for another proposal
                 return f"Group ref {quote(deal_reference(text))} {{ }}"
             if not first_clause(text, "id"):
                 raise Refused("not cancelled: a deal without an id can only be withdrawn")
@@ -4944,18 +4888,12 @@ def follow_log(
     while True:
         try:
             with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
-                if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
-                    raise Refused("the gateway has postings of journal commands only: upgrade it")
-                if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
-                    raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
-                if balances and cast(Any, lines).headers.get("Juno-Balances") != "1":
-                    raise Refused("the gateway has no balances in its feed: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry, journal, pending)
+                        check_content(gateway, entry, journal, pending)
                         if balances:
                             entry["balances"] = [balance_of(b) for b in entry.get("balances", ())]
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
@@ -4988,22 +4926,15 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(
-    gateway: Gateway, ledger: bytes, entry: Any, journal: str | None, pending: str | None = None
-) -> None:
+def check_content(gateway: Gateway, entry: Any, journal: str | None, pending: str | None) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
-    if "payload" in entry:
-        payload = unhex(entry["payload"])
-    elif entry["type"] == "command":  # an older gateway has the bytes only in receipts
-        payload = fetch_receipt(gateway, ledger, entry["index"])[1].entry.payload
-    else:
-        payload = None
-    want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
+    payload = unhex(entry.get("payload", ""))
+    want(sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
     signed = None
-    if payload is not None and entry["type"] == "command":
+    if entry["type"] == "command":
         signed = check_signed_fields(entry, payload, altered)
     else:
         want("command" not in entry, altered)
@@ -5179,7 +5110,7 @@ class RequestNumbers:
     def skip_used(self, known: Mapping[str, Any], lag: int) -> None:
         """Continues after the client's highest number, if that is at least lag ahead."""
         free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
-        highest = int(known.get("highest_request", free - 1))
+        highest = int(known["highest_request"])
         with self._lock:
             if not self.next:
                 self.next = free
@@ -5805,14 +5736,10 @@ class Ledger(Gateway, Commands[Outcome]):
         """Adds the outcome of each command to an empty list, as soon as it is known."""
         # A batch has no cosigners, and could not repeat just some of the caller's numbers.
         signer, most = None if self._cosigners or self._numbers.explicit else self.key, len(texts)
-        try:
-            while signer and len(outcomes) < len(texts):
-                known = self._send_first(signer, first_texts(texts[len(outcomes) :], most))
-                outcomes += known
-                most = 2 * len(known)
-        except Problem as err:
-            if err.status not in (400, 403, 404):  # as from a gateway of an earlier release
-                raise
+        while signer and len(outcomes) < len(texts):
+            known = self._send_first(signer, first_texts(texts[len(outcomes) :], most))
+            outcomes += known
+            most = 2 * len(known)
         for text in texts[len(outcomes) :]:
             outcomes.append(self.send(text))
 
@@ -5951,7 +5878,6 @@ class Ledger(Gateway, Commands[Outcome]):
                 at, after = page["index"], page["next"]  # every page shows the same state
                 if after is None:
                     break
-            # Released programs rely on the empty list, so this is no error.
             if account and not found and not self.query(ACCOUNT_SQL, account):
                 warn_caller(f"there is no account {account!r}")
         return found
@@ -6218,20 +6144,6 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     postings = as_async_generator(Ledger.postings)
     open_holds = as_async_generator(Ledger.open_holds)
     follow = as_async_generator(Ledger.follow)
-
-
-# --- deprecated -----------------------------------------------------------------------------------
-# Released functions that the package itself no longer uses.
-
-
-def compact(text: str) -> str:
-    """Removes the space between the tokens of a JSON text."""
-    return re.sub(r'("(?:[^"\\]|\\.)*")|[ \t\r\n]+', lambda m: m[1] or "", text)
-
-
-def to_json(value: object) -> str:
-    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-    return text.replace("\u2028", "\\u2028").replace("\u2029", "\\u2029")
 
 
 # --- scratch --------------------------------------------------------------------------------------

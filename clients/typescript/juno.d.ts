@@ -110,7 +110,7 @@ export interface Balance {
 	currency: string;
 	balance: string;
 	book_balance: string;
-	/** These four are absent at a date, and from a gateway of an earlier release. */
+	/** These four are absent at a date. */
 	pending_debits?: string;
 	pending_credits?: string;
 	/** balance less pending_debits. */
@@ -197,7 +197,7 @@ export interface PendingEntry {
 	/** Why a scheduled payment expired instead of being captured. */
 	code: string | null;
 	postings: PendingPosting[];
-	/** As in a PostedEntry; absent from a gateway of an earlier release. */
+	/** As in a PostedEntry. */
 	life?: PaymentEvent[];
 }
 interface Write {

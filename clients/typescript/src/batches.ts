@@ -71,7 +71,8 @@ const statements = (all: Write[]) => all.map((write) => asStatement(write.text))
 export const fitsGroup = (all: Write[]) =>
   !all.some((write) => isGroup(write.text)) && utf8(statements(all)).length <= GROUP_TEXT_BYTES_MAX;
 
-/** Gateways of earlier releases take journal entries only as JSON, and nothing else. */
+/** Returns the body of a batch for the gateway to sign. A journal entry is sent as JSON: the ledger
+ * keeps a digest of the texts that the gateway makes of it, which a retry must match. */
 export const batchBody = (all: Write[]) => ({
   entries: all.map((w) => (w.path === "/v1/journal" ? w.body : { type: "command", text: w.text })),
 });

@@ -345,7 +345,7 @@ export class Dealer {
   async withdrawal(file: Uint8Array, cancel: boolean): Promise<string> {
     if (!wantProposal(file).cosigners.includes(this.signer.id)) {
       const { text } = await this.own(file);
-      // Released programs may propose the id again.
+      // The id stays free for another proposal.
       if (!cancel) return `Group ref ${quote(dealReference(text))} { }`;
       want(firstClause(text, "id"), "not cancelled: a deal without an id can only be withdrawn");
     }

@@ -1,6 +1,5 @@
 // Follows the log, and checks each line against the bytes that the chain covers.
 
-import { fetchReceipt } from "./binding.ts";
 import { hash, Newer, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
 import { isLost } from "./errors.ts";
 import { additionsMatch, withoutAdditions } from "./feed_changes.ts";
@@ -99,24 +98,9 @@ export async function* followLog(
     let millis = 1000;
     try {
       const { url, response } = await gateway.open(`/v1/entries?from=${index}&${options}`);
-      if (all && response.headers.get("Juno-Journal") !== "all") {
-        await response.body!.cancel();
-        throw new Refused("the gateway has postings of journal commands only: upgrade it");
-      }
-      if (changes && response.headers.get("Juno-Pending") !== "all") {
-        await response.body!.cancel();
-        throw new Refused("the gateway has no pending_changes: upgrade it and the nodes");
-      }
-      if (balances && response.headers.get("Juno-Balances") !== "1") {
-        await response.body!.cancel();
-        throw new Refused("the gateway has no balances in its feed: upgrade it");
-      }
       for await (const line of lines(response, gateway, url)) {
         const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
-        // An older gateway has the bytes only in receipts.
-        const lacking = entry.payload === undefined && entry.type === "command";
-        const receipt = lacking ? (await fetchReceipt(gateway, ledger, index)).r : undefined;
-        const signed = refuseMalformed(index, () => checkContent(entry, receipt?.entry.payload));
+        const signed = refuseMalformed(index, () => checkContent(entry));
         try {
           refuseMalformed(index, () => {
             checkMovements(changes ? withoutAdditions(entry) : entry, all, signed);
@@ -171,17 +155,17 @@ function checkLink(entry: Entry, index: number, before: Hex = entry.prev_hash): 
 type Signed = ReturnType<typeof readCommand>;
 
 /** Requires the decoded fields of an entry to be those of its payload, and returns its command. */
-function checkContent(entry: Entry, ofReceipt?: Uint8Array): Signed | undefined {
+function checkContent(entry: Entry): Signed | undefined {
   const altered = `the content of entry ${entry.index} was altered`;
-  const payload = entry.payload === undefined ? ofReceipt : unhex(entry.payload);
-  want(!payload || hash("", payload) === entry.payload_hash, altered);
+  const payload = unhex(entry.payload ?? "");
+  want(hash("", payload) === entry.payload_hash, altered);
   // The gateway describes a key change as a command, which nobody has signed.
   if (entry.type === "key") delete entry.command;
   if (entry.type !== "command") {
     want(!entry.command, altered);
     return undefined;
   }
-  const [signed, told] = [whole(payload!, readCommand), entry.command!];
+  const [signed, told] = [whole(payload, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
   if ((told.text ?? "") !== signed.text) {
     want(signed.language === 3 && hasIdempotencyKey(signed.text), altered);

@@ -131,7 +131,7 @@ export interface Balance {
   currency: string;
   balance: string;
   book_balance: string;
-  /** These four are absent at a date, and from a gateway of an earlier release. */
+  /** These four are absent at a date. */
   pending_debits?: string;
   pending_credits?: string;
   /** balance less pending_debits. */

@@ -80,6 +80,6 @@ export interface PendingEntry {
   /** Why a scheduled payment expired instead of being captured. */
   code: string | null;
   postings: PendingPosting[];
-  /** As in a PostedEntry; absent from a gateway of an earlier release. */
+  /** As in a PostedEntry. */
   life?: PaymentEvent[];
 }

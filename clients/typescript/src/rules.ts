@@ -1,7 +1,7 @@
 // Compares the rules version of a ledger with what a call needs, and what this library knows.
 
 import { Newer } from "./bytes.ts";
-import { codedProblem, Problem } from "./errors.ts";
+import { codedProblem } from "./errors.ts";
 import type { Gateway } from "./gateway.ts";
 
 export const RULES_JOURNAL = 3;
@@ -12,13 +12,13 @@ const RULES_NEWEST = RULES_PARTIES;
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {
-  let rows: unknown[][] = []; // an early release has no such table
+  const sql = "SELECT value FROM settings WHERE name = 'rules_version'";
   try {
-    ({ rows } = await gateway.run("SELECT value FROM settings WHERE name = 'rules_version'", []));
-  } catch (err) {
-    if (!(err instanceof Problem) || err.status !== 400) return undefined;
+    const [row] = (await gateway.run(sql, [])).rows;
+    return row && Number(row[0]);
+  } catch {
+    return undefined;
   }
-  return Number(rows?.[0]?.[0] ?? 0);
 }
 
 /** Throws Newer if later rules may explain an entry that this library cannot confirm. */

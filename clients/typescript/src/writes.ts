@@ -67,8 +67,7 @@ export const checkOptions = (options: object, known: string[]) =>
   checkNames(options, [...known, "idempotencyKey"]);
 
 /** Returns the idempotency key of a call. An undefined key or reference most likely comes from a
- * missing field, so it gives a warning if a retry would then pay again. An error would stop the
- * released programs that pass on an optional reference. */
+ * missing field, so it gives a warning if a retry would then pay again. */
 export function keyOf(options: Keyed, all: readonly Write[]): string | undefined {
   const key = options.idempotencyKey;
   const valid = "an idempotency key: 1 to 200 visible ASCII characters";

@@ -5,18 +5,19 @@ follows docs/RECEIPTS.md and shares no code with Juno. Read its modules in this 
 encoding, signatures, formats, proofs, witnesses, receipt_json, receipts, and for query receipts
 query_values and query_receipts. The client is in ledger.
 
-The names below are the public interface; the modules are not.
+The names in __all__ are the interface for applications; the modules are not. The other names below
+are the parts of the verifier that juno_export needs.
 """
-
-from types import SimpleNamespace as Thing
 
 from .amounts import Amount, parse_amount
 from .asynchronous import AsyncLedger
 from .batches import Batch
-from .cli import main, verify_file
+from .cli import main as main
 from .deals import Deal, Party
-from .deprecated import compact, to_json
-from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
+from .encoding import U64 as U64
+from .encoding import Reader as Reader
+from .encoding import sha256 as sha256
+from .encoding import whole as whole
 from .errors import (
     Declined,
     Newer,
@@ -28,32 +29,21 @@ from .errors import (
     Unavailable,
     Unknown,
     UnprovenResult,
-    refuse_newer_format,
-    too_new,
-    want,
 )
-from .formats import (
-    TIME_MAX,
-    TYPES,
-    chain_hash,
-    epoch_of,
-    read_answer,
-    read_approvals,
-    read_batch_head,
-    read_certificate,
-    read_change,
-    read_command,
-    read_entry,
-    read_genesis,
-    read_header,
-    read_key_change,
-    read_membership,
-    read_proof,
-    read_result,
-    read_vote,
-    term_text,
-    time_text,
-)
+from .errors import refuse_newer_format as refuse_newer_format
+from .errors import too_new as too_new
+from .errors import want as want
+from .formats import chain_hash as chain_hash
+from .formats import epoch_of as epoch_of
+from .formats import read_approvals as read_approvals
+from .formats import read_batch_head as read_batch_head
+from .formats import read_certificate as read_certificate
+from .formats import read_change as read_change
+from .formats import read_command as read_command
+from .formats import read_entry as read_entry
+from .formats import read_genesis as read_genesis
+from .formats import read_key_change as read_key_change
+from .formats import read_proof as read_proof
 from .journal import (
     Balance,
     Ceiling,
@@ -69,78 +59,38 @@ from .journal import (
     credit,
     debit,
 )
-from .language import language_of
 from .ledger import Ledger
 from .lists import AccountPosting, OpenHold
 from .pending import PendingEntry, PendingPosting
-from .proofs import (
-    CONFIG,
-    check_approvals,
-    check_certificate,
-    check_change,
-    check_final,
-    check_order,
-    in_force,
-    merkle_root,
-    next_epoch,
-)
+from .proofs import CONFIG as CONFIG
+from .proofs import check_approvals as check_approvals
+from .proofs import check_change as check_change
+from .proofs import check_final as check_final
+from .proofs import check_order as check_order
+from .proofs import next_epoch as next_epoch
 from .query_receipts import ProvenQuery, verify_query
-from .receipt_json import in_words, present, read_claimed, read_receipt
-from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
-from .recovery import MODE, id_of, prove_epochs, recovery_sentences
-from .retries import LOST
-from .rules import RULES_NEWEST
+from .receipts import ASSUMPTION as ASSUMPTION
+from .receipts import verify
+from .recovery import MODE as MODE
+from .recovery import id_of as id_of
+from .recovery import prove_epochs as prove_epochs
+from .recovery import recovery_sentences as recovery_sentences
+from .rules import RULES_NEWEST as RULES_NEWEST
 from .scratch import Scratch
-from .signatures import (
-    BASE,
-    BATCH,
-    COMMAND,
-    KEY_CHANGE,
-    MEMBERSHIP,
-    POSSESSION,
-    RESULT,
-    ROOT,
-    VOTE,
-    ZERO,
-    D,
-    L,
-    P,
-    add,
-    check_key,
-    check_signature,
-    decode_point,
-    good_signature,
-    key_id,
-    negative,
-    read_key,
-    small_order,
-    sum_of,
-    to_be_signed,
-)
+from .signatures import POSSESSION as POSSESSION
+from .signatures import check_key as check_key
+from .signatures import check_signature as check_signature
+from .signatures import key_id as key_id
 from .submission import Outcome
 from .trials import Trial
-from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase64
 
 # fmt: off
 __all__ = [
-    "ASSUMPTION", "Amount", "BASE", "BATCH", "Balance", "COMMAND", "CONFIG", "Ceiling", "D",
-    "Floor", "JournalEntry", "KEY_CHANGE", "Kind", "L", "LOST", "Ledger", "MEMBERSHIP",
-    "NewEntry", "Newer", "RULES_NEWEST", "refuse_newer_format", "too_new", "NumberTooOld",
-    "NumberUsed", "Outcome", "P", "POSSESSION", "Posting", "Problem", "RESULT", "ROOT", "Reader",
-    "Refused", "SPACES", "Status", "TIME_MAX", "TYPES", "Thing", "U64", "Unavailable", "Unknown",
-    "UnprovenResult", "VOTE", "WITNESS_ASSUMPTION", "ZERO", "add", "chain_hash", "check_approvals",
-    "check_certificate", "check_change", "check_final", "check_key", "check_order", "check_result",
-    "check_seen", "check_signature", "check_signer", "compact", "credit", "debit", "decode_point",
-    "epoch_of", "good_signature", "in_force", "in_words", "key_id", "language_of", "main",
-    "merkle_root", "negative", "next_epoch", "owner", "parse_amount", "present", "read_answer",
-    "read_approvals", "read_batch_head", "read_certificate", "read_change", "read_checkpoint",
-    "read_claimed", "read_command", "read_entry", "read_genesis", "read_header", "read_key",
-    "read_key_change", "read_membership", "read_proof", "read_receipt", "read_result", "read_vote",
-    "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
-    "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
-    "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
-    "Currencies", "PendingEntry", "PendingPosting", "PendingReference", "AccountPosting",
-    "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial", "Deal", "Party",
-    "Declined", "Condition",
+    "AccountPosting", "Amount", "AsyncLedger", "Balance", "Batch", "Ceiling", "Condition",
+    "Currencies", "Deal", "Declined", "Floor", "JournalEntry", "Kind", "Ledger", "NewEntry",
+    "Newer", "NumberTooOld", "NumberUsed", "OpenHold", "Outcome", "Party", "PaymentEvent",
+    "PendingEntry", "PendingPosting", "PendingReference", "Posting", "Problem", "ProvenQuery",
+    "Refused", "Scratch", "Status", "Trial", "Unavailable", "Unknown", "UnprovenResult", "credit",
+    "debit", "parse_amount", "verify", "verify_query",
 ]
 # fmt: on

@@ -72,7 +72,8 @@ def fits_group(writes: Sequence[Write]) -> bool:
 
 
 def batch_body(writes: Sequence[Write]) -> dict[str, Any]:
-    """Gateways of earlier releases take journal entries only as JSON, and nothing else."""
+    """Returns the body of a batch for the gateway to sign. A journal entry is sent as JSON: the
+    ledger keeps a digest of the texts that the gateway makes of it, which a retry must match."""
     return {
         "entries": [
             w.body if w.path == "/v1/journal" else {"type": "command", "text": w.text}

@@ -20,8 +20,7 @@ Written = TypeVar("Written")
 
 
 def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
-    """Warns of an explicit None, unless something else makes the call safe to repeat. It is no
-    error, because released programs pass None as the default."""
+    """Warns of an explicit None, unless something else makes the call safe to repeat."""
     if reference is None and not repeatable:
         warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
     return None if isinstance(reference, EllipsisType) else reference

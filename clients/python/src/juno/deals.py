@@ -336,7 +336,7 @@ class Dealer:
     def withdrawal(self, file: bytes, *, cancel: bool) -> str:
         if self._signer()[1] not in want_proposal(file).cosigners:
             text = self._own(file).text
-            if not cancel:  # released programs may propose the id again
+            if not cancel:  # the id stays free for another proposal
                 return f"Group ref {quote(deal_reference(text))} {{ }}"
             if not first_clause(text, "id"):
                 raise Refused("not cancelled: a deal without an id can only be withdrawn")

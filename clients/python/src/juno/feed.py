@@ -5,9 +5,8 @@ import json
 import struct
 from collections.abc import Iterator
 from types import SimpleNamespace as Thing
-from typing import Any, cast
+from typing import Any
 
-from .binding import fetch_receipt
 from .encoding import sha256, unhex, whole
 from .errors import Refused, too_new, want
 from .feed_changes import additions_match, without_additions
@@ -43,18 +42,12 @@ def follow_log(
     while True:
         try:
             with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
-                if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
-                    raise Refused("the gateway has postings of journal commands only: upgrade it")
-                if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
-                    raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
-                if balances and cast(Any, lines).headers.get("Juno-Balances") != "1":
-                    raise Refused("the gateway has no balances in its feed: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry, journal, pending)
+                        check_content(gateway, entry, journal, pending)
                         if balances:
                             entry["balances"] = [balance_of(b) for b in entry.get("balances", ())]
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
@@ -87,22 +80,15 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(
-    gateway: Gateway, ledger: bytes, entry: Any, journal: str | None, pending: str | None = None
-) -> None:
+def check_content(gateway: Gateway, entry: Any, journal: str | None, pending: str | None) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
-    if "payload" in entry:
-        payload = unhex(entry["payload"])
-    elif entry["type"] == "command":  # an older gateway has the bytes only in receipts
-        payload = fetch_receipt(gateway, ledger, entry["index"])[1].entry.payload
-    else:
-        payload = None
-    want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
+    payload = unhex(entry.get("payload", ""))
+    want(sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
     signed = None
-    if payload is not None and entry["type"] == "command":
+    if entry["type"] == "command":
         signed = check_signed_fields(entry, payload, altered)
     else:
         want("command" not in entry, altered)

@@ -194,25 +194,3 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
         statement.postings.append(posting | {"amount": amount_text(amount)})
-
-
-def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
-    """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it.
-    Released programs may call it; follow does not."""
-    entry: dict[str, Any] = {"date": day}
-    if verb == "Reverse":
-        entry["reverses"] = unquote(next(tokens, ""))
-    while (word := next(tokens, ";")) not in (";", "}", "run"):
-        if word == "date":
-            entry["date"] = next(tokens, "")
-        elif word in HEADER_FIELDS:
-            if value := unquote(next(tokens, "")):
-                entry[HEADER_FIELDS[word]] = value
-        elif word == "tag":
-            key, value = map(unquote, itertools.islice(tokens, 2))
-            entry.setdefault("tags", {})[key] = value
-        elif word in ("debit", "credit"):
-            account, amount, currency = itertools.islice(tokens, 3)
-            posting = {"account": unquote(account), "side": word, "currency": currency}
-            entry.setdefault("postings", []).append(posting | {"amount": amount_text(amount)})
-    return entry, word

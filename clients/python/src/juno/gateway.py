@@ -142,8 +142,7 @@ class Gateway:
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
     ) -> Any:
         """Sends a request as open does, and returns the JSON of the response."""
-        response = self.open(path, body, method, key) if method or key else self.open(path, body)
-        with response:
+        with self.open(path, body, method, key) as response:
             try:
                 return json.load(response)
             except ValueError:
@@ -177,24 +176,6 @@ class Gateway:
             if names.count(name) > 1:
                 raise ValueError(f"two columns are named {name!r}: rename one with AS")
         return [dict(zip(names, row)) for row in answer["rows"]]
-
-    def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
-        """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
-        compares a text with its times exactly, and elsewhere takes only milliseconds."""
-        try:
-            return self.ask("/v1/query", body)
-        except Problem as problem:
-            if body["sql"] == sql or problem.details.get("title") != 'syntax error near "SET"':
-                raise
-        try:
-            return self.ask("/v1/query", {**body, "sql": sql})
-        except Problem as problem:
-            if problem.status != 400:
-                raise
-        cut = [query_argument(in_milliseconds(arg)) for arg in args]
-        answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
-        warn_caller("this gateway takes times in whole milliseconds")
-        return answer
 
 
 def is_signed(body: object) -> bool:
@@ -231,7 +212,7 @@ def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
 def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
     """Returns the JSON of a query's result, and issues its warnings."""
     body = question_body(sql, args, **options)
-    return with_warnings(retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args)))
+    return with_warnings(retry_read(gateway, functools.partial(gateway.ask, "/v1/query", body)))
 
 
 def with_warnings(answer: Any) -> Any:
@@ -252,13 +233,6 @@ def has_microseconds(value: object) -> bool:
     if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
         return False
     return value.astimezone(datetime.UTC).microsecond % 1000 != 0
-
-
-def in_milliseconds(value: object) -> object:
-    if not isinstance(value, datetime.datetime):
-        return value
-    utc = value.astimezone(datetime.UTC)
-    return utc.replace(microsecond=utc.microsecond // 1000 * 1000)
 
 
 def declare_times(sql: str, args: tuple[object, ...]) -> str:

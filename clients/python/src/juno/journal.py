@@ -113,8 +113,8 @@ class Balance:
     currency: str
     balance: Decimal | Fraction
     book_balance: Decimal | Fraction
-    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
-    # equals one that a program makes of the fields above.
+    # These four are None at a date. They are not compared, so a Balance equals one that a program
+    # makes of the fields above.
     pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
     pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
     available: Decimal | Fraction | None = field(default=None, compare=False)

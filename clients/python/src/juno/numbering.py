@@ -20,7 +20,7 @@ class RequestNumbers:
     def skip_used(self, known: Mapping[str, Any], lag: int) -> None:
         """Continues after the client's highest number, if that is at least lag ahead."""
         free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
-        highest = int(known.get("highest_request", free - 1))
+        highest = int(known["highest_request"])
         with self._lock:
             if not self.next:
                 self.next = free

@@ -15,11 +15,9 @@ def rules_of(gateway: Gateway) -> int | None:
     """Returns the rules version, or None if the gateway does not say."""
     try:
         rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
-    except (Problem, *LOST) as err:
-        if not isinstance(err, Problem) or err.status != 400:
-            return None
-        rows = []  # an early release has no such table
-    return int(rows[0][0]) if rows else 0
+    except (Problem, *LOST):
+        return None
+    return int(rows[0][0]) if rows else None
 
 
 def refuse_newer_rules(gateway: Gateway, index: int) -> None:

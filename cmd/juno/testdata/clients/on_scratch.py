@@ -79,7 +79,7 @@ class OnScratch(unittest.IsolatedAsyncioTestCase):
 
     def test_asyncio_has_every_call(self) -> None:
         lacking = {name for name in dir(juno.Ledger) if name[0] != "_"} - {*dir(juno.AsyncLedger)}
-        self.assertEqual(lacking, {"ask", "ask_query", "ask_write", "next", "url"})
+        self.assertEqual(lacking, {"ask", "ask_write", "next", "url"})
 
 
 unittest.main(warnings="error")
