@@ -40,14 +40,12 @@ func (r *received) Close() error { return nil }
 func TestCursorKeepsItsJournal(t *testing.T) {
 	for name, c := range map[string]struct {
 		cursor  string
-		old     bool // the gateway, during the first run
-		want    int  // of the 6 lines, those with journal=all
-		changes int  // and those with pending=all
+		want    int // of the 6 lines, those with journal=all
+		changes int // and those with pending=all
 	}{
-		"new":                {want: 6, changes: 6},
-		"of 64830f6":         {cursor: `{"ledger":"aaaa","next":1,"journal":"all"}`, want: 6},
-		"released":           {cursor: `{"ledger":"aaaa","next":1,"until":3}`},
-		"new, older gateway": {old: true},
+		"new":        {want: 6, changes: 6},
+		"of 64830f6": {cursor: `{"ledger":"aaaa","next":1,"journal":"all"}`, want: 6},
+		"released":   {cursor: `{"ledger":"aaaa","next":1,"until":3}`},
 	} {
 		b, got := newBooks(t), &received{}
 		if c.cursor != "" {
@@ -55,8 +53,7 @@ func TestCursorKeepsItsJournal(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		for _, old := range []bool{c.old, false} {
-			b.old.Store(old)
+		for range 2 {
 			b.grow(3)
 			b.run(got)
 		}
@@ -67,24 +64,5 @@ func TestCursorKeepsItsJournal(t *testing.T) {
 		if strings.Count(text, "\n") != 6 || strings.Count(text, `"journal"`) != c.want {
 			t.Errorf("%s: want %d lines with journal in\n%s", name, c.want, text)
 		}
-	}
-}
-
-func TestCursorWaitsForItsJournal(t *testing.T) {
-	b, got := newBooks(t), &received{}
-	b.grow(1)
-	b.run(got)
-	b.grow(1)
-	b.old.Store(true)
-	o, warned := b.options(got), ""
-	o.Warn = func(text string) {
-		warned += text
-		b.old.Store(false)
-	}
-	if err := Run(t.Context(), o); err != nil || !strings.Contains(warned, "upgrade that gateway") {
-		t.Errorf("%v, warning %q", err, warned)
-	}
-	if strings.Count(got.String(), `"journal"`) != 2 {
-		t.Errorf("want two lines with journal in\n%s", got)
 	}
 }

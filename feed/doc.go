@@ -35,8 +35,8 @@
 //
 // A new cursor reads with the gateway's parameters journal=all and pending=all, and records that.
 // They add the postings of every movement of money, and the amounts of pending entries. A cursor
-// may lack these parameters if an earlier release began it, or if its first gateway did not support
-// them. It goes on without them, so that its lines keep their form.
+// that an earlier release has begun may lack these parameters. It goes on without them, so that its
+// lines keep their form.
 //
 // # What it does not do
 //

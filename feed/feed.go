@@ -184,9 +184,6 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 			return nil, "", err
 		}
 	}
-	if err := f.checkJournal(); err != nil {
-		return nil, "", err
-	}
 	if f.deliveredAll() {
 		return nil, "", errDelivered
 	}
@@ -210,11 +207,6 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		if len(m.Lines) > 0 && f.at.Until == 0 && len(m.Lines)+len(e.line) > messageBytesMax {
 			f.ahead = e
 			break
-		}
-		if f.stream.journal == "" { // a gateway that confirms journal=all omits nothing
-			if err := f.Source.checkCaptures(ctx, e); err != nil {
-				return nil, "", err
-			}
 		}
 		m.Lines, m.Last, hash = append(m.Lines, e.line...), e.Index, e.Hash
 	}
@@ -276,25 +268,6 @@ func (f *feed) carryOver() (err error) {
 			"recovery may have replaced them", f.at.Next, f.at.Until-1, f.at.Ledger))
 	}
 	f.at.Ledger, f.at.Until = f.stream.ledger, 0
-	return nil
-}
-
-// checkJournal handles a gateway of an earlier release, which ignores the parameter journal or
-// pending. A new cursor, which has no ledger yet, then drops that parameter for good. For any other
-// cursor the read fails, and is retried until a gateway gives the same lines as before.
-func (f *feed) checkJournal() error {
-	if f.stream.journal == f.at.Journal && f.stream.pending == f.at.Pending {
-		return nil
-	}
-	lacks := redact.URL(f.Source.URL) + " gives the postings of journal commands only"
-	if f.stream.journal == f.at.Journal {
-		lacks = redact.URL(f.Source.URL) + " or its nodes give no amounts of pending entries"
-	}
-	if f.at.Ledger != "" {
-		return errors.New(lacks + ", and the cursor wants all: upgrade that gateway")
-	}
-	f.at.Journal, f.at.Pending = f.stream.journal, ""
-	f.Warn(lacks + ": to get all, upgrade that gateway and begin a new cursor")
 	return nil
 }
 

@@ -39,7 +39,6 @@ type books struct {
 	hashes []string // hashes[i] is that of entry i
 	grown  chan struct{}
 	ledger string
-	old    atomic.Bool // the gateway ignores the parameter journal
 }
 
 func newBooks(t *testing.T) *books {
@@ -78,12 +77,10 @@ func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	journal := ""
-	if r.URL.Query().Get("journal") == "all" && !b.old.Load() {
-		w.Header().Set("Juno-Journal", "all")
-		w.Header().Set("Juno-Pending", r.URL.Query().Get("pending"))
+	if r.URL.Query().Get("journal") == "all" {
 		journal = `,"journal":[]`
 	}
-	if w.Header().Get("Juno-Pending") == "all" {
+	if r.URL.Query().Get("pending") == "all" {
 		journal += `,"pending_changes":[]`
 	}
 	follow := r.URL.Query().Get("follow") != ""

@@ -46,8 +46,6 @@ func (e permanentError) Unwrap() error { return e.error }
 type stream struct {
 	ledger  string
 	head    juno.Index // the newest entry when the response began
-	journal string     // the parameter journal, if the gateway knows it
-	pending string     // the parameter pending, if the gateway knows it
 	warning string     // the gateway's warning that its head may be stale, or empty
 	// writers says which copy of the ledger has written which entries; see Message.ID.
 	writers lineage.Writers
@@ -65,11 +63,6 @@ type entry struct {
 	PrevHash string     `json:"prev_hash"`
 	Limited  bool       `json:"limited"` // the token has a scope, and gets no hashes
 	line     []byte     // with its line feed
-
-	// These fields are only for mayOmitCapture.
-	Type    string                `json:"type"`
-	Command struct{ Kind string } `json:"command"`
-	Journal []struct{}            `json:"journal"`
 }
 
 // open requests the entries from the cursor on. It always follows the log, even for Options.Once,
@@ -106,9 +99,8 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
 			"INDEX/HASH", redact.URL(s.URL), response.Header.Get("Juno-Head"))}
 	}
-	r.head, r.journal = juno.Index(number), response.Header.Get("Juno-Journal")
+	r.head = juno.Index(number)
 	r.warning = juno.Clean(response.Header.Get("Juno-Warning"))
-	r.pending = response.Header.Get("Juno-Pending")
 	r.writers = lineage.Parse(response.Header.Get(lineage.Header))
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
