@@ -42,8 +42,7 @@ type book struct {
 
 	coordinator transaction.Coordinator // shared by the writes of both ports; see coordinate.go
 	registry    activity.Registry       // lists the sessions of both ports
-	shared      sharedKey
-	keyCheck    backend.KeyCheck // checks the key of signer; may be nil
+	keyCheck    backend.KeyCheck        // checks the key of signer; may be nil
 
 	// gateway is nil without an HTTP port. It is also nil in the server's own book under
 	// StartBooks, where a router handles the requests.
@@ -96,8 +95,7 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 		if b.keyCheck, err = backend.NewKeyCheck(b.backend, o.SignAs); err != nil {
 			return err
 		}
-		b.shared.client = o.SignAs
-		b.signer = markingSigner{loggedSigner{signer, b}, &b.shared}
+		b.signer = loggedSigner{signer, b}
 	}
 	if b.keyCheck != nil {
 		go b.logKeyChanges()

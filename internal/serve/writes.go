@@ -134,7 +134,7 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	defer release()
 	sent := submission{client: client, first: request, payload: payload}
 	_, err = l.book.write(ctx, sent, func(ctx context.Context) (_ []juno.Outcome, err error) {
-		o, err = l.book.shared.relay(ctx, l.Ledger, client, payload)
+		o, err = l.Ledger.Submit(ctx, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
 	})
