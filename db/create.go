@@ -27,20 +27,17 @@ type Base struct {
 // and delete it, together with the history that a shortened log cannot rebuild.
 func (l *Ledger) fence() error {
 	rules, err := state.Rules((*liveView)(l))
-	if err != nil || rules < juno.RulesAtomic {
+	if err != nil || rules < juno.RulesHold {
 		return err
 	}
 	held, err := l.store.Identity()
 	if err != nil {
 		return err
 	}
-	switch {
-	case rules >= juno.RulesParties:
+	if rules >= juno.RulesParties {
 		return l.store.Raise(held, store.IdentityVersionParties)
-	case rules >= juno.RulesHold:
-		return l.store.Raise(held, store.IdentityVersionHold)
 	}
-	return l.store.Raise(held, store.IdentityVersionFenced)
+	return l.store.Raise(held, store.IdentityVersionHold)
 }
 
 // createRecords is the largest number of elements that create writes at a time.
@@ -105,7 +102,7 @@ func create(
 		return nil, store.Point{}, err
 	}
 	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
-	id := &store.Identity{Version: store.IdentityVersion, Cluster: cluster, Base: base.Pos}
+	id := &store.Identity{Version: store.IdentityVersionFenced, Cluster: cluster, Base: base.Pos}
 	for f := range store.FileSets {
 		// accounted are the records by which the sync point refers to the file. An empty set has
 		// none, and so needs no newer version of the store.

@@ -102,7 +102,7 @@ func makeOld(t *testing.T, l *Ledger, edit func([]store.Record) []store.Record) 
 func checkMigrated(t *testing.T, o Options, m *model, base juno.Index) {
 	t.Helper()
 	l := mustOpen(t, o)
-	if id, err := l.store.Identity(); err != nil || id.Version != store.IdentityVersion ||
+	if id, err := l.store.Identity(); err != nil || id.Version != store.IdentityVersionFenced ||
 		l.store.Holds([]byte{'b'}) || l.store.Holds([]byte{store.SpaceBucket}) {
 		t.Fatalf("identity %+v, %v, or old records are left", id, err)
 	}

@@ -251,7 +251,7 @@ func TestFirstReferenceRaisesTheVersion(t *testing.T) {
 	w := referencedLog(0)
 	w.text(`Post ref "r" debit "bank" 1 USD, credit "shop" 1 USD`)
 	l := mustOpen(t, w.options(t.TempDir()))
-	for i, want := range []byte{4, 4, store.IdentityVersionReferences} {
+	for i, want := range []byte{5, 5, store.IdentityVersionReferences} {
 		mustApply(t, l, w.log.entries[i])
 		_, err := l.Checkpoint(t.Context())
 		if id, errID := l.store.Identity(); errors.Join(err, errID) != nil || id.Version != want {

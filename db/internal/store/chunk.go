@@ -24,18 +24,13 @@ import (
 // have the highest keys, with the newest first, so that no old chunk lies between the records of
 // one write.
 //
-// Earlier releases know only another form: the keys begin with V instead of ~, their version is not
-// inverted, and the mark is chunkedMeta. In that form a single table makes a compaction rewrite all
-// older chunks of a level. A store that those releases can open uses that form as long as the
-// current process has written few chunks. Every store reads both forms.
+// Releases up to 0.9.0 also wrote another form, which a store still reads: the keys begin with V
+// instead of ~, their version is not inverted, and the mark is chunkedMeta.
 const (
 	chunkBytes                   = 1000
 	chunkedMeta, chunkedLastMeta = 1, 2
 	// wholeBytesMax is the longest value that a store with large memtables does not cut.
 	wholeBytesMax = 16 << 10
-	// innerChunksBytesMax is the number of bytes that one process may write as chunks under V, not
-	// counting those that it writes while it creates the store or migrates it to IdentityVersion.
-	innerChunksBytesMax = 8 << 20
 )
 
 // chunkable reports whether a record is to be cut into chunks. Pages of balances are not, because
@@ -58,45 +53,10 @@ func chunkPrefix(mark byte, key []byte, version uint64) []byte {
 	return juno.AppendBytes(juno.AppendU64([]byte{spaceLastChunk}, ^version), key)
 }
 
-// chunkMark returns the mark, and so the form, for the chunks of some records. Before the first
-// chunk under ~, which earlier releases would not find, it raises the store's version so that they
-// refuse it.
-func (s *Store) chunkMark(records []Record) (byte, error) {
-	if s.chunksLast.Load() {
-		return chunkedLastMeta, nil
-	}
-	bytes := 0
-	for i := range records {
-		if s.chunkable(&records[i]) {
-			bytes += len(records[i].Value)
-		}
-	}
-	if bytes == 0 {
-		return chunkedMeta, nil
-	}
-	held, err := s.Identity()
-	if err != nil || held == nil || held.Version < IdentityVersion {
-		// The store is being created or migrated. That ends by writing the identity, so the version
-		// cannot be raised now.
-		return chunkedMeta, err
-	}
-	// Keep the form that earlier releases can read, as long as they can still open the store and
-	// this process has written few chunks.
-	if held.Version < IdentityVersionFenced &&
-		s.innerChunks.Add(int64(bytes)) <= innerChunksBytesMax {
-		return chunkedMeta, nil
-	}
-	if err := s.Raise(held, IdentityVersionFenced); err != nil {
-		return 0, err
-	}
-	s.chunksLast.Store(true)
-	return chunkedLastMeta, nil
-}
-
 // writeChunks writes the chunks of the long records. It returns all records as they must then be
 // written, with a length in place of each long value, and the mark of each. The marks are nil if no
 // record is long.
-func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, error) {
+func (s *Store) writeChunks(records []Record) ([]Record, []byte, error) {
 	var chunks []Record
 	var marks []byte
 	for i := range records {
@@ -107,12 +67,12 @@ func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, erro
 		if marks == nil {
 			records, marks = slices.Clone(records), make([]byte, len(records))
 		}
-		prefix := slices.Clip(chunkPrefix(mark, r.Key, r.Version))
+		prefix := slices.Clip(chunkPrefix(chunkedLastMeta, r.Key, r.Version))
 		for n := 0; n*chunkBytes < len(r.Value); n++ {
 			part := r.Value[n*chunkBytes : min((n+1)*chunkBytes, len(r.Value))]
 			chunks = append(chunks, Record{juno.AppendU32(prefix, uint32(n)), part, r.Version})
 		}
-		records[i].Value, marks[i] = juno.AppendUvarint(nil, uint64(len(r.Value))), mark
+		records[i].Value, marks[i] = juno.AppendUvarint(nil, uint64(len(r.Value))), chunkedLastMeta
 	}
 	if marks == nil {
 		return records, nil, nil

@@ -2,7 +2,9 @@ package store
 
 import (
 	"bytes"
+	"errors"
 	"math"
+	"slices"
 	"testing"
 
 	badger "github.com/dgraph-io/badger/v4"
@@ -74,23 +76,33 @@ func TestCompactionOfAWriteSkipsOlderLongValues(t *testing.T) {
 	}
 }
 
-// TestManyChunksFenceTheStore reads both forms of chunks from one store.
-func TestManyChunksFenceTheStore(t *testing.T) {
-	s := openWithIdentity(t, SmallMemTableBytes, IdentityVersion)
-	inner := juno.Index(innerChunksBytesMax / len(longValue(0)))
-	for index := juno.Index(1); index <= inner+3; index++ {
-		writeLong(t, s, index)
-		held, err := s.Identity()
-		if err != nil {
-			t.Fatal(err)
-		}
-		fenced := held.Version == IdentityVersionFenced
-		if last := s.Holds([]byte{spaceLastChunk}); fenced != (index > inner) || last != fenced {
-			t.Fatalf("entry %d: version %d, chunks under ~: %t", index, held.Version, last)
-		}
+// writeOldChunks writes a long result as releases up to 0.9.0 did, with its chunks under V.
+func writeOldChunks(t *testing.T, s *Store, index juno.Index) {
+	t.Helper()
+	r := RecordAt(AppendResultKey(nil, index), longValue(index), index)
+	prefix := slices.Clip(juno.AppendBytes(juno.AppendU64([]byte{'V'}, r.Version), r.Key))
+	var chunks []Record
+	for part := range slices.Chunk(r.Value, 1000) {
+		chunks = append(chunks, Record{juno.AppendU32(prefix, uint32(len(chunks))), part, r.Version})
 	}
-	if got := spannedBytes(t, s, inner+3); got > innerChunksBytesMax+1<<10 {
-		t.Errorf("the last write spans %d older bytes", got)
+	r.Value = juno.AppendUvarint(nil, uint64(len(r.Value)))
+	if err := errors.Join(s.send(chunks, nil), s.send([]Record{r}, []byte{1})); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestBothFormsOfChunksAreRead(t *testing.T) {
+	const old, entries = 2, 4
+	s := openWithIdentity(t, SmallMemTableBytes, IdentityVersion)
+	for index := juno.Index(1); index <= entries; index++ {
+		if index <= old {
+			writeOldChunks(t, s, index)
+		} else {
+			writeLong(t, s, index)
+		}
+		if got, want := s.Holds([]byte{spaceLastChunk}), index > old; got != want {
+			t.Fatalf("entry %d: chunks under ~: %t, want %t", index, got, want)
+		}
 	}
 	changes, results := s.NewChanges(nil), juno.Index(0)
 	defer changes.Close()
@@ -105,7 +117,7 @@ func TestManyChunksFenceTheStore(t *testing.T) {
 			t.Errorf("result %d has %d bytes, or other ones", results, len(changes.Value))
 		}
 	}
-	if changes.Err != nil || results != inner+3 {
-		t.Errorf("%d results, %v; want %d", results, changes.Err, inner+3)
+	if changes.Err != nil || results != entries {
+		t.Errorf("%d results, %v; want %d", results, changes.Err, entries)
 	}
 }

@@ -86,11 +86,6 @@ type Store struct {
 	raising sync.Mutex
 	// writing is held during Write and AwaitCompaction.
 	writing sync.Mutex
-	// innerChunks counts the bytes that this process has written as chunks under V, except while it
-	// created or migrated the store to IdentityVersion. chunksLast is set once the store writes its
-	// chunks under ~ instead (chunk.go).
-	innerChunks atomic.Int64
-	chunksLast  atomic.Bool
 	// compacted is the time at which AwaitCompaction last checked the levels and let a write pass.
 	// writing guards it.
 	compacted time.Time

@@ -39,12 +39,6 @@ func (s *Store) Write(records []Record) error {
 	if len(records) == 0 {
 		return nil
 	}
-	// mark is the byte that marks a record whose value is cut into chunks, and says under which
-	// keys the chunks are (chunk.go).
-	mark, err := s.chunkMark(records)
-	if err != nil {
-		return err
-	}
 	// The write may fill a memtable. If badger's files have changed, their fingerprints are
 	// updated.
 	defer s.noticeFiles()
@@ -54,7 +48,7 @@ func (s *Store) Write(records []Record) error {
 		return err
 	}
 	// Chunks come first, so that no read finds a long value without its chunks.
-	records, marks, err := s.writeChunks(records, mark)
+	records, marks, err := s.writeChunks(records)
 	if err == nil {
 		err = s.send(records, marks)
 	}
