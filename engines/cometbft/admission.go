@@ -78,8 +78,8 @@ const (
 	addressQuery = "/p2p/filter/addr/"
 	// introductionKey is the key under which a p2p.Peer stores its introduction.
 	introductionKey = "juno"
-	// heartbeatsMark follows the introduction of a node that sends heartbeats. A peer without it is
-	// a legacy member. Earlier releases skip the mark.
+	// heartbeatsMark follows the introduction. Nodes of release 0.9.0 need it: they take a peer
+	// without it for one that sends no heartbeats, and do not wait for it to store certificates.
 	heartbeatsMark = " heartbeats"
 )
 
@@ -166,9 +166,6 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 		return errNoMember
 	}
 	p.Set(introductionKey, who)
-	if !strings.HasSuffix(info.Moniker, heartbeatsMark) {
-		a.node.notary.progress.markLegacy(who.node)
-	}
 	go closeOnQuit(p, a.node.comet.Quit())
 	a.mu.Lock()
 	// The connection is admitted, so its address has one fewer among the newcomers.

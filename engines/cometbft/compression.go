@@ -12,7 +12,7 @@ import (
 
 // compressedBit is set in the id of a CometBFT channel to give the id of its compressed form, whose
 // messages are zstd frames. The channels for blocks and for transactions each have such a form. A
-// peer lists its channels in the handshake, so a peer of release 0.6.0 gets the plain ones.
+// peer lists its channels in the handshake, which shows whether a channel has one.
 //
 // Even small messages are compressed, because the order is kept only within a channel, and a
 // block's proposal must arrive before its parts. The ids stay below 0x80, because CometBFT's size

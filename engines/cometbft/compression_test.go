@@ -37,7 +37,7 @@ func TestCompression(t *testing.T) {
 	message := &protomem.Txs{Txs: [][]byte{tx}}
 	plain := p2p.Envelope{ChannelID: id, Message: message}
 	if got := compress(channelPeer{channel: id}, plain); got != plain {
-		t.Errorf("a peer of release 0.6.0 gets a %T", got.Message)
+		t.Errorf("a channel without a compressed form gets a %T", got.Message)
 	}
 	sent := compress(channelPeer{channel: id | compressedBit}, plain)
 	frame := sent.Message.(*gogotypes.BytesValue).Value

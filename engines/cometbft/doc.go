@@ -46,8 +46,8 @@
 //
 // A command travels from the client to one node, which sends it to the others. A block is held back
 // briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
-// and the port on which its CometBFT listens. A *legacy* member runs release 0.6.0 or an earlier
-// one, and sends none. An observer that lags fetches many blocks at once (follow.go).
+// and the port on which its CometBFT listens. An observer that lags fetches many blocks at once
+// (follow.go).
 //
 // The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
 // against which new entries are validated before they are written. The *tip* is the index and chain
@@ -83,10 +83,9 @@
 //
 // Two nodes that have executed the same blocks have the same log and the same state. Entries are
 // executed as under Juno's own consensus. A client gets the outcome of a logged command when this
-// node and a quorum of voters have stored the certificate. A legacy voter does not report that, and
-// counts as having stored it. After a crash at any point, the blocks that CometBFT holds and the
-// log lacks are executed, and none twice. A state that others send is installed only if a quorum
-// has signed it.
+// node and a quorum of voters have stored the certificate. After a crash at any point, the blocks
+// that CometBFT holds and the log lacks are executed, and none twice. A state that others send is
+// installed only if a quorum has signed it.
 //
 // # What it does not do
 //

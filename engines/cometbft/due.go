@@ -86,7 +86,7 @@ func (a *application) propose(r *abci.RequestPrepareProposal, now time.Time) [][
 // checkSteps returns why steps cannot be the next entries, or nil.
 func (c *txChecker) checkSteps() error {
 	switch {
-	case c.prefix.Rules() < juno.RulesAtomic: // validators of earlier releases would refuse them
+	case c.prefix.Rules() < juno.RulesAtomic: // a log under those rules has none
 		return fmt.Errorf("noop entries need rules version %d", juno.RulesAtomic)
 	case c.prefix.Mode().Halted:
 		return juno.ErrHalted

@@ -18,9 +18,8 @@ import (
 
 // CometBFT's gossip gives a node that is behind one block per round trip, and voters that are close
 // to each other make blocks faster than that. So an observer requests many blocks at once, on a
-// channel that releases up to 0.7.0 do not list in their handshake. A message has its kind (1) and
-// the first height (8). An answer continues with each block and its commit, in CometBFT's encoding
-// and length-prefixed.
+// channel of Juno's own. A message has its kind (1) and the first height (8). An answer continues
+// with each block and its commit, in CometBFT's encoding and length-prefixed.
 const (
 	followChannel = 0x48
 	followAsk     = 1
@@ -111,8 +110,7 @@ func (f *follower) run() {
 		}
 		var ahead []p2p.Peer
 		f.Switch.Peers().ForEach(func(p p2p.Peer) {
-			info, _ := p.NodeInfo().(p2p.DefaultNodeInfo)
-			if info.HasChannel(followChannel) && heightOfPeer(p) >= next+followLead {
+			if heightOfPeer(p) >= next+followLead {
 				ahead = append(ahead, p)
 			}
 		})

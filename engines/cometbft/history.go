@@ -80,8 +80,7 @@ func (n *Node) installHistory(b *bootstrap) (bool, error) {
 }
 
 // fetchHistory restores a verified copy of the ledger up to head from the other members, and opens
-// the copy's log. It returns nil, nil if no member's heartbeat says that it has executed head, as
-// when all are legacy members.
+// the copy's log. It returns nil, nil if no member's heartbeat says that it has executed head.
 func (n *Node) fetchHistory(head juno.Pos) (*wal.Log, error) {
 	source := &historySource{exports: &n.exports, members: *n.options.Known, head: head}
 	all := slices.Concat(source.members.Voters, source.members.Observers)

@@ -37,23 +37,14 @@ type progress struct {
 type member struct {
 	heartbeat
 	heard time.Time
-	// legacy says that it runs release 0.6.0 or an earlier one, which sends no heartbeats.
-	legacy bool
 }
 
-func (m member) alive() bool { return m.legacy || time.Since(m.heard) <= heardWithin }
+func (m member) alive() bool { return time.Since(m.heard) <= heardWithin }
 
 func (p *progress) of(id juno.NodeID) member {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.members[id]
-}
-
-// markLegacy records that a member sends no heartbeats. The mark is removed if one arrives.
-func (p *progress) markLegacy(id juno.NodeID) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.members[id] = member{legacy: true}
 }
 
 // hear records the heartbeat of a member. If this node has reached the target and a quorum of
@@ -68,8 +59,8 @@ func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
 	for _, v := range c.Voters {
 		m := p.members[v.ID]
 		// A heartbeat counts only if it echoes a recent one of this node, so that it cannot be
-		// stale. A legacy voter counts towards the quorum, with a claim of 0.
-		if v.ID == p.id || m.legacy || now.Sub(m.echo.Time()) <= heardWithin {
+		// stale.
+		if v.ID == p.id || now.Sub(m.echo.Time()) <= heardWithin {
 			claims = append(claims, m.executed)
 		}
 	}

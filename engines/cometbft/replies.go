@@ -12,8 +12,7 @@ import (
 // After a disaster, juno recover continues a ledger from the directories of its nodes, and takes
 // the log only up to the last certificate in them. So a client gets an outcome only when this node
 // and a quorum of voters have stored a certificate that covers it. Any set of directories that
-// overlaps every quorum then has the outcome too. Legacy voters are an exception; see
-// notary.stored.
+// overlaps every quorum then has the outcome too.
 
 // reply is an outcome that waits until its certificate is stored by a quorum.
 type reply struct {
@@ -57,14 +56,13 @@ func (n *notary) release() {
 }
 
 // stored returns the newest entry that may be acknowledged: this node and a quorum of voters have
-// stored a certificate that covers it. A legacy voter never says what it has stored. It counts as
-// having stored as much as this node, so that a rolling upgrade stops no payments.
+// stored a certificate that covers it.
 func (n *notary) stored() juno.Index {
 	own, claims := n.proven(), make([]juno.Index, len(n.config.Voters))
 	for i, v := range n.config.Voters {
 		claims[i] = own
-		if m := n.progress.of(v.ID); v.ID != n.options.ID && !m.legacy {
-			claims[i] = m.certified
+		if v.ID != n.options.ID {
+			claims[i] = n.progress.of(v.ID).certified
 		}
 	}
 	return min(own, reachedBy(n.config.Quorum(), claims))

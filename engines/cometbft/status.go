@@ -61,7 +61,7 @@ func (n *Node) Status() cluster.Status {
 	s.Waiting = int64(n.comet.Mempool().Size())
 	s.Peers, s.Reachable = n.peers(s.Config)
 	// Package cluster sets Recalling for a node that has just started, and does not vote yet.
-	s.Recalling = n.syncing(s.Config)
+	s.Recalling = n.comet.ConsensusReactor().WaitSync()
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = cmp.Or(s.Stalled, n.stalled()), juno.Index(n.fetching.Load())
 	// An observer decides no block, so it only needs the entries.
@@ -69,15 +69,6 @@ func (n *Node) Status() cluster.Status {
 		s.Stalled = apart(s.Config, s.ID, n.voterHeights())
 	}
 	return s
-}
-
-// syncing reports whether the node has yet to find the end of the chain. Legacy voters do not say
-// where that end is. If there are any, the node counts as syncing until it has executed a block
-// that was made after its start.
-func (n *Node) syncing(c *juno.EpochConfig) bool {
-	legacy := func(m juno.Member) bool { return n.notary.progress.of(m.ID).legacy }
-	return n.comet.ConsensusReactor().WaitSync() ||
-		n.blockTime.Load() < n.started.UnixMilli() && slices.ContainsFunc(c.Voters, legacy)
 }
 
 // stalled returns why the node gets no blocks, or "".
@@ -191,7 +182,7 @@ func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable b
 		} else if connected[m.ID] {
 			p.Heard = 0
 		}
-		if votes && known.alive() && (connected[m.ID] || relayed && !known.legacy) {
+		if votes && known.alive() && (connected[m.ID] || relayed) {
 			reached++
 		}
 		all = append(all, p)

@@ -111,7 +111,7 @@ func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
 }
 
 // createHomes creates the CometBFT files of all nodes. Each node's config.toml lists the others as
-// peers, because a node of release 0.6.0 finds them in no other way.
+// peers, which a node admits even while it is behind, and may not know the members.
 func createHomes(all []*node) (err error) {
 	for _, n := range all {
 		if n.peer, err = cometbft.CreatePeer(n.home(), n.address); err != nil {

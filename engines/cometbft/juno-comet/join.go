@@ -22,8 +22,8 @@ var joinVerb = cli.Verb{
 Also run it after juno node recover. The node finds its peers through the membership, and fetches
 the history from them.
 
---from is needed if the ledger has moved to CometBFT, or if all other nodes run release 0.6.0. It
-names a folder with another node's public files config.toml and genesis.json in comet/config.
+--from is needed if the ledger has moved to CometBFT. It names a folder with another node's public
+files config.toml and genesis.json in comet/config.
 `,
 	Args:  "DIR",
 	Setup: setupJoin,
