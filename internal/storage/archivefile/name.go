@@ -37,9 +37,9 @@
 // archive, so no reader needs to know of the others. That is the winner, unless the store comes
 // from a function of view.go such as [Pin] or [Through].
 //
-// Releases without timelines would read only the first one. An archive with a record therefore also
-// gets the gap marker, which is named like a part far beyond the last entry, and makes those
-// releases report a gap. See docs/adr/0133-timelines.md.
+// If an archive lost its records, readers would see only the first timeline. An archive with a
+// record therefore also gets the gap marker, which is named like a part far beyond the last entry,
+// and shows such a loss. See docs/adr/0133-timelines.md.
 package archivefile
 
 import (
@@ -64,8 +64,7 @@ type Part struct {
 // stateSuffix ends the name of a part with a state.
 const stateSuffix = ".state"
 
-// timelinesFolder holds the files of all timelines but the first. Releases without timelines do not
-// read those files.
+// timelinesFolder holds the files of all timelines but the first.
 const timelinesFolder = "timelines"
 
 // New returns a part of a ledger's first timeline.

@@ -125,8 +125,8 @@ func claims(ledger juno.ClusterID, markers []string) (all []rank) {
 	return all
 }
 
-// gapMarker returns the name of the object that makes releases without timelines report a gap. They
-// would otherwise take the abandoned end of the first timeline for the ledger.
+// gapMarker returns the name of the object that shows that an archive has timelines. After the loss
+// of a record, readers would otherwise take the abandoned end of the first timeline for the ledger.
 func gapMarker(ledger juno.ClusterID) string {
 	return New(ledger, gapEntry, gapEntry+1, false).Name
 }

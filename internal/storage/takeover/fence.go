@@ -14,10 +14,10 @@ import (
 
 // A fence file says that an operator has chosen a writer, and fences the directories that do not
 // know that writer. It is named LEDGER/fence-WRITER, and holds the node's signature of
-// fenceMessage, so write access to the archive is not enough to make one. A promotion stores one
-// for the releases that cannot read promotion records. Release 0.8.0 stored one when the archive
-// could not take the entries of a resumed writer. archived.go describes a second kind, whose name
-// ends with a hash.
+// fenceMessage, so write access to the archive is not enough to make one. A promotion stores one,
+// so that the replaced writer stays fenced if the archive loses the promotion record. Release 0.8.0
+// stored one when the archive could not take the entries of a resumed writer. archived.go describes
+// a second kind, whose name ends with a hash.
 
 func fencePrefix(ledger juno.ClusterID) string { return ledger.String() + "/fence-" }
 

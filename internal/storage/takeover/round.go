@@ -68,10 +68,9 @@ func (g *Guard) View(store objects.Store, address string) objects.Store {
 }
 
 // enter uploads whatever must precede the files of a timeline, and returns a store whose listings
-// show that timeline. It uploads the record, and the marker of identify. For releases that cannot
-// read records it also uploads two objects: the gap marker, which makes them report a gap in the
-// archive, and the fence file, which stops their writers. An archiver without the node's key leaves
-// out the fence file.
+// show that timeline. It uploads the record, and the marker of identify. Two further objects matter
+// if the archive loses the record: the gap marker shows the loss to readers, and the fence file
+// still stops the replaced writer. An archiver without the node's key leaves out the fence file.
 func (g *Guard) enter(
 	ctx context.Context, r Round, t *archivefile.Timeline,
 ) (objects.Store, error) {
