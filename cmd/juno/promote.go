@@ -61,8 +61,7 @@ round of juno archive or of a gateway stores the record.
 
 Exit code 0 means that the record is stored, unless a warning of --force says otherwise. Exit code 4
 means that DIR accepts writes, but that the record may not be stored: repeat the command. A
-promotion does not end a halt. Release 0.8.0 cannot restore an archive that has a promotion record.
-See docs/FAILOVER.md.
+promotion does not end a halt. See docs/FAILOVER.md.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupPromote, "abandon"),

@@ -68,7 +68,6 @@ func setupContinue(set *flag.FlagSet) cli.Action {
 		fmt.Fprintf(c.Out, "%s continues ledger %s after entry %d, as ledger %s\n", words[1],
 			keys.Genesis.ID().Short(), from.Pos.Index, g.ID())
 		printRecoveryMode(c, recovery.Mode{Halted: from.Mode.Halted})
-		warnOfOldClients(c, from.Mode)
 		o.advise(c.Out, words[1], from.Mode.HoldDeadlines)
 		fmt.Fprintf(c.Out, "next: back up its keys, and retire the original: juno recover "+
 			"adopt DIR %s --ledger %s\n", shellWord(filepath.Join(words[1], "genesis")), g.ID())

@@ -4,7 +4,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"strings"
 
 	"juno"
 	"juno/embedded"
@@ -104,27 +103,5 @@ func printRecoveryMode(c cli.Console, mode recovery.Mode) {
 	}
 	if mode.HoldDeadlines {
 		fmt.Fprintln(c.Out, "  its deadlines are held, until juno resume")
-	}
-}
-
-// warnOfOldClients prints a note if any field of the recovery's mode is set, because releases
-// before 0.5.0 cannot read such a genesis. It names the flags that avoid this, unless the source
-// was restored to a point in time, which no flag changes.
-func warnOfOldClients(c cli.Console, mode recovery.Mode) {
-	if mode == (recovery.Mode{}) {
-		return
-	}
-	fmt.Fprint(c.Err, "note: releases before 0.5.0 cannot read this genesis: upgrade all clients "+
-		"and verifiers first that are so old\n")
-	var flags []string
-	if mode.Halted {
-		flags = append(flags, "with --resume")
-	}
-	if mode.HoldDeadlines {
-		flags = append(flags, "without --hold-deadlines")
-	}
-	if !mode.Rewound {
-		fmt.Fprintf(c.Err, "hint: a new recovery %s needs no upgrade, but accepts commands and "+
-			"makes overdue payments at its start\n", strings.Join(flags, " and "))
 	}
 }

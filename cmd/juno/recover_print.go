@@ -45,10 +45,9 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	// that may have lost the end of their log, and so say as little about the newest entries as a
 	// backup does.
 	var damaged, held juno.Index
-	backups, otherEngine := "", false
+	backups := ""
 	for _, s := range all {
 		damaged, held = max(damaged, s.Damaged), max(held, s.Held)
-		otherEngine = otherEngine || hasOtherEngine(s)
 		if s.TailLost {
 			backups += fmt.Sprintf(" %s counts as a backup.", s.Source)
 		}
@@ -74,10 +73,6 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
 			len(h.Members.Voters), backups)
 	}
-	if held > h.Pos.Index && otherEngine {
-		fmt.Fprintf(c.Err, "note: if a node ran juno-comet 0.6.0 or earlier, %s may have been "+
-			"acknowledged without a certificate\n", salvage.Entries(h.Pos.Index+1, held))
-	}
 }
 
 // printRecovery shows everything that an administrator approves.
@@ -98,7 +93,6 @@ func printRecovery(
 			enrol.Fingerprint(a.Public))
 	}
 	printRecoveryMode(c, p.Head.Mode)
-	warnOfOldClients(c, p.Head.Mode)
 	printWarnings(c, enrol.Warnings(&p.Recovery().Change.Next))
 }
 

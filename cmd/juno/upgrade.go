@@ -28,19 +28,12 @@ deadlines, and version 6 commands between parties. Install this release on every
 is refused unless every voter reports that it can run the new rules. Administrators approve it; in a
 ledger that has none, the key of its node does.
 
-Also install this release first for every gateway and every reader of the change feed. The upgrade
-cannot check them, and an earlier gateway can omit payments from its feed without an error.
-
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
-exports. Clients of earlier releases keep working. See docs/UPGRADING.md.
+exports. See docs/UPGRADING.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupUpgrade,
 }
-
-// upgradeNote is printed after an upgrade, because no node knows all programs that read the ledger.
-const upgradeNote = "note: upgrade every gateway and feed reader before clients use the new " +
-	"rules: an earlier gateway can omit payments, such as scheduled ones, from its feed"
 
 func setupUpgrade(set *flag.FlagSet) cli.Action {
 	far := set.String("connect", "", "upgrade the cluster of this client `directory`")
@@ -96,7 +89,6 @@ func upgradeDirectory(
 		return err
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, index)
-	fmt.Fprintln(c.Err, upgradeNote)
 	return nil
 }
 
@@ -196,7 +188,6 @@ func upgradeCluster(
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d; confirmed by %d of %d voters\n", change.Rules,
 		said, len(k.Members().Voters))
-	fmt.Fprintln(c.Err, upgradeNote)
 	return nil
 }
 
