@@ -5,8 +5,8 @@
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
-// Read update.go first, which writes an archive. Then read.go reads one, and held.go checks which
-// entries a node may drop from its log.
+// Read update.go first, which writes an archive, and repair.go, which fills its gaps. Then read.go
+// reads one, and held.go checks which entries a node may drop from its log.
 //
 // # Concepts
 //

@@ -130,9 +130,9 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	if abridged && end < max(found.Last(), l.end) {
 		return r.sound(short, check)
 	}
-	// The next listing begins with the newest listedParts parts. It begins no earlier than the
-	// first part that was really listed, nor before the end of the placeholder across a gap.
-	l.end, l.from = end, parts[max(0, len(parts)-cmp.Or(l.newest, listedParts))].From
+	// The next listing begins no earlier than the first part that was really listed, nor before the
+	// end of the placeholder across a gap.
+	l.end, l.from = end, l.nextStart(parts, all)
 	l.from = max(l.from, found.Parts[0].From)
 	if l.gap > 0 {
 		l.from = max(l.from, parts[0].To)
@@ -140,6 +140,20 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 		l.from = 0
 	}
 	return parts, all, nil
+}
+
+// nextStart returns the entry with which the next listing begins: the first entry of the earliest
+// of the newest listedParts parts that leads to the end of a chain. It need not be a part of that
+// chain, which may have one long part in place of thousands of short ones.
+func (l *listing) nextStart(chain, all []Part) juno.Index {
+	newest := all[max(0, len(all)-cmp.Or(l.newest, listedParts)):]
+	best, last := ways(newest), chain[len(chain)-1]
+	for _, p := range newest {
+		if best[p.From].end == last.To {
+			return p.From
+		}
+	}
+	return last.From
 }
 
 // endOf returns the last entry of a chain; 0 if it is empty.

@@ -44,8 +44,11 @@ func ReadPartial(
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial
-	// List only from near the receiver's last entry. For an empty receiver that is everything.
-	r.listing = new(listingNear(r.after.Index, time.Now()))
+	// List only from near the receiver's last entry. For an empty receiver that is everything. If
+	// the caller has listed the whole archive, no part of that listing is left out.
+	if !archivefile.IsListed(r.from, ledger) {
+		r.listing = new(listingNear(r.after.Index, time.Now()))
+	}
 	// The argument false makes damage an error where check finds it and no other part can replace
 	// it.
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {

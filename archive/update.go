@@ -94,13 +94,24 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.recordWriters(ctx, last, certified); err != nil {
 		return last, err
 	}
-	for begun := last; last < certified; {
+	if last, err = o.repair(ctx, last, certified); err != nil {
+		return last, err
+	}
+	begun := last
+	for last < certified {
 		to, err := o.writeNext(ctx, last, certified)
 		if err != nil {
 			return last, err
 		}
 		if last = to; o.Progress != nil {
 			o.Progress(int(last-begun), int(certified-begun))
+		}
+	}
+	// If repair has found no part at which a gap can end, the new parts have passed over the listed
+	// ones.
+	if p := o.listing.lastNamed(last); p != nil && p.From > begun+1 {
+		if err := o.exposeEnd(ctx, last); err != nil {
+			return last, err
 		}
 	}
 	o.updated = last

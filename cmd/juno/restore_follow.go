@@ -126,6 +126,12 @@ func followArchive(
 func (f *follower) step(ctx context.Context) error {
 	began, first := time.Now(), f.current.IsZero()
 	f.announced, f.warnings = f.warnings, nil
+	// Like an archiver, a standby lists the whole archive at first, and then once a day (UTC).
+	const day = 24 * time.Hour
+	f.options.KnownEnd = 0
+	if f.current.Truncate(day).Equal(began.Truncate(day)) {
+		f.options.KnownEnd = f.last
+	}
 	r, err := restoreOnce(ctx, f.c, f.path, f.options)
 	switch {
 	case err == nil:

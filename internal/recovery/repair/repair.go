@@ -106,6 +106,9 @@ func (r *Repairer) open(ctx context.Context) (all []*salvage.Source, unread erro
 	for i, address := range append([]string{r.Guard.Archive}, r.Named...) {
 		s, err := salvage.Open(ctx, address, r.Guard.Ledger, r.Warn)
 		if err == nil {
+			if i == 0 {
+				s.KnownEnd = r.Guard.BeforeClose().KnownEnd()
+			}
 			all = append(all, s)
 		} else if address != "" {
 			r.Warn(fmt.Sprintf("repair the log: %v", err))

@@ -96,7 +96,7 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	if got, err := standby.Position(end.Index); got != end {
 		t.Errorf("an older backup has not caught up with %s: %s, %v", end, got, err)
 	}
-	atMost(15, "a takeover")
+	atMost(older/1000+15, "a takeover")
 	standby.pay(1)
 	standby.archive(vault)
 	if _, err := embedded.Open(b.path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
@@ -116,12 +116,14 @@ func TestRoundsAndUpdatesListOnlyTheEnd(t *testing.T) {
 	// This ledger has dropped the earlier entries, so that they need not be read back.
 	shortened, o := t.TempDir()+"/shortened", from(b.export(false), 0)
 	must(Run(t.Context(), shortened, o))
-	must(update(t, vault, standby))
+	known := must(update(t, vault, standby)).Tip.Index
 	b.pay(1)
 	b.archive(vault)
 	must(update(t, vault, shortened))
 	pages, end := serveAged(t, vault, older), b.Head().Pos
-	if got := must(update(t, agedBucket, standby)).Tip; got != end || pages.Load() > 25 {
+	follow := from(agedBucket, 0)
+	follow.Import.Update, follow.KnownEnd = true, known
+	if got := must(Run(t.Context(), standby, follow)).Tip; got != end || pages.Load() > 25 {
 		t.Errorf("an update to %s has listed %d pages, and ends at %s", end, pages.Load(), got)
 	}
 	l := must(embedded.OpenReader(shortened, embedded.Options{}))

@@ -107,9 +107,29 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 	return parent, ledger, err == nil
 }
 
-// list lists the archive's parts from the part that has the entry from on, and perhaps some earlier
-// ones. A complete listing is kept for later reads.
-func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
+// list lists the archive's parts for a reader that has the entries up to after. It leaves out most
+// of the earlier parts, unless the remaining ones do not lead to the end of the archive.
+func (s *Source) list(ctx context.Context, after juno.Index) (*archivefile.Listing, error) {
+	if after > 0 && s.KnownEnd == 0 {
+		// This listing is not kept, because a read with it would examine the old parts too.
+		whole, err := archivefile.List(ctx, s.listed(), s.Ledger, 0)
+		if err != nil {
+			return whole, unread(err)
+		}
+		s.KnownEnd = whole.Last()
+		s.Store = archivefile.Pin(s.Store, whole.Timeline)
+	}
+	l, err := s.listFrom(ctx, after)
+	if err != nil || after == 0 || l.Covers(after+1, max(s.KnownEnd, l.Last())) {
+		return l, err
+	}
+	// A long part that begins earlier may have the missing entries.
+	return s.listFrom(ctx, 0)
+}
+
+// listFrom lists the archive's parts from the part that has the entry from on, and perhaps some
+// earlier ones. A complete listing is kept for later reads.
+func (s *Source) listFrom(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err != nil {
 		return l, unread(err)
@@ -146,6 +166,7 @@ func (s *Source) hasAcceptedGap() bool {
 func (s *Source) asPredecessorOf(g *juno.Genesis) {
 	if s.Kind == Archive {
 		s.Store, s.listing, s.timeline = archivefile.ContinuedBy(s.Store, g, s.Ledger), nil, nil
+		s.KnownEnd = 0
 	}
 }
 
@@ -159,7 +180,7 @@ func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.In
 	if err != nil {
 		return false, unread(err)
 	}
-	all, err := winner.Abandoned(ctx, s.Store)
+	all, err := winner.Abandoned(ctx, s.Store, true)
 	if err != nil {
 		return false, unread(err)
 	}

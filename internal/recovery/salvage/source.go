@@ -74,6 +74,9 @@ type Source struct {
 	// Head is confirmed by a quorum of a Running cluster. The receiver must require it, so that no
 	// node can withhold the newest entries.
 	Head juno.Pos
+	// KnownEnd is an entry that an Archive has reached since its last complete listing, or 0. Only
+	// such a listing shows where an archive ends, so a read makes one unless KnownEnd is set.
+	KnownEnd juno.Index
 
 	warn func(string)
 	// warned has the texts that warnf has passed to warn, so that none is repeated.

@@ -84,15 +84,14 @@ func openSource(
 	return s, err
 }
 
-// Archived returns the last entry of s.Archive, according to the names of its files. It lists the
-// files from the source's head on, and goes back only until it finds one that begins no later than
-// the head.
+// Archived returns the last entry of s.Archive, according to the names of its files. It lists all of
+// them, because a long file with an early name can have the last entries.
 func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 	store, err := archivefile.Open(s.Archive)
 	if err != nil {
 		return 0, err
 	}
-	l, err := archivefile.ListAround(ctx, store, s.history.Ledger, s.Pos.Index)
+	l, err := archivefile.List(ctx, store, s.history.Ledger, 0)
 	return l.Last(), err
 }
 

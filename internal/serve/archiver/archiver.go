@@ -190,7 +190,7 @@ func (a *Archiver) upload(ctx context.Context) (juno.Index, error) {
 // isAheadByPeer reports whether the archive is ahead only because another node of the cluster has
 // archived more of the same history. That is the usual case when all nodes have the same flags.
 func (a *Archiver) isAheadByPeer(ctx context.Context) bool {
-	c := a.guard.Compare(ctx, a.to.address)
+	c := a.guard.CompareEnd(ctx, a.to.address)
 	return c.Err == nil && c.Fork == 0 && c.Proven >= c.Tip
 }
 

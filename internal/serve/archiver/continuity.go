@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"juno"
 	"juno/embedded"
@@ -72,8 +71,7 @@ func (a *Archiver) checkContinuity(ctx context.Context, expected juno.Index) err
 
 func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error) {
 	l, err := archivefile.ListAround(ctx, a.guard.View(a.store, a.to.address), a.o.ID, index)
-	holds := func(p archivefile.Part) bool { return p.From <= index && index < p.To }
-	return err == nil && slices.ContainsFunc(l.Parts, holds), err
+	return err == nil && l.Covers(index, index), err
 }
 
 // explainLacking returns the error of a refused round, with the harmless remedy first.

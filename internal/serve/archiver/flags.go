@@ -143,7 +143,11 @@ func (f *Flags) hasArchivedTakeover(
 ) bool {
 	log, err := backend.OpenLog(o, dir.Path)
 	if err == nil {
-		c := log.Internal().Guard().Compare(ctx, f.address)
+		guard := log.Internal().Guard()
+		c := guard.CompareEnd(ctx, f.address)
+		if c.Err == nil && !c.HasTakeover(w) { // only a complete listing shows an absence
+			c = guard.Compare(ctx, f.address)
+		}
 		if errors.Join(c.Err, log.Close()) == nil {
 			return c.HasTakeover(w)
 		}

@@ -14,6 +14,10 @@ import (
 )
 
 // Listing is the objects of one timeline of a ledger, from some entry on.
+//
+// Names sort by the first entry of a part. A listing that does not begin with entry 1 therefore
+// misses a long part that begins earlier, however far that part reaches. Such a listing proves that
+// the archive has an entry, but never that it lacks one.
 type Listing struct {
 	Parts []Part // ascending by their first entries
 	// Markers are the names of the other objects, such as the ones that record writers and halts.
@@ -38,6 +42,16 @@ func (l *Listing) Last() (last juno.Index) {
 // Has reports whether the listing goes back to the given entry: its first part begins with that
 // entry or an earlier one. It does not look for gaps.
 func (l *Listing) Has(index juno.Index) bool { return len(l.Parts) > 0 && l.Parts[0].From <= index }
+
+// Covers reports whether the names of the listed parts have every entry from first to last.
+func (l *Listing) Covers(first, last juno.Index) bool {
+	for _, p := range l.Parts {
+		if p.From <= first {
+			first = max(first, p.To)
+		}
+	}
+	return first > last
+}
 
 // OnlyMarkers is an index beyond all parts. A listing from that entry on has only the markers.
 const OnlyMarkers = 999_999_999_999
@@ -128,12 +142,13 @@ func ListBack(
 	return l, err
 }
 
-// ListAround lists the parts from the one that has the given entry on. It may list some earlier
-// parts too.
+// ListAround lists the parts from one that has the given entry on. It may list some earlier parts
+// too. If no part has the entry, it lists the whole archive.
 func ListAround(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, index juno.Index,
 ) (*Listing, error) {
-	return ListBack(ctx, at, ledger, index, 0, func(l *Listing) bool { return l.Has(index) })
+	found := func(l *Listing) bool { return l.Covers(index, index) }
+	return ListBack(ctx, at, ledger, index, 0, found)
 }
 
 // These optional methods list a store from some name on. The stores of package objects have them,

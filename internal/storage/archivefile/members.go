@@ -130,7 +130,11 @@ func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, erro
 	if oldest.Writer.First > 0 || oldest.Last.Index == unlimited {
 		return findNewest(ctx, first, c.ledger)
 	}
-	l, err := ListAround(ctx, first, c.ledger, oldest.Last.Index)
+	// Every choice of a timeline comes here, so it must not list the whole folder if that has lost
+	// the file with the branch point. The markers prove the changes in any file that is missed,
+	// unless a release without markers has written it.
+	point := oldest.Last.Index
+	l, err := ListBack(ctx, first, c.ledger, point, 0, func(l *Listing) bool { return l.Has(point) })
 	return l.Parts, err
 }
 

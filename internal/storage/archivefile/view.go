@@ -65,6 +65,11 @@ func Listed(at objects.Store, l *Listing) objects.Store {
 	return view{Store: unwrap(at), ledger: l.Timeline.ledger, listed: l}
 }
 
+// IsListed reports whether a store comes from Listed.
+func IsListed(at objects.Store, ledger juno.ClusterID) bool {
+	return viewOf(at, ledger).listed != nil
+}
+
 // Remembering returns a store whose listings show the winner, counting the record r even if the
 // archive has lost it. r may be nil.
 func Remembering(at objects.Store, ledger juno.ClusterID, r *Record) objects.Store {

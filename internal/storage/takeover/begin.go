@@ -45,12 +45,20 @@ var ErrBehind = errors.New("the archive has later entries")
 // write, ErrBehind if it must first catch up, and a refusal that wraps juno.ErrReadOnly if it must
 // not write. Any other error is a failure to decide, such as the end of ctx.
 func (g *Guard) Admit(ctx context.Context) error {
-	c := g.Check(ctx)
+	// A takeover gives up the archived entries that it does not find, so it lists every file. The
+	// start that completes a promotion directly follows one with Prepare, which has done that.
+	takesOver := g.Intent != Ordinary || copymark.IsSet(g.FS, g.Dir)
+	prepared := g.Intent.Has(Promote) && !g.Intent.Has(Prepare)
+	d := quick
+	if takesOver && !prepared {
+		d = exhaustive
+	}
+	c := g.keep(g.compare(ctx, g.address(), d))
 	// A copy that cannot list the archive takes over without the later entries, so one failed
 	// request must not count as an outage. A resume compares twice anyway, and a promotion refuses
 	// unless it is forced.
 	if c.copied && !c.listed && !g.Intent.Has(Prepare|Resume|Promote) {
-		c = g.Check(ctx)
+		c = g.keep(g.compare(ctx, g.address(), d))
 	}
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err

@@ -35,6 +35,19 @@ const (
 	agreedName = "archive.agreed"
 )
 
+// depth says how much of an archive a comparison examines. Each depth includes the ones before it.
+type depth int
+
+const (
+	// quick lists the end of the archive, and skips a file that has agreed before.
+	quick depth = iota
+	// thorough reads even that file.
+	thorough
+	// exhaustive lists the whole archive. Only that proves that no file has later entries than the
+	// log, because the name of a long file can sort far before the end.
+	exhaustive
+)
+
 // search is a comparison that is under way. Hashes are chained, so if the log and the archive agree
 // on one entry, they agree on all earlier ones.
 type search struct {
@@ -45,8 +58,6 @@ type search struct {
 	start juno.Index
 	// agreed is the contents of the file agreedName, or empty.
 	agreed string
-	// thorough says that the search ignores that file.
-	thorough bool
 
 	// members are the memberships that the directory and the files read so far prove.
 	members *verify.Memberships
@@ -59,26 +70,25 @@ type search struct {
 	silent bool
 }
 
-// compare compares the log with the archive at an address, which may be empty. thorough makes it
-// read even the file that has agreed before.
-func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Comparison {
+// compare compares the log with the archive at an address, which may be empty.
+func (g *Guard) compare(ctx context.Context, address string, d depth) *Comparison {
 	if address == "" {
 		return &uncompared
 	}
-	return g.search(ctx, address, thorough).Comparison
+	return g.search(ctx, address, d).Comparison
 }
 
-// search makes a comparison. It lists the archive backwards from the end of the log, so its work
-// normally does not grow with the archive's age.
-func (g *Guard) search(ctx context.Context, address string, thorough bool) *search {
+// search makes a comparison. Unless that is exhaustive, it lists the archive backwards from the end
+// of the log, so its work normally does not grow with the archive's age.
+func (g *Guard) search(ctx context.Context, address string, d depth) *search {
 	c := &Comparison{
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
 		order: lineage.ReadOrder(g.FS, g.Dir), location: location(address),
-		configured: g.isConfigured(address),
+		configured: g.isConfigured(address), depth: d,
 	}
-	s := &search{Comparison: c, guard: g, thorough: thorough}
-	if !thorough {
+	s := &search{Comparison: c, guard: g}
+	if d == quick {
 		s.agreed = g.readAgreed()
 	}
 	s.start, c.Tip = g.Committed()
@@ -91,7 +101,9 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 	name, _, _ := strings.Cut(strings.TrimPrefix(s.agreed, c.archive+"/"), " ")
 	_, known, _ := archivefile.Parse(name)
 	from := c.Tip
-	if known.From > 0 {
+	if d == exhaustive {
+		from = 0
+	} else if known.From > 0 {
 		from = min(from, max(known.From, from-min(from, recentEntries)))
 	}
 	l, err := archivefile.ListBack(ctx, store, g.Ledger, from, known.From,
@@ -172,7 +184,7 @@ func (s *search) findRelatives(ctx context.Context) {
 	if s.start > 0 && len(g.Recoveries) > 0 {
 		_, s.missing = archivefile.Origin(ctx, s.store, g)
 	}
-	if s.alone && (s.copied || s.Behind() || s.thorough) {
+	if s.alone && (s.copied || s.Behind() || s.depth >= thorough) {
 		s.successor = archivefile.Successor(ctx, s.store, g.ID(), func() *juno.Genesis { return g })
 	}
 }

@@ -59,6 +59,7 @@ type Comparison struct {
 	// compared either. Nothing then shows whether the directory is fenced.
 	unknownFence error
 
+	depth depth
 	// exact says that the entry before Fork is proven to agree, so Fork is the very first
 	// difference.
 	exact bool
@@ -81,6 +82,14 @@ type Comparison struct {
 
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
+
+// KnownEnd returns Claimed if the whole archive was listed, and otherwise 0.
+func (c *Comparison) KnownEnd() juno.Index {
+	if c.depth < exhaustive || !c.listed {
+		return 0
+	}
+	return c.Claimed
+}
 
 // otherWriter computes Other. The other writer can begin within the log, because two directories
 // that start at the same ledger time write the same first entry. The loop finds such a writer: one

@@ -63,7 +63,7 @@ func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
 // Only the result for the directory's own archive is remembered. A directory without the "archive"
 // setting remembers a fence from any archive.
 func (g *Guard) searchAgain(ctx context.Context, address string) *search {
-	s := g.search(ctx, address, true)
+	s := g.search(ctx, address, thorough)
 	if g.isOwn(address) || (g.Archive == "" && s.fenced()) {
 		kept := *s.Comparison // other goroutines read it, and the search may go on
 		s.Comparison = new(*g.keep(&kept))

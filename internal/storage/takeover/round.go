@@ -270,7 +270,14 @@ func (g *Guard) sign(record *archivefile.Record, r Round) (err error) {
 // findAncestors chooses the branch point of a new record, which is the end of the last file that
 // agrees with the log. It returns the timelines that supply the entries up to there.
 func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, error) {
-	ancestors, compared, err := s.ancestorsIn(ctx, archivefile.Pin(s.store, s.timeline))
+	winner := archivefile.Pin(s.store, s.timeline)
+	ancestors, compared, err := s.ancestorsIn(ctx, winner, s.Tip)
+	// The record would abandon any file with further entries of the earlier writers. If the files
+	// that were found end before the directory's own entries, a long file may have the rest.
+	reached := len(ancestors) > 0 && ancestors[len(ancestors)-1].Last.Index+1 >= s.order.Writer.First
+	if err == nil && !reached {
+		ancestors, compared, err = s.ancestorsIn(ctx, winner, 0)
+	}
 	if err != nil || compared || s.start == 0 {
 		return ancestors, err
 	}
@@ -281,18 +288,18 @@ func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, err
 	if err != nil {
 		return nil, err
 	}
-	ancestors, _, err = s.ancestorsIn(ctx, archivefile.Through(s.store, s.ledger, start))
+	ancestors, _, err = s.ancestorsIn(ctx, archivefile.Through(s.store, s.ledger, start), 0)
 	return ancestors, err
 }
 
-// ancestorsIn is findAncestors in the timeline that the store shows. If no file that ends within
-// the log agrees with it, the branch point is the end of the last file before the log, and compared
-// is false.
+// ancestorsIn is findAncestors in the timeline that the store shows, which it lists backwards from
+// the entry from. If no file that ends within the log agrees with it, the branch point is the end
+// of the last file before the log, and compared is false.
 func (s *search) ancestorsIn(
-	ctx context.Context, at objects.Store,
+	ctx context.Context, at objects.Store, from juno.Index,
 ) (ancestors []archivefile.Ancestor, compared bool, failure error) {
 	tried, differing := map[string]bool{}, 0
-	_, err := archivefile.ListBack(ctx, at, s.ledger, s.Tip, 0, func(l *archivefile.Listing) bool {
+	_, err := archivefile.ListBack(ctx, at, s.ledger, from, 0, func(l *archivefile.Listing) bool {
 		parts := slices.SortedStableFunc(slices.Values(l.Parts), func(a, b archivefile.Part) int {
 			return cmp.Compare(b.To, a.To)
 		})
