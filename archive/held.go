@@ -20,16 +20,18 @@ const heldFor = listedFor
 // drop those entries without loss. Held reads them back and compares them with the ledger. Parts
 // that have only entries before the log are not compared. to is zero if the range is empty. A
 // caller that repeats the call should pass the same Options, so that a part is usually read only
-// once a day.
+// once a day. After an Update with the same options, to is at most that round's Goal.
 //
 // A part in a cold storage class counts if its entries were read back earlier. Otherwise, unless
 // other parts have those entries, Held fails with the name of the part to restore. After an Update
 // with the same options, it first tries to archive those entries again and to read that copy.
 func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err error) {
-	h := &holding{Options: o, reader: o.reader(ctx), confirmed: o.readBack()}
-	if h.end, err = o.Ledger.Certified(ctx); err != nil {
-		return 0, to, err
+	if !o.archiver || o.goal == 0 {
+		if o.goal, err = o.Ledger.Certified(ctx); err != nil {
+			return 0, to, err
+		}
 	}
+	h := &holding{Options: o, reader: o.reader(ctx), end: o.goal, confirmed: o.readBack()}
 	if o.held == nil {
 		o.held = map[string]time.Time{}
 	}
@@ -65,7 +67,7 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 type holding struct {
 	*Options
 	reader *reader
-	// end is the ledger's newest certified entry. Later entries are not compared.
+	// end is Options.Goal. Later entries are not compared.
 	end juno.Index
 
 	// confirmed is the entry up to which an earlier call has compared the archive; see readBack.

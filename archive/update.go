@@ -53,6 +53,7 @@ type Options struct {
 	lastHeld datadir.Archived // the last result of Held
 	archiver bool             // Update was called, so Held may write too
 
+	goal    juno.Index        // see Goal
 	updated juno.Index        // the result of the last Update; 0 if that has failed
 	tracker *coverage.Tracker // may be nil
 
@@ -72,7 +73,7 @@ var ErrAhead = errors.New("archive is ahead")
 // that is archived. A caller that repeats the call should pass the same Options, which remember
 // what was listed and read.
 func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
-	o.fitting, o.archiver, o.updated = 0, true, 0
+	o.fitting, o.archiver, o.updated, o.goal = 0, true, 0, 0
 	at, err := o.archived(ctx)
 	if err != nil {
 		return 0, err
@@ -82,6 +83,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err != nil {
 		return last, err
 	}
+	o.goal = certified
 	if err := o.continues(at, certified); err != nil {
 		return last, err
 	}
@@ -126,6 +128,11 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	}
 	return last, nil
 }
+
+// Goal returns the newest entry that was certified before the last Update began to upload. A live
+// ledger goes on meanwhile, so a round is judged against this entry, and not against the ledger. If
+// Update has not got that far, Held chooses the goal.
+func (o *Options) Goal() juno.Index { return o.goal }
 
 // reader returns a reader of the archive that shares the listing and the read parts with earlier
 // calls.

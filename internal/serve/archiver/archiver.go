@@ -191,7 +191,7 @@ func (a *Archiver) upload(ctx context.Context) (juno.Index, error) {
 // archived more of the same history. That is the usual case when all nodes have the same flags.
 func (a *Archiver) isAheadByPeer(ctx context.Context) bool {
 	c := a.guard.CompareEnd(ctx, a.to.address)
-	return c.Err == nil && c.Fork == 0 && c.Proven >= c.Tip
+	return c.Err == nil && c.Fork == 0 && c.Proven >= a.o.Goal()
 }
 
 // noteSnapshotStart says where the first entries of the history are, unless the archive has them

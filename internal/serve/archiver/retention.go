@@ -78,9 +78,9 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 	return err
 }
 
-// readBack reads the archived entries back, and fails if the archive does not return all certified
-// ones. For the regular archive it also lets the node drop the entries that were read, unless the
-// tracker distrusts that archive, for example because it has lost entries.
+// readBack reads the archived entries back, and fails if the archive does not return all that were
+// certified before the upload. For the regular archive it also lets the node drop the entries that
+// were read, unless the tracker distrusts that archive, for example because it has lost entries.
 func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 	o, dir := a.o, a.to.dir
 	after, to, err := archive.Held(ctx, o)
@@ -93,8 +93,8 @@ func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 		}
 	}
 	last := max(after, to.Index)
-	if certified, err := o.Ledger.Certified(ctx); err != nil || last >= certified {
-		return err
+	if last >= o.Goal() {
+		return nil
 	}
 	return fmt.Errorf("%s does not give back the entries after %d, so %s keeps them: juno verify "+
 		"%[1]s says more", o.To, last, dir.Path)

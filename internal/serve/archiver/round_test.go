@@ -100,3 +100,18 @@ func TestRoundsContinueAfterALongFile(t *testing.T) {
 		t.Errorf("the round has recorded entry %d, want %d", got, want)
 	}
 }
+
+func TestEntriesDuringARoundDoNotFailIt(t *testing.T) {
+	s := newSite(t, "log_kept = archived\n")
+	s.beforeUpload = func() { s.commit() }
+	for range 3 {
+		want := s.commit()
+		s.must(s.Round(s.Context()))
+		permitted, err := s.ledger.Directory().Archived()
+		s.must(err)
+		recorded := health.Archive.Last(vfs.OS{}, s.path).Index
+		if recorded != want || permitted.To.Index != want {
+			t.Errorf("recorded %d, and read back %d; want %d", recorded, permitted.To.Index, want)
+		}
+	}
+}
