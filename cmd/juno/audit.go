@@ -47,8 +47,6 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 		"time `zone` in which the period ends, for late entries")
 	set.StringVar(&a.options.Currency, "currency", "",
 		"add the financial statements in this reporting `currency`")
-	set.IntVar(&a.options.Version, "package-version", 0,
-		"write this `version` of the format: 1 for verifiers of earlier releases, or 2")
 	set.StringVar(&a.out, "o", "", "write to this new or empty `folder`")
 	set.Uint64Var((*uint64)(&a.options.At), "at", 0,
 		"read the books at the entry with this `index` (default: the newest)")
@@ -83,8 +81,6 @@ func (a *auditCall) checkFlags() error {
 		return cli.Usagef("want --from DATE or --after FOLDER, --to DATE and -o FOLDER")
 	case given["at"] && o.At == 0:
 		return cli.Usagef("--at 0: want the index of an entry, from 1")
-	case given["package-version"] && (o.Version < 1 || o.Version > handover.Version):
-		return cli.Usagef("--package-version %d: want 1 to %d", o.Version, handover.Version)
 	// SQL counts an offset such as +02:00 westward, as PostgreSQL does, which few users expect.
 	case !strings.Contains(a.zone, "/") && strings.ContainsAny(a.zone, "0123456789"):
 		return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", a.zone)

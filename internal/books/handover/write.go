@@ -28,9 +28,6 @@ type Options struct {
 	Period
 	At       juno.Index // the entry to read the books at; 0 for the newest
 	Progress Progress
-	// Version is the version of the package's format. 0 chooses the newest version whose queries
-	// the ledger can answer, but never version 1 if After or Currency is set.
-	Version int
 	// After, if not nil, is the verified package that the new one continues.
 	After *Report
 	// Currency, if not empty, adds the financial statements in that reporting currency.
@@ -40,14 +37,10 @@ type Options struct {
 }
 
 // Write makes a package at path, a folder that must be empty or not exist. The package appears
-// there complete or not at all.
+// there complete or not at all. It has the newest version whose queries the ledger can answer.
 func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
 	// claim has the writer's choices, which the manifest records.
-	claim := Report{Period: o.Period, Version: o.Version, Currency: o.Currency}
-	needsNewest := o.After != nil || o.Currency != "" || o.Version > 1
-	if needsNewest && o.Version == 1 {
-		return nil, errors.New("a package of version 1 has neither --after nor --currency")
-	}
+	claim := Report{Period: o.Period, Currency: o.Currency}
 	if o.After != nil {
 		if err := o.checkFollows(o.After.Period); err != nil {
 			return nil, err
@@ -56,14 +49,10 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	}
 	claim.First = firstHeld(ctx, ledger)
 	report, err := write(ctx, ledger, path, claim, &o)
-	// The queries of the newest version may need entries that the ledger lacks.
-	if query.StateOf(err) == query.StateNotHeld {
-		claim.Reduced = "the ledger lacks early entries"
-	}
-	// Fall back to version 1, unless the caller has asked for a version or for something that needs
-	// a newer one.
-	if claim.Reduced != "" && !needsNewest && o.Version == 0 {
-		claim.Version = 1
+	// The queries of the newest version may need entries that the ledger lacks. Version 1 can do
+	// without them, but can neither continue a package nor convert to a currency.
+	if query.StateOf(err) == query.StateNotHeld && o.After == nil && o.Currency == "" {
+		claim.Version, claim.Reduced = 1, "the ledger lacks early entries"
 		report, err = write(ctx, ledger, path, claim, &o)
 	}
 	if err != nil {
