@@ -17,8 +17,7 @@ const feedBalanceNames = "SELECT log_index, account, currency FROM postings " +
 	"UNION SELECT log_index, account, currency FROM pending_changes " +
 	"WHERE log_index >= ?1 AND log_index < ?2 ORDER BY 1, 2, 3"
 
-// readBalances takes the parameter balances. The response repeats it, because gateways of earlier
-// releases ignore it.
+// readBalances takes the parameter balances. The response confirms it in a header.
 func (f *feed) readBalances(w http.ResponseWriter, r *http.Request) (err error) {
 	if f.balances, err = wantsBalances(r.URL.Query()); f.balances {
 		w.Header().Set("Juno-Balances", "1")

@@ -20,7 +20,7 @@ const (
 		"reverses_reference, captures_reference, captures_actor"
 	feedJournal = feedJournalColumns + feedJournalRange
 	// wholeJournal is for pending=all. Its two further columns are left out of the other forms,
-	// because released client libraries refuse members that they do not know.
+	// because the client libraries refuse members that they have not asked for.
 	wholeJournal = feedJournalColumns + ", nullif(reverses_actor, actor), forced" +
 		feedJournalRange
 	feedJournalRange = " FROM journal WHERE log_index >= ? AND log_index < ? " +
@@ -70,9 +70,7 @@ func (s *subject) isJournal() bool {
 // as the form selects them and the entry has them. The conditions save the queries for entries that
 // cannot have a member.
 //
-// Every form includes the journal entries of captures, although the client libraries of release
-// 0.3.0 stop at them with an error. If they were left out, those libraries would silently miss a
-// payment.
+// Every form includes the journal entries of captures, so that no reader silently misses a payment.
 func (j *journalReader) appendMembers(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
@@ -177,8 +175,8 @@ var headerFields = []string{
 // appendHeader appends the members of a journal entry other than its postings. e is its row, in
 // which e[2] has the tags as JSON, and e[3] the date.
 func (j *journalReader) appendHeader(b []byte, e []juno.Value, s *subject) []byte {
-	// A scheduled payment has a date of its own, but the client libraries of release 0.4.0 refuse
-	// any date but the day of the commit. Only pending=all gives the true one.
+	// A scheduled payment has a date of its own, which only pending=all gives. The other forms have
+	// the day of the commit, as docs/HTTP.md says and the client libraries verify.
 	if s.step && !j.allPending {
 		e = slices.Clone(e)
 		e[3] = juno.TextValue(s.day)
@@ -238,8 +236,8 @@ func listsRefund(st *journal.Statement) bool {
 }
 
 // appendWritten appends postings as the command's text lists them. Rules version 4 sums and
-// reorders the postings of a refund, but the client libraries of release 0.3.0 compare them with
-// the text.
+// reorders the postings of a refund, but a feed whose stored cursor lacks journal=all must get the
+// same bytes when it sends a message again.
 func appendWritten(b []byte, postings []journal.Posting) []byte {
 	before := "{"
 	for _, p := range postings {

@@ -21,7 +21,7 @@ type OS struct{}
 var _ FS = OS{}
 
 // lockFileName is the file with the id of the process that has locked a directory, for the error
-// message of a second process. The file is locked too, because older programs check only that lock.
+// message of a second process. The file is locked too, for systems that cannot lock a directory.
 const lockFileName = "LOCK"
 
 // lockFileBytesMax bounds what Lock reads to find the holder: a process id and a newline.
@@ -193,7 +193,7 @@ func lockNamed(dir, name string) (*os.File, error) {
 // osLock is a directory that is locked.
 type osLock struct{ directory, file *os.File }
 
-// Close gives the lock back. The file stays: an older program may be about to lock it.
+// Close gives the lock back. The file stays: another process may be about to lock it.
 func (l *osLock) Close() error { return errors.Join(closeLocked(l.file), closeLocked(l.directory)) }
 
 // readPID returns the process that a LOCK file names, 0 if there is none to be read.

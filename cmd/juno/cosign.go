@@ -153,7 +153,7 @@ func (t *terms) save(c cli.Console, payload []byte, missing []string) error {
 func (t *terms) begin(
 	ctx context.Context, c cli.Console, path, name string, texts *texts,
 ) (done bool, err error) {
-	// This is only a warning, because released versions accept such a limit.
+	// This is only a warning, because the ledger lowers such a limit to the maximum.
 	if t.Gas > cost.ProgramMax {
 		fmt.Fprintf(c.Err, "warning: --gas %d is above the maximum; the limit is %d\n", t.Gas,
 			cost.ProgramMax)

@@ -18,7 +18,7 @@ import (
 
 // changeColumns lists the columns that name the entry that last changed a row of the state. The
 // corresponding columns of the table modules are left out, so that computing with them alone causes
-// no refusal. Released versions of juno hopper deploy compute with them, and must keep working.
+// no refusal. juno hopper deploy computes with them, and must work on such a ledger too.
 var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.

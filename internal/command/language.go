@@ -37,7 +37,7 @@ func Language(text string) (juno.Language, error) {
 }
 
 // SignedLanguage is Language for a text that is signed already. It accepts a memo that reads as a
-// mistyped program: that reading cannot be executed, and released clients write such memos.
+// mistyped program: that reading cannot be executed, and clients may sign such memos.
 func SignedLanguage(text string) (juno.Language, error) {
 	language := juno.CommandLanguage(text)
 	first := strings.Index(text, juno.CodeMark)

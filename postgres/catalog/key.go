@@ -21,8 +21,7 @@ const (
 
 // keys adds the keys of a table. If the table has an id column, that is shown as its primary key,
 // and t.Key as a unique constraint. The reason is that t.Key is a position in the log, which a
-// payment does not have before its commit, so an ORM could not identify a new row by it. On nodes
-// of earlier releases the tables have no id column.
+// payment does not have before its commit, so an ORM could not identify a new row by it.
 func (b *builder) keys(r *relation, t *juno.TableInfo) {
 	id := r.writable.ID
 	if r.place(id) < 0 {

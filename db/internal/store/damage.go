@@ -28,13 +28,7 @@ import (
 // leaves the tables unverified creates it, and so does Copy. It is removed once the tables are
 // verified, or at a clean close. A compaction that meets a damaged block can end the process, and
 // without this file every later start could end in the same way.
-//
-// Earlier releases count their starts in this file, and verify all tables once the count has
-// reached 3. The file therefore has the content startsText.
-const (
-	StartsName = "STARTS"
-	startsText = "3\n"
-)
+const StartsName = "STARTS"
 
 // verifiedAtOnce is a size, in memtables. Tables of at most that total size are verified while the
 // store is opened.
@@ -132,7 +126,7 @@ func checkManifest(dir string) error {
 
 // demandVerification makes the next start of the store in dir verify all tables first.
 func demandVerification(dir string) error {
-	return os.WriteFile(filepath.Join(dir, StartsName), []byte(startsText), 0o600)
+	return os.WriteFile(filepath.Join(dir, StartsName), nil, 0o600)
 }
 
 // forgetStarts undoes demandVerification.

@@ -12,9 +12,9 @@ import (
 	"juno/vfs"
 )
 
-// lockStore locks the directory of a store. It takes the same flock that badger would, and so also
-// excludes earlier releases. Badger's own lock is turned off, because badger releases it only by
-// closing its descriptor, of which a forked child process may still have a copy.
+// lockStore locks the directory of a store. It takes the same flock that badger would. Badger's own
+// lock is turned off, because badger releases it only by closing its descriptor, of which a forked
+// child process may still have a copy.
 func lockStore(dir string) (unlock func() error, err error) {
 	lock, err := vfs.OS{}.Lock(dir)
 	if errors.Is(err, vfs.ErrLocked) {

@@ -223,8 +223,8 @@ func (p *Party) newChange(r *Request, before *juno.EpochConfig, change *juno.Con
 func (c *Change) findNewKey() error {
 	r, dirs := &c.request, []*datadir.Directory{c.party.Dir}
 	if r.NodeDir != "" {
-		// Command lines for earlier releases name the directory even on machines that do not have
-		// it, so a missing one is no error.
+		// Every administrator may repeat the same command line, also on a machine that does not
+		// have the directory, so a missing one is no error.
 		if dir, err := c.party.openNode(r.NodeDir); err == nil {
 			dirs = append(dirs, dir)
 		} else if !errors.Is(err, datadir.ErrNoLedger) {

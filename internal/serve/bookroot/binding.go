@@ -9,8 +9,8 @@ import (
 	"juno/internal/text/textfile"
 )
 
-// bindingMark begins the line that binds a token file to a ledger. The line is a comment, so that
-// releases up to 0.8.0 still read the file.
+// bindingMark begins the line that binds a token file to a ledger. To the parser of the tokens,
+// the line is a comment.
 const bindingMark = "# juno: tokens of ledger"
 
 // Binding is the ledger hashes that a token file names, in lines such as
