@@ -101,8 +101,7 @@ func (o *Options) recordHalt(ctx context.Context) (err error) {
 	}
 	if order != nil {
 		err = o.halts().Publish(ctx, order)
-	}
-	if err == nil {
+	} else {
 		err = o.halts().Mark(ctx, s)
 	}
 	if err != nil {
