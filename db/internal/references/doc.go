@@ -44,9 +44,12 @@
 // begins, and of the log up to the run's last position, which has the chain hash. The owner keeps
 // the mark, which [Set.Save] returns: the log position of the newest change. [Open] refuses runs
 // that do not lead without a gap from the beginning to that mark, so it finds a file that is
-// missing, cut short, or of another history. Checksums lead from the footer down to the bytes that
-// decide the result of a read. They are verified when the bytes come from the file, and not again
-// while a root or a filter stays in memory.
+// missing, cut short, or of another history. It finds a file of another set by the keys in its
+// root, which must begin with the set's prefix.
+//
+// Checksums lead from the footer down to the bytes that decide the result of a read. They are
+// verified when the bytes come from the file, and not again while a root or a filter stays in
+// memory.
 //
 // A run gets its name when its bytes are durable, and the inputs of a merge are removed when that
 // name is durable. The log does not determine where runs end: after a crash, any gapless chain of

@@ -41,6 +41,8 @@ type Options struct {
 	Dir    string     // may have other files too
 	Suffix string     // the suffix of its file names; the constant Suffix if empty
 	Base   juno.Index // the entry whose state the history begins with
+	// Prefix begins every key of the set, and no key of another set in the same directory.
+	Prefix []byte
 	// Borrowed is true if the runs that Open finds belong to another store, and are read in place.
 	// They are kept out of merges, which would copy them.
 	Borrowed bool
