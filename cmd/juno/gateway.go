@@ -134,7 +134,8 @@ func gatewayToBooks(
 	if err != nil {
 		return err
 	}
-	return runPorts(ctx, c, ports, "each book in "+root)
+	// A book that hangs must not end the others, so the watchdog covers only the process itself.
+	return runPorts(ctx, c, ports, "each book in "+root, func(context.Context) error { return nil })
 }
 
 // openServed opens a directory for a gateway, and returns a function that closes it. The node of a
@@ -204,13 +205,24 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 	if err != nil {
 		return err
 	}
-	return runPorts(ctx, c, ports, "ledger "+b.Genesis().ID().Short())
+	alive := func(ctx context.Context) error {
+		// Only a hang counts. A copy has no node but serves reads, and a failure ends the gateway.
+		_ = b.Alive(ctx)
+		return nil
+	}
+	return runPorts(ctx, c, ports, "ledger "+b.Genesis().ID().Short(), alive)
 }
 
 // runPorts prints the addresses at which subject is served, and tells the service manager that the
-// program is ready. It shuts the ports down when ctx ends or serving fails.
-func runPorts(ctx context.Context, c cli.Console, ports *serve.Server, subject string) error {
+// program is ready. It pings the watchdog as long as alive returns nil, and shuts the ports down
+// when ctx ends or serving fails.
+func runPorts(
+	ctx context.Context, c cli.Console, ports *serve.Server, subject string,
+	alive func(context.Context) error,
+) error {
 	ports.Announce(c.Out, subject)
-	service.Ready()
-	return errors.Join(ports.Wait(ctx), ports.ShutdownUntilInterrupt())
+	stop := service.Supervise(ctx, alive)
+	err := ports.Wait(ctx)
+	stop()
+	return errors.Join(err, ports.ShutdownUntilInterrupt())
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,6 +25,13 @@ func unitList(t *testing.T, unit, key string) (words []string) {
 		}
 	}
 	return words
+}
+
+// unitCommand returns the command of a unit for the instance name and the given JUNO_ARGS.
+func (s site) unitCommand(unit, name, args string) *exec.Cmd {
+	line := strings.NewReplacer("$JUNO_ARGS", args, "/var/lib/juno/%i", name).
+		Replace(strings.Join(unitList(s.t, unit, "ExecStart")[1:], " "))
+	return s.command(strings.Fields(line)...)
 }
 
 // TestArchiverStopsLast checks that the archiver's final round follows the last acknowledged write.
@@ -50,9 +58,7 @@ func TestStandbyUnitEndsWithAResume(t *testing.T) {
 	s := newSite(t)
 	s.create("east")
 	s.run("archive", "east", "--to", "vault")
-	line := strings.NewReplacer("$JUNO_ARGS", "vault --keys east", "/var/lib/juno/%i", "west").
-		Replace(strings.Join(unitList(t, "juno-standby", "ExecStart")[1:], " "))
-	standby, err := launch.Start(s.command(strings.Fields(line)...), "")
+	standby, err := launch.Start(s.unitCommand("juno-standby", "west", "vault --keys east"), "")
 	s.must(err)
 	t.Cleanup(standby.Kill)
 	s.awaitOutput(standby, "has the whole archive")

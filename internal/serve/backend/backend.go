@@ -18,6 +18,9 @@ type Backend interface {
 	// this backend has acknowledged. Right after a write to a cluster, that takes one round of
 	// requests; see [Remote.Head] for the exceptions.
 	Head() juno.Head
+	// Alive blocks while a node in this process hangs, until ctx ends. It may fail if there is no
+	// such node.
+	Alive(ctx context.Context) error
 	// AwaitExecuted waits until queries see an entry.
 	AwaitExecuted(ctx context.Context, index juno.Index) error
 

@@ -56,6 +56,14 @@ func (g guard) Certified(ctx context.Context) (juno.Index, error) {
 	return g.backend.Certified(scope.Lift(ctx))
 }
 
+// Alive implements Backend. It is refused to limited callers, like Status.
+func (g guard) Alive(ctx context.Context) error {
+	if err := scope.Refuse(ctx, "the status of a node"); err != nil {
+		return err
+	}
+	return g.backend.Alive(ctx)
+}
+
 // Failed implements Backend.
 func (g guard) Failed() <-chan struct{} { return g.backend.Failed() }
 

@@ -198,3 +198,6 @@ func (k *Remote) Certified(ctx context.Context) (juno.Index, error) {
 	head, err := k.Newest(ctx)
 	return head.Index, err
 }
+
+// Alive implements Backend. The nodes are other processes, which have their own watchdogs.
+func (*Remote) Alive(context.Context) error { return nil }

@@ -99,12 +99,7 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 	}()
 	ports.Announce(out, node.NodeID().String())
 
-	Ready()
-	supervisor := newSupervisor()
-	defer supervisor.tell("STOPPING=1")
-	watched, done := context.WithCancel(ctx)
-	defer done()
-	go supervisor.keepAlive(watched, s.Alive)
+	defer Supervise(ctx, s.Alive)()
 	// A CPU profile, if one is running, should show the node's load and not its start.
 	if err := cli.RestartProfile(); err != nil {
 		return err

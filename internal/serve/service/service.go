@@ -24,6 +24,7 @@ import (
 
 // Main runs a program with the arguments of the process, and exits.
 func Main(p *cli.Program) {
+	crashBySignal()
 	limitGarbage()
 	datadir.SetPassphrasePrompt(askPassphrase)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -32,6 +32,20 @@ func newSupervisor() *supervisor {
 // Ready tells the service manager, if there is one, that the service has started.
 func Ready() { newSupervisor().tell("READY=1") }
 
+// Supervise is Ready for a service with a watchdog. It pings the watchdog as long as alive returns
+// nil, until stop is called. stop tells the manager that the service shuts down, which ends the
+// watchdog, so that a final archive round may take longer than its timeout.
+func Supervise(ctx context.Context, alive func(context.Context) error) (stop func()) {
+	s := newSupervisor()
+	s.tell("READY=1")
+	ctx, cancel := context.WithCancel(ctx)
+	go s.keepAlive(ctx, alive)
+	return func() {
+		cancel()
+		s.tell("STOPPING=1")
+	}
+}
+
 // tell sends a state, such as READY=1. A supervisor that cannot be reached is no reason to stop.
 func (s *supervisor) tell(state string) {
 	if s.socket == "" {
