@@ -130,8 +130,8 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 }
 
 // Goal returns the newest entry that was certified before the last Update began to upload. A live
-// ledger goes on meanwhile, so a round is judged against this entry, and not against the ledger. If
-// Update has not got that far, Held chooses the goal.
+// ledger goes on meanwhile, so a round has succeeded once the archive has this entry. If Update has
+// not got that far, Held chooses the goal.
 func (o *Options) Goal() juno.Index { return o.goal }
 
 // reader returns a reader of the archive that shares the listing and the read parts with earlier

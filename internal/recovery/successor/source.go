@@ -84,8 +84,8 @@ func openSource(
 	return s, err
 }
 
-// Archived returns the last entry of s.Archive, according to the names of its files. It lists all of
-// them, because a long file with an early name can have the last entries.
+// Archived returns the last entry of s.Archive, according to the names of its files. It lists all
+// of them, because a long file with an early name can have the last entries.
 func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
 	store, err := archivefile.Open(s.Archive)
 	if err != nil {

@@ -134,7 +134,8 @@ func (c *chooser) endOfFirst(ctx context.Context, oldest Ancestor) ([]Part, erro
 	// the file with the branch point. The markers prove the changes in any file that is missed,
 	// unless a release without markers has written it.
 	point := oldest.Last.Index
-	l, err := ListBack(ctx, first, c.ledger, point, 0, func(l *Listing) bool { return l.Has(point) })
+	reached := func(l *Listing) bool { return l.Has(point) }
+	l, err := ListBack(ctx, first, c.ledger, point, 0, reached)
 	return l.Parts, err
 }
 

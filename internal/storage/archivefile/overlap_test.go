@@ -46,7 +46,7 @@ func TestListAroundAgreesWithTheModel(t *testing.T) {
 			l, err := ListAround(t.Context(), at, ledger, index)
 			got, want := slices.ContainsFunc(l.Parts, holds), slices.ContainsFunc(model, holds)
 			if err != nil || got != want {
-				t.Fatalf("seed %d: entry %d is listed: %v, %v; want %v", seed, index, got, err, want)
+				t.Fatalf("seed %d: entry %d listed: %v, %v; want %v", seed, index, got, err, want)
 			}
 		}
 	}

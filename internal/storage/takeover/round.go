@@ -274,7 +274,8 @@ func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, err
 	ancestors, compared, err := s.ancestorsIn(ctx, winner, s.Tip)
 	// The record would abandon any file with further entries of the earlier writers. If the files
 	// that were found end before the directory's own entries, a long file may have the rest.
-	reached := len(ancestors) > 0 && ancestors[len(ancestors)-1].Last.Index+1 >= s.order.Writer.First
+	n := len(ancestors)
+	reached := n > 0 && ancestors[n-1].Last.Index+1 >= s.order.Writer.First
 	if err == nil && !reached {
 		ancestors, compared, err = s.ancestorsIn(ctx, winner, 0)
 	}
