@@ -137,7 +137,7 @@ func TestSimple(t *testing.T) {
 		{"SELECT count(DISTINCT column1) FROM (VALUES (1), ('1'), (' 1 ')) v", "1\nSELECT 1\n"},
 		{"(SELECT 1, '2' UNION VALUES (1)) UNION SELECT 1, 2", "42601 SELECTs to the left and " +
 			"right of UNION have 2 and 1 columns\n"},
-		{"SELECT 'a' UNION SELECT 1 ORDER BY 1", "1\na\nSELECT 2\n"},
+		{"SELECT 'a' UNION SELECT 1", "22P02 invalid input syntax for type integer: \"a\"\n"},
 		{"SELECT 'a' = 1", "22P02 invalid input syntax for type integer: \"a\"\n"},
 		{
 			"SELECT DISTINCT x FROM (SELECT '12.50' AS x UNION ALL SELECT balance FROM accounts " +
