@@ -10,8 +10,8 @@ import (
 // PostPending reserves the money of an entry, which needs a Reference and has no ID or Date. It
 // changes no balance.
 //
-// PostPending, Capture, Adjust, Void, Refund, Tag and SetCurrencies need juno.RulesAtomic. Their
-// results and errors are as for Post.
+// The results and errors of PostPending, Capture, Adjust, Void, Refund, Tag and SetCurrencies are
+// as for Post.
 func (c *Client) PostPending(
 	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
 ) (juno.Outcome, error) {
@@ -69,7 +69,7 @@ func (c *Client) SetCurrencies(
 func (c *Client) LookupPending(
 	ctx context.Context, reference, client string,
 ) ([]juno.PendingEntry, error) {
-	entries, _, err := c.rules.LookupPending(ctx, c.queryTyped, reference, client, 0)
+	entries, _, err := typed.LookupPending(ctx, c.queryTyped, reference, client, 0)
 	return entries, err
 }
 

@@ -24,18 +24,6 @@ func longAdds() []string {
 	return texts
 }
 
-// openAtomic returns a client that knows the rules, with no submission counted.
-func (w *world) openAtomic(opts ...func(*Config)) *Client {
-	c := w.open(opts...)
-	if err := c.requireAtomic(w.t.Context()); err != nil {
-		w.t.Fatal(err)
-	}
-	for _, n := range w.nodes {
-		w.change(n.id, func(n *fakeNode) { n.asked = 0 })
-	}
-	return c
-}
-
 // tap makes a client tell out of every frame that it sends, and receive only what in lets pass.
 func tap(out func(Node, []byte), in func(rpc.Header, rpc.Response) bool) func(*Config) {
 	return func(cfg *Config) {
@@ -82,7 +70,7 @@ func TestALargeBatchGoesToAllIfTheLeaderDropsIt(t *testing.T) {
 	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
-		c := w.openAtomic()
+		c := w.open()
 		w.change(1, func(n *fakeNode) { n.drops = 1 })
 		texts := longAdds()
 		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
@@ -105,7 +93,7 @@ func TestLostResultsOfALargeBatchAreAskedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		texts := longAdds()
-		c := w.openAtomic(tap(func(Node, []byte) {}, firstSheet(true)))
+		c := w.open(tap(func(Node, []byte) {}, firstSheet(true)))
 		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
 		wantSums(t, outcomes, err, len(texts))
 		w.wantAsked(0, 0, 2, 3, 4)
@@ -162,17 +150,6 @@ func TestALongBatchTakesItsTurnAmongOtherCalls(t *testing.T) {
 			if highest = max(highest, ask.Request); highest-ask.Request >= windowRequests {
 				t.Fatalf("entry %d: request %d after %d", e.Index, ask.Request, highest)
 			}
-		}
-	})
-}
-
-func TestAnAtomicBatchNeedsItsRules(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, 4)
-		w.rules = juno.RulesJournal
-		_, err := w.open().Submit(t.Context(), adds(2), juno.Atomic, nil)
-		if err == nil || !strings.Contains(err.Error(), "juno upgrade") {
-			t.Errorf("error %v, want one that names juno upgrade", err)
 		}
 	})
 }

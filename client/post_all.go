@@ -7,8 +7,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. It needs
-// juno.RulesAtomic. Once they are sent it returns an outcome for each, even together with an error.
+// PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. Once they are
+// sent it returns an outcome for each, even together with an error.
 //
 // It returns the same errors as Post. If the ledger refuses the batch, the *juno.RefusalError names
 // the entry that caused it; the outcomes of the others have juno.CodeAtomic. If every entry has a

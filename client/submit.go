@@ -63,22 +63,12 @@ func (c *Client) submit(
 	if err := c.keyProblem(); err != nil {
 		return nil, err
 	}
-	// A contract that comes with Juno is replaced by its version for this ledger's rules.
-	texts, err := c.rules.Deployable(ctx, c.queryTyped, texts)
-	if err != nil {
-		return nil, err
-	}
 	if err := submit.CheckMode(texts, mode); err != nil {
 		return nil, err
 	}
 	commands, err := submit.Commands(texts)
 	if err != nil {
 		return nil, err
-	}
-	if mode == juno.Atomic && len(texts) > 0 {
-		if err := c.requireAtomic(ctx); err != nil {
-			return nil, err
-		}
 	}
 	// Find out which request numbers are used, unless that is known well enough.
 	switch {
@@ -119,13 +109,6 @@ func (c *Client) submit(
 		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
 		BatchMax: batchCommands, Tag: juno.Index(tag), Turns: &c.turns,
 	}, progress, run), nil
-}
-
-// requireAtomic returns an error unless the ledger has atomic batches.
-func (c *Client) requireAtomic(ctx context.Context) error {
-	ctx, cancel := c.limit(ctx)
-	defer cancel()
-	return c.rules.RequireAtomic(ctx, c.queryTyped)
 }
 
 // submitAll sends all commands of a submission, and waits for their outcomes.

@@ -17,9 +17,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"juno"
-	"juno/internal/command/rules2"
 )
 
 //go:embed *.hop
@@ -49,21 +46,7 @@ func Names() []string {
 }
 
 // Text returns the file of a contract: a comment and one module. The error is [ErrUnknown].
-//
-// Submit and SubmitAt of packages embedded and client deploy it on every ledger that runs
-// contracts: below rules version 3 they send the text of [TextFor] in its place. A program that
-// changes the text, or signs the command itself, calls TextFor.
 func Text(name string) (string, error) { return read(name, extension) }
-
-// TextFor returns the newest file of a contract that a ledger with the given rules version accepts.
-// The files for versions below 3 accept any name as the payer. The error is [ErrUnknown].
-func TextFor(name string, rules uint8) (string, error) {
-	text, err := Text(name)
-	if err == nil && rules < juno.RulesJournal && rules2.Refuses(text) {
-		return rules2.Text(name)
-	}
-	return text, err
-}
 
 // Test returns the file with the tests of a contract, which loads the contract's own file. The
 // error is [ErrUnknown].

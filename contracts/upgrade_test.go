@@ -1,7 +1,6 @@
 package contracts
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -12,11 +11,11 @@ import (
 
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/internal/command/rules2"
 )
 
-// TestUpgrade starts the example of each contract on the text of release ddd072e, and upgrades it
-// before each form in turn. The example has to pass, and to end with the same balances.
+// TestUpgrade starts the example of each contract on the text that release 0.2.0 deployed, and
+// upgrades it before each form in turn. The example has to pass, and to end with the same
+// balances.
 func TestUpgrade(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "docs", "CONTRACTS.md"))
 	if err != nil {
@@ -40,24 +39,6 @@ func TestUpgrade(t *testing.T) {
 	}
 }
 
-func TestTextFor(t *testing.T) {
-	for _, name := range Names() {
-		newest, _ := Text(name)
-		older, _ := rules2.Text(name)
-		if name == "recurring" { // which every rules version accepts
-			older = newest
-		}
-		for rules, want := range map[uint8]string{1: older, 2: older, 3: newest} {
-			if got, err := TextFor(name, rules); err != nil || got != want {
-				t.Errorf("%s under rules version %d: another text (%v)", name, rules, err)
-			}
-		}
-	}
-	if _, err := TextFor("nothing", 2); !errors.Is(err, ErrUnknown) {
-		t.Errorf("got %v, want ErrUnknown", err)
-	}
-}
-
 // balancesAfter runs one text on the released contract, upgrades it, and runs another.
 func balancesAfter(t *testing.T, name, before, after string) map[string]string {
 	t.Helper()
@@ -67,8 +48,8 @@ func balancesAfter(t *testing.T, name, before, after string) map[string]string {
 		if file == "current" {
 			return Text(name)
 		}
-		text, err := rules2.Text(name)
-		return text, err
+		text, err := os.ReadFile(filepath.Join("testdata", "0.2.0", name+extension))
+		return string(text), err
 	}
 	r.Ran = func(c *script.Command) {
 		for _, change := range c.Diff {

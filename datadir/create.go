@@ -41,9 +41,6 @@ type Options struct {
 	// Transport is written into the settings of every directory. If it is empty, the default
 	// applies.
 	Transport juno.Transport
-	// Rules is the rules version that the ledger begins with; 0 means juno.RulesVersion. An earlier
-	// one suits a program that was written for an earlier release (docs/UPGRADING.md).
-	Rules uint8
 }
 
 // DefaultCheckpointEvery is the default number of entries between two checkpoints. With this
@@ -91,13 +88,6 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 	}
 	if o.Entropy == nil {
 		o.Entropy = drawSeed
-	}
-	if o.Rules == 0 {
-		o.Rules = juno.RulesVersion()
-	}
-	if o.Rules > juno.RulesVersion() {
-		return nil, fmt.Errorf("create ledger: rules version %d, this program knows 1 to %d",
-			o.Rules, juno.RulesVersion())
 	}
 	c := &creation{fsys: fsys, places: places, options: o}
 	// Check the addresses before anything is written.
@@ -183,7 +173,7 @@ func (c *creation) resume() (all []*Directory) {
 // creation asks for.
 func (c *creation) asksFor(g *juno.Genesis) bool {
 	// The field Contracts holds the rules version.
-	if g.Contracts != c.options.Rules {
+	if g.Contracts != juno.RulesVersion() {
 		return false
 	}
 	members := slices.Concat(g.Config.Voters, g.Config.Observers)
@@ -255,7 +245,7 @@ type creation struct {
 func (c *creation) makeGenesis() (err error) {
 	o := &c.options
 	g := &juno.Genesis{
-		Created: o.Created, Open: o.Open, Contracts: o.Rules,
+		Created: o.Created, Open: o.Open, Contracts: juno.RulesVersion(),
 		Config: juno.EpochConfig{
 			FirstLeader: 1, CheckpointEvery: o.CheckpointEvery,
 		},

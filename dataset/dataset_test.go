@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/oldrules"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -38,7 +39,7 @@ func openBooks(t *testing.T) *books {
 func openBooksWithRules(t *testing.T, rules uint8) *books {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "books")
-	dir, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}, Rules: rules})
+	dir, err := oldrules.Create(path, datadir.Options{Clients: []string{"bank"}}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

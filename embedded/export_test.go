@@ -12,14 +12,15 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/oldrules"
 )
 
 // ledgerWithRules is newLedger with a given rules version.
 func ledgerWithRules(t *testing.T, rules uint8) string {
 	t.Helper()
-	d, err := datadir.Create(t.TempDir(), datadir.Options{
-		Open: true, Created: 1000, Entropy: fixedEntropy(), Rules: rules,
-	})
+	d, err := oldrules.Create(t.TempDir(), datadir.Options{
+		Open: true, Created: 1000, Entropy: fixedEntropy(),
+	}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,8 +10,8 @@ import (
 // PostPending creates a pending entry, which reserves money and changes no balance. The entry needs
 // a Reference, and must have no ID or Date.
 //
-// Like Capture, Adjust, Void, Refund, Tag and SetCurrencies, it needs juno.RulesAtomic, and its
-// results and errors are like Post's.
+// It has the same results and errors as Post. So do Capture, Adjust, Void, Refund, Tag and
+// SetCurrencies.
 func (c *Client) PostPending(
 	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
 ) (juno.Outcome, error) {
@@ -69,7 +69,7 @@ func (c *Client) SetCurrencies(
 func (c *Client) LookupPending(
 	ctx context.Context, reference, client string,
 ) ([]juno.PendingEntry, error) {
-	entries, _, err := c.rules.LookupPending(ctx, c.queryTyped, reference, client, 0)
+	entries, _, err := typed.LookupPending(ctx, c.queryTyped, reference, client, 0)
 	return entries, err
 }
 

@@ -7,10 +7,10 @@ import (
 	"juno/internal/command/typed"
 )
 
-// PostAll posts up to juno.AtomicCommandsMax journal entries in order, atomically. It needs
-// juno.RulesAtomic. Once they are sent, it returns an outcome for each, also together with an
-// error. Its errors are like Post's. A *juno.RefusalError names the entry that caused it, and the
-// outcomes of the others have juno.CodeAtomic.
+// PostAll posts up to juno.AtomicCommandsMax journal entries in order, atomically. Once they are
+// sent, it returns an outcome for each, also together with an error. Its errors are like Post's. A
+// *juno.RefusalError names the entry that caused it, and the outcomes of the others have
+// juno.CodeAtomic.
 //
 // If every entry has a Reference, the call can always be repeated. A batch is refused if only some
 // of its entries are already in the ledger.

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/oldrules"
 )
 
 func resumeOf(t *testing.T, dir *datadir.Directory, nonce uint64, hold bool) *juno.ModeChange {
@@ -74,8 +75,8 @@ func TestHeldDeadlines(t *testing.T) {
 }
 
 func TestHoldNeedsItsRules(t *testing.T) {
-	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"),
-		datadir.Options{Rules: juno.RulesAtomic})
+	dir, err := oldrules.Create(filepath.Join(t.TempDir(), "books"),
+		datadir.Options{}, juno.RulesAtomic)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -50,9 +50,7 @@ func (g *Gateway) signEach(
 	if err != nil {
 		return err
 	}
-	// RequireWords refuses the batch if the ledger's rules lack one of its verbs or clauses, except
-	// the ones that command.Parsed.Needs overlooks.
-	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
+	if err := g.requireRules(r.Context()); err != nil {
 		return err
 	}
 	if err := g.claimKey(r, key); err != nil {

@@ -85,7 +85,7 @@ func TestBothBatchRoutesShareKeys(t *testing.T) {
 }
 
 func TestMixedBatchMistakes(t *testing.T) {
-	s := newSiteUnder(t, juno.RulesAtomic, Options{Sign: &embedded.Client{}})
+	s := newSite(t, Options{Sign: &embedded.Client{}})
 	before, one := s.count(logLength), entryOf("1", "")
 	for _, route := range []string{batchRoute, eachRoute} {
 		for _, entry := range []string{
@@ -104,10 +104,10 @@ func TestMixedBatchMistakes(t *testing.T) {
 		} {
 			s.expect(route, batchOf(one, entry), 400, `"entry":1`)
 		}
-		s.expect(route, batchOf(one, entryOf("1", `"force":true,`)), 422, "rules version 5")
 		s.expect(route, batchOf(), 400, "at least one")
 	}
 	s.expect("POST /v1/journal", entryOf("1", `"type":"post_pending",`), 400, "unknown field")
+	s.expect("POST /v1/journal/reversals", `{"reverses":"o","index":null}`, 400, "index")
 	s.expect(eachRoute, `{"batch":"AA=="}`, 400, "want a signed batch")
 	if got := s.count(logLength); got != before {
 		t.Errorf("the log has grown from %d to %d entries", before, got)

@@ -174,19 +174,6 @@ func centsOf(n int, last string) string {
 		"('alice', 'bob', " + last + ", 'USD')"
 }
 
-func TestBatchesNeedRules4(t *testing.T) {
-	s := newSiteBeforeJournal(t)
-	s.upgrade()
-	s.newGateway()
-	before := s.count(logLength)
-	s.expect(batchRoute, batchOf(entryOf("1", "")), 422,
-		`version 4: run juno upgrade","code":"E-LANG"`)
-	s.expect("POST /v1/commands", asJSON(named{"sql": centsOf(3000, "1")}), 413, "juno upgrade")
-	if got := s.count(logLength); got != before {
-		t.Errorf("the log has %d entries, want %d", got, before)
-	}
-}
-
 func TestLargeInsert(t *testing.T) {
 	testenv.Slow(t)
 	s := signingSite(t)

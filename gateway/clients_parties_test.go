@@ -3,9 +3,6 @@ package gateway
 import (
 	"path/filepath"
 	"testing"
-
-	"juno"
-	"juno/embedded"
 )
 
 func TestClientsRefundAndDecline(t *testing.T) {
@@ -32,22 +29,6 @@ func TestClientsRefundAndDecline(t *testing.T) {
 			l.get(new([]any), "follow", 1, s.count(logLength), named{"pending": "all"})
 		}
 	})
-}
-
-func TestClausesOfRules6AreRefusedByName(t *testing.T) {
-	s := newSiteUnder(t, juno.RulesHold, Options{Sign: &embedded.Client{}})
-	before := s.count(logLength)
-	for route, body := range map[string]string{
-		"/v1/journal/reversals": `{"reverses":"o","force":true}`,
-		"/v1/pending/voids":     `{"entry":"p","index":3}`,
-		"/v1/accounts":          `{"name":"a","if_not_exists":true}`,
-	} {
-		s.expect("POST "+route, body, 422, "needs rules version 6")
-	}
-	s.expect("POST /v1/journal/reversals", `{"reverses":"o","index":null}`, 400, "index")
-	if after := s.count(logLength); after != before {
-		t.Errorf("the log went from entry %d to %d", before, after)
-	}
 }
 
 func TestAdviceOfARefusalHasItsCaution(t *testing.T) {

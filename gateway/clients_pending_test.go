@@ -268,8 +268,7 @@ func TestClientsSignAmendmentsAgain(t *testing.T) {
 
 func TestClientsPendingNeedsRules4(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
-		s := newSiteBeforeJournal(t)
-		s.upgrade()
+		s := newSiteUnder(t, juno.RulesJournal, Options{})
 		s.newGateway()
 		good, before := pay("alice", "bob", "1"), s.count(logLength)
 		for _, signs := range []bool{true, false} {

@@ -8,7 +8,6 @@ import (
 
 	"juno"
 	"juno/client/api"
-	"juno/embedded"
 )
 
 // A service that got E-CONFLICT would decide again, and report a completed payment as failed.
@@ -102,12 +101,6 @@ func TestAUsedIDPrecedesAVersionInClients(t *testing.T) {
 			}
 		}
 	})
-}
-
-func TestAnIDBesideAVersionNeedsRulesVersion5(t *testing.T) {
-	s := newSiteUnder(t, juno.RulesAtomic, Options{Sign: &embedded.Client{}})
-	s.expect("POST /v1/journal", `{"id":"p",`+oneDollar+`,`+ofAlice(`"version":2`)+`}`, 422,
-		"needs rules version 5")
 }
 
 func TestRefusalsOfConditionsAreShort(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"juno"
 	"juno/client/api"
 	"juno/datadir"
 	"juno/embedded"
@@ -141,24 +140,6 @@ func TestMalformedConditionsAreNotLogged(t *testing.T) {
 	s.expect("POST /v1/accounts", `{"name":"c",`+ofAlice(`"version":2`)+`}`, 400, "unknown field")
 	if got := s.ledger.Head(); got != head {
 		t.Errorf("the log has grown to %v", got)
-	}
-}
-
-func TestConditionsUnderEarlierRules(t *testing.T) {
-	s := newSiteUnder(t, juno.RulesJournal, Options{Sign: &embedded.Client{}})
-	head, available := s.ledger.Head(), paying("a", ofAlice(`"available_min":"1"`))
-	for _, headers := range [][]string{nil, {"Idempotency-Key: k"}} {
-		const needs = "available_min needs rules version 4"
-		s.expect("POST /v1/journal", available, 422, needs, headers...)
-		s.expect("POST /v1/batches/each", `{"entries":[`+available+`]}`, 422, needs, headers...)
-	}
-	if got := s.ledger.Head(); got != head {
-		t.Errorf("the log has grown to %v", got)
-	}
-	s.expect("POST /v1/journal", paying("a", ofAlice(`"balance_min":"87"`)), 200, `"E-REQUIRE"`)
-	for _, want := range []string{isApplied, `"replayed":true`} {
-		s.expect("POST /v1/journal", paying("a", ofAlice(`"version":2,"balance_min":"86.5"`)),
-			200, want)
 	}
 }
 

@@ -23,8 +23,7 @@
 //     postings that debit and credit accounts. A pending entry reserves money until it is captured,
 //     voided or expires. The bare word "entry" also names one element of a batch.
 //   - A reference is a client's name for a journal entry. An idempotency key is a caller's name for
-//     a request, in the header Idempotency-Key. Either one makes a retry safe. Under earlier rules,
-//     however, a key is kept only in the memory of one gateway (repeats.go).
+//     a request, in the header Idempotency-Key. Either one makes a retry safe.
 //   - A payment id also names a journal entry, but is unique among all clients.
 //   - A submission is a write on its way to the ledger: one command or one batch, with the
 //     request's idempotency key or request number.
@@ -42,8 +41,8 @@
 //   - The read consistency says how many nodes must confirm a query's result; see [Reading]. The
 //     URL parameter read chooses it, and Gateway.read returns the ledger with that setting.
 //   - A server is unfit if clients should try another one; see health.Verdict.
-//   - The rules are the version of the ledger's command language. A ledger with earlier rules
-//     refuses newer commands until it is upgraded.
+//   - The rules are the version of the ledger's command language. Until a ledger with old rules
+//     is upgraded, the only writes are command texts without a key, and what clients have signed.
 //   - A result lacks history if the ledger no longer retains log entries that the query needs.
 //   - The budget limits the memory and the connections that all books and tokens of a process
 //     share. The registry lists the running requests, so that an administrator can cancel one.

@@ -92,8 +92,6 @@ type Gateway struct {
 	spooled      *atomic.Int64 // bytes in all spools
 	registry     *activity.Registry
 	budget       *budget.Book // nil: no limits
-	// repeats has the idempotency keys of a ledger that cannot store them.
-	repeats repeats
 	// rules caches the ledger's rules version.
 	rules typed.Rules
 }

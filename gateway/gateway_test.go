@@ -26,6 +26,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/standby"
+	"juno/internal/test/oldrules"
 )
 
 // books is a ledger in this process, with what a gateway wants to know of it.
@@ -79,7 +80,7 @@ func newSite(t *testing.T, o Options) *site {
 func newSiteUnder(t *testing.T, rules uint8, o Options) *site {
 	t.Helper()
 	path := t.TempDir()
-	_, err := datadir.Create(path, datadir.Options{Clients: []string{"alice", "bob"}, Rules: rules})
+	_, err := oldrules.Create(path, datadir.Options{Clients: []string{"alice", "bob"}}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

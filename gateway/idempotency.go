@@ -137,29 +137,14 @@ func cutString(s string) (content, rest string, ok bool) {
 	return "", "", false
 }
 
-// signOnce executes a submission at most once for its Idempotency-Key. Since juno.RulesJournal the
-// ledger stores the keys. Under earlier rules the gateway remembers them in memory (repeats.go).
+// signOnce executes a submission at most once for its Idempotency-Key, which the ledger stores.
 func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission) error {
 	key, err := scopeKey(caller.From(r.Context()).Token, s.key)
 	if err == nil {
-		err = g.noticeUpgrade(r)
+		err = g.requireRules(r.Context())
 	}
 	if err != nil {
 		return err
-	}
-	same, err := g.repeats.take(r.Context(), key, s.identity())
-	if err != nil {
-		return err
-	}
-	// same is the state that earlier attempts with this key have left in memory, or a new one. It
-	// is nil if the key is not in memory and the ledger stores keys.
-	if same != nil {
-		defer same.release()
-		// A key that was used before the ledger could store keys stays in memory, because only its
-		// request number identifies the first attempt.
-		if same.number != 0 || !g.repeats.closed.Load() {
-			return g.signRemembered(w, r, same, s)
-		}
 	}
 	key, err = g.storedKey(r, key, s.key)
 	if err != nil {
@@ -248,16 +233,6 @@ func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error)
 		return juno.Code(strings.Clone(row[0].Text)), nil
 	}
 	return "", rows.Err()
-}
-
-// noticeUpgrade stops g.repeats from taking new keys once the ledger has juno.RulesJournal, and so
-// stores keys itself.
-func (g *Gateway) noticeUpgrade(r *http.Request) error {
-	has, err := g.rules.Journal(r.Context(), g.ledger.Query)
-	if has {
-		g.repeats.closed.Store(true)
-	}
-	return err
 }
 
 // signKeyed submits a text as a group with the key, so that the ledger decides which attempt is the

@@ -97,7 +97,7 @@ func TestKeySurvivesRestart(t *testing.T) {
 	for i, text := range texts {
 		first = append(first, s.keyed(fmt.Sprint(i), text))
 		a, refused := first[i], 4 <= i && i < 8
-		if a.Replayed || a.Warning != "" || (a.Code != "") != refused || a.Index == 0 {
+		if a.Replayed || (a.Code != "") != refused || a.Index == 0 {
 			t.Errorf("%s: %+v", text, a)
 		}
 	}

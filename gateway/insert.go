@@ -39,6 +39,12 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return q.Locate(err)
 	}
+	// A CALL is a plain command text, which every ledger takes.
+	if write.Into != "" {
+		if err := g.requireRules(ctx); err != nil {
+			return err
+		}
+	}
 	// write.Rows is the query of an INSERT … SELECT, so the statement is also logged as a read.
 	if write.Rows != nil {
 		caller.From(ctx).LogRead("", s.SQL, args)
@@ -135,7 +141,7 @@ func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Wr
 			return nil
 		}
 	}
-	return g.setBatch(ctx, s, all)
+	return s.setBatch(all)
 }
 
 func sizeOf(texts []string) (size int) {
@@ -158,9 +164,15 @@ func (s *submission) fitsCommand() bool {
 
 // setBatch makes a submission an atomic batch of the commands in all, after it has validated them
 // and reserved their memory.
-func (g *Gateway) setBatch(ctx context.Context, s *submission, all transaction.Commands) error {
-	if err := g.admitBatch(ctx, s); err != nil {
-		return err
+func (s *submission) setBatch(all transaction.Commands) error {
+	if s.Request != 0 {
+		return &problem{
+			Status: http.StatusRequestEntityTooLarge,
+			Title: fmt.Sprintf("The rows exceed the %d bytes of one command",
+				juno.CommandTextBytesMax),
+			Hint: nothingWritten + ` A number in "request" stands for one command: send an ` +
+				"Idempotency-Key instead.",
+		}
 	}
 	if err := submit.CheckMode(all.Texts, juno.Atomic); err != nil {
 		return tooLarge(err)
@@ -179,25 +191,6 @@ func (g *Gateway) setBatch(ctx context.Context, s *submission, all transaction.C
 	// The digest of an INSERT … SELECT, which translate has set, takes precedence.
 	s.digest = cmp.Or(s.digest, digest.String())
 	return nil
-}
-
-// admitBatch is called for rows that exceed one command. It refuses them if they cannot be sent as
-// an atomic batch: the caller has given a request number, or the ledger's rules have no such
-// batches.
-func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
-	why := `A number in "request" stands for one command: send an Idempotency-Key instead.`
-	if s.Request == 0 {
-		err := g.rules.RequireAtomic(ctx, g.ledger.Query)
-		refusal, refused := errors.AsType[*juno.RefusalError](err)
-		if !refused {
-			return err
-		}
-		why = "Insert fewer rows at a time; " + refusal.Message + "."
-	}
-	return &problem{
-		Status: http.StatusRequestEntityTooLarge, Hint: nothingWritten + " " + why,
-		Title: fmt.Sprintf("The rows exceed the %d bytes of one command", juno.CommandTextBytesMax),
-	}
 }
 
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by

@@ -145,7 +145,7 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if err != nil {
 		return err
 	}
-	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {
+	if err := g.requireRules(r.Context()); err != nil {
 		return err
 	}
 	// A retry with the key must have the same text, so the command gets no random nonce, which

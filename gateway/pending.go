@@ -178,7 +178,7 @@ func (g *Gateway) lookupPending(w http.ResponseWriter, r *http.Request) error {
 		return bad("Want the parameter reference",
 			"POST /v1/query reads the table pending_entries.")
 	}
-	found, index, err := g.rules.LookupPending(r.Context(), g.queryOf(w, r),
+	found, index, err := typed.LookupPending(r.Context(), g.queryOf(w, r),
 		given.Get("reference"), given.Get("client"), at)
 	if err != nil {
 		return err

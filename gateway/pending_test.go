@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"errors"
 	"fmt"
 	"testing"
 
@@ -114,26 +113,6 @@ func TestPendingMistakes(t *testing.T) {
 	}
 	if got := s.ledger.Head().Index; got != head {
 		t.Errorf("invalid input was logged: the head is %d, was %d", got, head)
-	}
-}
-
-func TestPendingUnderEarlierRules(t *testing.T) {
-	s := newSiteBeforeJournal(t)
-	s.upgrade()
-	head := s.ledger.Head().Index
-	const upgrade = `needs rules version 4: run juno upgrade","code":"E-LANG"`
-	for _, a := range amendments {
-		s.expect(a[0], a[1]+"}", 422, upgrade)
-	}
-	s.expect("PATCH /v1/accounts/bob", `{"currencies":"any"}`, 422, upgrade)
-	s.expect("GET /v1/pending?reference=h", "", 422, upgrade)
-	s.expect("GET /v1/balances?account=alice", "", 200, `"available":"100"`)
-	_, err := s.alice.Capture(t.Context(), "h", juno.Amendment{})
-	if e, ok := errors.AsType[*juno.RefusalError](err); !ok || e.Code != juno.CodeLanguage {
-		t.Errorf("Capture: %v", err)
-	}
-	if got := s.ledger.Head().Index; got != head {
-		t.Errorf("a command was logged: the head is %d, was %d", got, head)
 	}
 }
 

@@ -82,31 +82,24 @@ func (s *site) newGateway() {
 
 func TestRetryOfInsertSelect(t *testing.T) {
 	testenv.Slow(t)
-	for _, durable := range []bool{true, false} {
-		s := newSite(t, Options{})
-		if !durable {
-			s = newSiteBeforeJournal(t)
-		}
-		s.newGateway()
-		s.keyed("fund", payOne)
-		first := s.keyedSQL(200, "k", sweep, "alice")
-		if s.wantCell("0", bobBalance); first.Status != statusApplied || first.Replayed {
-			t.Fatalf("%+v", first)
-		}
-		first.Replayed = true
-		for _, rows := range []string{"no rows", "other rows"} {
-			if durable {
-				s.newGateway()
-			}
-			if got := s.keyedSQL(200, "k", sweep, "alice"); got != first {
-				t.Errorf("%s:\n got %+v\nwant %+v", rows, got, first)
-			}
-			s.keyedSQL(422, "k", sweep, "bob")
-			s.keyedSQL(422, "k", sweep+" AND true", "alice")
-			s.keyed(rows, payOne)
-		}
-		s.wantCell("2", bobBalance)
+	s := newSite(t, Options{})
+	s.newGateway()
+	s.keyed("fund", payOne)
+	first := s.keyedSQL(200, "k", sweep, "alice")
+	if s.wantCell("0", bobBalance); first.Status != statusApplied || first.Replayed {
+		t.Fatalf("%+v", first)
 	}
+	first.Replayed = true
+	for _, rows := range []string{"no rows", "other rows"} {
+		s.newGateway()
+		if got := s.keyedSQL(200, "k", sweep, "alice"); got != first {
+			t.Errorf("%s:\n got %+v\nwant %+v", rows, got, first)
+		}
+		s.keyedSQL(422, "k", sweep, "bob")
+		s.keyedSQL(422, "k", sweep+" AND true", "alice")
+		s.keyed(rows, payOne)
+	}
+	s.wantCell("2", bobBalance)
 }
 
 // An attempt that is still on its way must not pay once the caller was told "no rows".

@@ -41,11 +41,6 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
-	// A command with verbs or clauses of rules version 4 or later that the ledger's rules lack is
-	// refused here, because the ledger would log it as a syntax error.
-	if err := g.rules.RequireWords(r.Context(), g.ledger.Query, s.parsed); err != nil {
-		return err
-	}
 	if s.key != "" {
 		if s.Request != 0 {
 			return bad("Want either Idempotency-Key or request, not both", "")
@@ -60,6 +55,12 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
 	return g.answerCommand(w, r, g.outcomeOf(r, signer.Name(), &o), s.notes)
+}
+
+// requireRules refuses a write that the gateway would have to build for a ledger whose rules are
+// too old; see typed.CheckRules.
+func (g *Gateway) requireRules(ctx context.Context) error {
+	return g.rules.Require(ctx, g.ledger.Query)
 }
 
 // checkText validates a submission before it is signed. The signer would refuse most of these

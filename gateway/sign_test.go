@@ -3,7 +3,6 @@ package gateway
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"strings"
 	"sync"
@@ -92,31 +91,6 @@ func TestTextAgain(t *testing.T) {
 	all.Wait()
 	if n := paid("4"); n != 1 {
 		t.Errorf("paid %d times at once", n)
-	}
-}
-
-// TestRepeatsAreBounded: callers cannot fill the memory with keys, and the newest ones count.
-func TestRepeatsAreBounded(t *testing.T) {
-	var r repeats
-	for i := range repeatsMax + 10 {
-		same, err := r.take(t.Context(), anonymous(t, fmt.Sprint(i)), "text")
-		if err != nil {
-			t.Fatal(err)
-		}
-		same.number = juno.RequestID(i + 1)
-		same.release()
-	}
-	if len(r.byKey) != repeatsMax || len(r.oldest) != repeatsMax {
-		t.Errorf("%d keys, %d in order, want %d", len(r.byKey), len(r.oldest), repeatsMax)
-	}
-	for _, c := range []struct {
-		key  string
-		want juno.RequestID
-	}{{"10", 11}, {"9", 0}} { // in this order: a new key drops the oldest
-		same, err := r.take(t.Context(), anonymous(t, c.key), "text")
-		if err != nil || same.number != c.want {
-			t.Errorf("key %s: %+v, %v, want number %d", c.key, same, err, c.want)
-		}
 	}
 }
 

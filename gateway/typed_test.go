@@ -3,7 +3,6 @@ package gateway
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -95,27 +94,6 @@ func TestTypedRetries(t *testing.T) {
 	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 504, "Only a request with a reference")
 	s.options.Sign = nil
 	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 403, "signs nothing")
-}
-
-func TestTypedRoutesBeforeJournal(t *testing.T) {
-	s := newSiteBeforeJournal(t)
-	head := s.ledger.Head().Index
-	const upgrade = `need rules version 3: run juno upgrade","code":"E-LANG"`
-	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 422, upgrade)
-	s.expect("POST /v1/accounts", `{"name":"c"}`, 422, upgrade, "Idempotency-Key: k")
-	var refusal *juno.RefusalError
-	_, err := s.alice.OpenAccount(t.Context(), "c", juno.AccountSettings{})
-	if !errors.As(err, &refusal) || refusal.Code != juno.CodeLanguage {
-		t.Errorf("OpenAccount: %v", err)
-	}
-	if got := s.ledger.Head().Index; got != head {
-		t.Errorf("a command was logged: the head is %d, was %d", got, head)
-	}
-	s.expect("GET /v1/balances?account=alice", "", 200, `"balance":"100"`)
-	s.expect("GET /v1/balances?account=alice&date=9999-01-01", "", 200, `"balance":"100"`)
-	s.expect("GET /v1/journal?reference=r", "", 200, `"entries":[]`)
-	s.upgrade()
-	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 200, isApplied)
 }
 
 // silentSigner never learns an outcome.

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/oldrules"
 	"juno/postgres/catalog"
 )
 
@@ -21,8 +22,8 @@ func TestRulesDecideTheMomentOfADate(t *testing.T) {
 // is still of that day in UTC. bare is how many of them a date without DATE includes.
 func checkDates(t *testing.T, rules uint8, bare string) {
 	path := t.TempDir()
-	options := datadir.Options{Clients: []string{"alice"}, Rules: rules}
-	if _, err := datadir.Create(path, options); err != nil {
+	options := datadir.Options{Clients: []string{"alice"}}
+	if _, err := oldrules.Create(path, options, rules); err != nil {
 		t.Fatal(err)
 	}
 	var now atomic.Int64

@@ -1,7 +1,6 @@
 package postgres
 
 import (
-	"context"
 	"errors"
 	"maps"
 	"slices"
@@ -331,14 +330,6 @@ func (s *session) show(p *portal) error {
 	switch {
 	case name == "juno.head":
 		value = strconv.FormatUint(uint64(s.head()), 10)
-	case name == transaction.ModeSetting && s.writes:
-		if err := s.cancelable(func(ctx context.Context) error {
-			mode, err := s.tx.Mode(ctx, transaction.Mode(value))
-			value = string(mode)
-			return err
-		}); err != nil {
-			return err
-		}
 	case name == settingRequest && s.writes && value == "":
 		var err error
 		if value, err = s.reserve(); err != nil {

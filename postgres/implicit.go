@@ -52,22 +52,13 @@ func (s *session) mode() transaction.Mode {
 
 // openImplicit begins a transaction block on the server's own initiative, so that the running
 // statement and the following ones commit together. It does nothing if a block is open or no
-// statement follows. Otherwise the mode strict opens a block, and the mode immediate does not. The
-// mode atomic opens one if the ledger's rules version has atomic batches, which apply many commands
-// as one.
-func (s *session) openImplicit(ctx context.Context) (err error) {
-	if s.tx.State() != transaction.Idle || !s.implicit.several || s.implicit.last {
-		return nil
-	}
-	opens := s.mode() == transaction.Strict
-	if s.mode() == transaction.Atomic {
-		opens, err = s.tx.Batches(ctx)
-	}
-	if opens {
+// statement follows, or in the mode immediate.
+func (s *session) openImplicit() {
+	if s.tx.State() == transaction.Idle && s.implicit.several && !s.implicit.last &&
+		s.mode() != transaction.Immediate {
 		s.tx.Begin(s.isolation())
 		s.implicit.open = true
 	}
-	return err
 }
 
 // joinImplicit puts a write outside a block into the implicit transaction. In the mode atomic, some
@@ -83,10 +74,10 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 			return err
 		}
 	}
-	if !joins() {
-		return nil
+	if joins() {
+		s.openImplicit()
 	}
-	return s.openImplicit(ctx)
+	return nil
 }
 
 // commitEarly commits the writes of an implicit transaction before its last statement.

@@ -8,8 +8,6 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgtype"
-
-	"juno/datadir"
 )
 
 // warned returns a connection to a shop, and what takes the warnings that it has got.
@@ -138,7 +136,7 @@ func TestSkippingOtherContentWarns(t *testing.T) {
 }
 
 func TestSkippingAnotherClientsIDWarns(t *testing.T) {
-	ledger := open(t, func(o *datadir.Options) { o.Clients = []string{"alice", "zeta"} })
+	ledger := open(t, "zeta")
 	zeta, err := ledger.Client("zeta")
 	if err != nil {
 		t.Fatal(err)

@@ -38,23 +38,6 @@ func TestPaymentIDLength(t *testing.T) {
 	wantAnswer(t, conn, payWithID+"('"+id+"x', 'alice', 'bob', 1, 'USD')", "…257 bytes…")
 }
 
-func TestPaymentIDsBeforeTheUpgrade(t *testing.T) {
-	ledger, alice := shop(t, setRules(juno.RulesJournal))
-	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
-	const refused = "0A000 giving a payment_id needs rules version 4…"
-	before := ledger.Head()
-	wantAnswer(t, conn, payWithID+"('x', 'alice', 'bob', 1, 'USD')", refused)
-	wantAnswer(t, conn, `CALL Post id "x" debit "alice" 1 USD, credit "bob" 1 USD`, refused)
-	wantAnswer(t, conn, "BEGIN; "+payWithID+"('x', 'alice', 'bob', 1, 'USD')", "BEGIN\n"+refused)
-	wantAnswer(t, conn, "ROLLBACK; BEGIN; PAY <1>; PAY <1> RETURNING payment_id",
-		"…0A000 RETURNING payment_id is not known before COMMIT…")
-	if after := ledger.Head(); after != before {
-		t.Errorf("the log went from entry %d to %d", before.Index, after.Index)
-	}
-	wantAnswer(t, conn, "ROLLBACK; BEGIN; "+payWithID+"(NULL, 'alice', 'bob', 1, 'USD') "+
-		"RETURNING payment_id; COMMIT", "ROLLBACK\nBEGIN\n….0\nINSERT 0 1\nCOMMIT\n")
-}
-
 func TestReturnedPaymentIDCanBeReversed(t *testing.T) {
 	ledger, alice := shop(t)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))

@@ -301,9 +301,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		// This is the first run, and juno.as_of is not set.
 		if q.At == 0 {
 			if p.of.statement.Locking {
-				if err := s.openImplicit(ctx); err != nil {
-					return nil, err
-				}
+				s.openImplicit()
 			}
 			read, err := s.readInTransaction(ctx, p.of, q)
 			if err != nil {

@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/test/oldrules"
 )
 
 // books is a ledger in this process.
@@ -38,14 +39,16 @@ func (b books) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 func (b books) DescribeWrite(text string) (*juno.Write, error) { return sql.DescribeWrite(text) }
 
 // open returns a ledger in which alice has paid bob.
-func open(t testing.TB, prepare ...func(*datadir.Options)) books {
+func open(t testing.TB, others ...string) books {
+	return openUnder(t, juno.RulesVersion(), others...)
+}
+
+// openUnder is open for a ledger with a given rules version. others are the clients besides alice.
+func openUnder(t testing.TB, rules uint8, others ...string) books {
 	t.Helper()
 	path := t.TempDir()
-	o := datadir.Options{Clients: []string{"alice"}}
-	for _, set := range prepare {
-		set(&o)
-	}
-	if _, err := datadir.Create(path, o); err != nil {
+	o := datadir.Options{Clients: append([]string{"alice"}, others...)}
+	if _, err := oldrules.Create(path, o, rules); err != nil {
 		t.Fatal(err)
 	}
 	ledger, err := embedded.Open(path, embedded.Options{})

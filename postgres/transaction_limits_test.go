@@ -10,8 +10,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-
-	"juno"
 )
 
 func wantHint(t *testing.T, conn *pgx.Conn, text, state, hint string) {
@@ -23,21 +21,22 @@ func wantHint(t *testing.T, conn *pgx.Conn, text, state, hint string) {
 	}
 }
 
-// Each observation takes 1,000 of the 100,000 gas.
+// Each observation takes 1,000 of the 100,000 gas. With a request number, all writes share that.
 func TestTransactionGas(t *testing.T) {
-	ledger, alice := shop(t, setRules(juno.RulesJournal))
+	ledger, alice := shop(t)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	group := "CALL Group { " + strings.Repeat(`Do "ObserveAccount alice"; `, 98) + `Open "x" }`
 	const observe = "; CALL ObserveAccount alice"
-	wantAnswer(t, conn, "BEGIN; "+group+observe+observe+"; SAVEPOINT s", "…CALL\nSAVEPOINT\n")
-	for _, call := range []string{observe, "; CALL transfer!('alice', 'bob', 'USD', 1)"} {
-		wantAnswer(t, conn, "ROLLBACK TO s"+call, "…54000 the transaction's gas is used up…")
-	}
+	wantAnswer(t, conn, "BEGIN; SET juno.request = 1000; "+group+observe+observe+observe+"; COMMIT",
+		"…54000 the transaction's gas is used up…")
+	wantAnswer(t, conn, "BEGIN; SET juno.request = 2000; "+group+observe+observe+"; COMMIT",
+		"…CALL\nCOMMIT\n")
 }
 
-// The manual's rule: 45 bytes, the texts, and twice the amount and the currency.
+// A transaction with a request number is one command. A transfer takes 45 bytes of it, the texts,
+// and twice the amount and the currency.
 func TestTransactionBytesPerTransfer(t *testing.T) {
-	ledger, alice := shop(t, setRules(juno.RulesJournal))
+	ledger, alice := shop(t)
 	source, target := strings.Repeat("s", 26), strings.Repeat("t", 26)
 	ledger.send(t, `Open "`+source+`" floor none`, `Open "`+target+`"`)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
@@ -47,8 +46,9 @@ func TestTransactionBytesPerTransfer(t *testing.T) {
 	}
 	const insert = "INSERT INTO transfers (source, target, amount, currency, reference, memo) " +
 		"VALUES "
-	wantAnswer(t, conn, "BEGIN; "+insert+strings.Join(rows[:365], ","), "BEGIN\nINSERT 0 365\n")
-	wantHint(t, conn, insert+rows[365], "54000", "juno upgrade")
+	wantAnswer(t, conn, "BEGIN; SET juno.request = 1000; "+insert+strings.Join(rows[:365], ","),
+		"BEGIN\nSET\nINSERT 0 365\n")
+	wantHint(t, conn, insert+rows[365], "54000", "no request number")
 }
 
 func TestReadTokenHint(t *testing.T) {

@@ -17,15 +17,14 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
 // shop returns a ledger in which alice has 87.50 USD, and her signer.
-func shop(t *testing.T, prepare ...func(*datadir.Options)) (books, Signer) {
+func shop(t *testing.T) (books, Signer) {
 	t.Helper()
-	ledger := open(t, prepare...)
+	ledger := open(t)
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)
@@ -44,10 +43,9 @@ var shorthands = strings.NewReplacer(
 	"<", "('alice', 'bob', ", ">", ", 'USD')", "|", ", 'USD', ",
 )
 
-// TestTransactionScripts runs testdata/transactions under rules versions 3 to 5. A line is
-// "SESSION: STATEMENTS => ANSWER", with shorthands. The lines of the answer are joined by " / ",
-// and … stands for any text. Sessions are on different servers. A line that begins with a version,
-// and the lines after "only VERSION", are for that version alone; 4 includes 5.
+// TestTransactionScripts runs testdata/transactions. A line is "SESSION: STATEMENTS => ANSWER",
+// with shorthands. The lines of the answer are joined by " / ", and … stands for any text. Sessions
+// are on different servers.
 func TestTransactionScripts(t *testing.T) {
 	testenv.Slow(t)
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
@@ -55,28 +53,19 @@ func TestTransactionScripts(t *testing.T) {
 		t.Fatal("no scripts")
 	}
 	for _, path := range paths {
-		for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic, juno.RulesHold} {
-			t.Run(fmt.Sprint(filepath.Base(path), "/", rules), func(t *testing.T) {
-				runScript(t, path, rules)
-			})
-		}
+		t.Run(filepath.Base(path), func(t *testing.T) { runScript(t, path) })
 	}
 }
 
-func runScript(t *testing.T, path string, rules uint8) {
+func runScript(t *testing.T, path string) {
 	script, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	ledger, alice := shop(t, setRules(rules))
+	ledger, alice := shop(t)
 	sessions := map[string]*pgx.Conn{}
 	for n, line := range strings.Split(string(script), "\n") {
-		line = strings.TrimPrefix(line, fmt.Sprint(min(rules, 4), " "))
-		only, limited := strings.CutPrefix(line, "only ")
-		if limited && only != fmt.Sprint(rules) && only != fmt.Sprint(min(rules, 4)) {
-			return
-		}
-		if limited || line == "" || strings.ContainsAny(line[:1], "#34") {
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		name, rest, _ := strings.Cut(line, ": ")
@@ -128,15 +117,16 @@ func TestBrokenConnectionDiscardsWrites(t *testing.T) {
 	}
 }
 
-// Below rules version 4 a transaction is one command.
+// A transaction with a request number is one command.
 func TestTransactionSize(t *testing.T) {
 	testenv.Slow(t)
-	ledger, alice := shop(t, setRules(juno.RulesJournal))
+	ledger, alice := shop(t)
 	ledger.send(t, `Open "wallets:000001" floor none`, `Open "wallets:000002"`)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	const row = "('wallets:000001', 'wallets:000002', 1234.56, 'USD')"
 	rows := row + strings.Repeat(", "+row, 499)
-	wantAnswer(t, conn, "BEGIN; PAY "+rows+" RETURNING reference; SAVEPOINT a", "…500\nSAVEPOINT\n")
+	wantAnswer(t, conn, "BEGIN; SET juno.request = 1000; PAY "+rows+
+		" RETURNING reference; SAVEPOINT a", "…500\nSAVEPOINT\n")
 	wantAnswer(t, conn, "PAY "+rows, "54000 the writes of the transaction take …")
 	wantAnswer(t, conn, "ROLLBACK TO a; COMMIT; SELECT count(*), count(DISTINCT log_index) FROM "+
 		"transfers WHERE target = 'wallets:000002'", "ROLLBACK\nCOMMIT\n500|1\n…")
@@ -149,8 +139,8 @@ func TestTransactionSize(t *testing.T) {
 		want  string
 	}{{limit + 1, "…CALL\n54000 …"}, {limit, "…CALL\nCALL\nCOMMIT\n"}} {
 		wantAnswer(t, conn, `ROLLBACK; BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; `+
-			`CALL Open "x"; CALL Post memo "`+strings.Repeat("m", c.bytes-frame)+`"`+onePayment+
-			"; COMMIT", c.want)
+			`SET juno.request = 2000; CALL Open "x"; CALL Post memo "`+
+			strings.Repeat("m", c.bytes-frame)+`"`+onePayment+"; COMMIT", c.want)
 	}
 }
 
@@ -198,19 +188,13 @@ func TestCopyInTransaction(t *testing.T) {
 // Several Executes before one Sync, as in a JDBC batch.
 func TestPipeline(t *testing.T) {
 	testenv.Slow(t)
-	for _, c := range []struct {
-		rules                          uint8
-		mode, second, message, balance string
-	}{
-		{3, "atomic", "99", "earlier statements stay committed: entry ", "86.5"},
-		{3, "strict", "99", "too little", "87.5"},
-		{3, "strict", "2", "", "84.5"},
-		{4, "atomic", "99", "too little", "87.5"},
-		{4, "atomic", "2", "", "84.5"},
-		{4, "strict", "99", "too little", "87.5"},
-		{4, "strict", "2", "", "84.5"},
+	for _, c := range []struct{ mode, second, message, balance string }{
+		{"atomic", "99", "too little", "87.5"},
+		{"atomic", "2", "", "84.5"},
+		{"strict", "99", "too little", "87.5"},
+		{"strict", "2", "", "84.5"},
 	} {
-		ledger, alice := shop(t, setRules(c.rules))
+		ledger, alice := shop(t)
 		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: c.mode}))
 		var batch pgconn.Batch
 		for _, amount := range []string{"1", c.second} {
@@ -238,20 +222,6 @@ func TestTrialTime(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 	wantAnswer(t, conn, "BALANCE; COMMIT", "86.5\nSELECT 1\nCOMMIT\n")
-}
-
-// A ledger without groups writes at once, and refuses what it cannot make serializable.
-func TestBeforeUpgrade(t *testing.T) {
-	ledger, alice := shop(t, setRules(juno.RulesJournal-1))
-	conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
-	wantAnswer(t, conn, "SHOW juno.transactions; PAY <1>, <99>", "immediate\nSHOW\nINSERT 0 1\n")
-	wantAnswer(t, conn, "BEGIN; PAY <1>; ROLLBACK", "BEGIN\nINSERT 0 1\n25000 … entry 13\n")
-	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>", "…85.5…0A000 …")
-}
-
-// setRules chooses the rules version of a new ledger.
-func setRules(version uint8) func(*datadir.Options) {
-	return func(o *datadir.Options) { o.Rules = version }
 }
 
 // deaf is a signer that hears no outcome, also of a resend.

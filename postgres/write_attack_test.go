@@ -107,12 +107,14 @@ func (p *parting) Submit(
 // statement went wrong: it would send all of them again.
 func TestPartOfInsert(t *testing.T) {
 	testenv.Slow(t)
-	ledger := open(t, setRules(juno.RulesJournal)) // where a statement is not atomic
+	ledger := open(t)
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)
 	}
-	conn := connect(t, listen(t, ledger, Options{Sign: &parting{alice, true}}))
+	conn := connect(t, listen(t, ledger, Options{
+		Sign: &parting{alice, true}, Transactions: "immediate", // a statement is not atomic then
+	}))
 	row := "('alice', 'bob', 0.01, 'USD', 'a')"
 	text := pay + row + strings.Repeat(", "+row, juno.BatchCommandsMax+1)
 	_, err = conn.Exec(t.Context(), text, pgx.QueryExecModeSimpleProtocol)

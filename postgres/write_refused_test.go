@@ -6,19 +6,18 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
-
-	"juno"
 )
 
 // TestRefusalIsNoSuccess: a client that has not asked for the status of its rows gets an error
 // wherever the result would look as if a refused row had been applied.
 func TestRefusalIsNoSuccess(t *testing.T) {
-	ledger := open(t, setRules(juno.RulesJournal)) // where a statement goes row by row
+	ledger := open(t)
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)
 	}
-	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	// In this mode a statement goes row by row.
+	conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "immediate"}))
 	const (
 		table = "transfers (source, target, amount, currency)"
 		good  = "('alice', 'bob', 1, 'USD')"

@@ -48,7 +48,7 @@ func newFakeLedger() *fakeLedger {
 }
 
 func (f *fakeLedger) Identity() Identity {
-	id := Identity{Ledger: "demo", Remote: f.remote}
+	id := Identity{Ledger: "demo", Remote: f.remote, FirstRules: juno.RulesVersion()}
 	if !f.readOnly {
 		id.Client, id.Key = "alice", juno.KeyID{0x3f, 0xa0}
 	}

@@ -139,4 +139,7 @@ type Identity struct {
 	Client string // the client that signs commands; empty without a key, for reading only
 	Key    juno.KeyID
 	Remote bool // a cluster answers, not this process
+	// FirstRules is the rules version of the ledger's genesis, or 0 if that is not known. It saves
+	// the first write a query.
+	FirstRules uint8
 }

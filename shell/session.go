@@ -79,7 +79,9 @@ func newSession(o Options, format Format) *session {
 		getenv: o.Getenv, now: o.Now, interrupts: newInterrupts(),
 		history: &history{}, bindings: newBindings(),
 	}
-	s.txn = transaction.New(signing{s}, new(transaction.Coordinator))
+	coordinator := new(transaction.Coordinator)
+	coordinator.Rules.Begin(o.Ledger.Identity().FirstRules)
+	s.txn = transaction.New(signing{s}, coordinator)
 	s.assembler = assembler{reader: o.Ledger, escapes: true}
 	return s
 }

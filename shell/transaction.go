@@ -219,7 +219,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	case c.Name == typed.AsOfSetting:
 		return s.travel(ctx, c)
 	case c.Verb == dialect.Show:
-		return s.showMode(ctx)
+		return s.showMode()
 	default:
 		err = s.setMode(c)
 	}
@@ -330,13 +330,9 @@ func (s *session) setMode(c *dialect.Statement) error {
 	return nil
 }
 
-func (s *session) showMode(ctx context.Context) error {
-	mode, err := s.txn.Mode(ctx, s.mode)
-	if err != nil {
-		return err
-	}
+func (s *session) showMode() error {
 	t := table(transaction.ModeSetting)
-	t.Add(textValue(string(mode)))
+	t.Add(textValue(string(s.mode)))
 	return s.answer(t)
 }
 

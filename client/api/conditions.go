@@ -43,7 +43,7 @@ func BalanceMax(account, currency string, amount juno.Amount) Condition {
 }
 
 // AvailableMin holds if the stored balance less its pending debits is at least this amount after
-// the command. It needs rules version 4.
+// the command.
 func AvailableMin(account, currency string, amount juno.Amount) Condition {
 	return Condition{typed.Condition{Account: account, Currency: currency, AvailableMin: &amount}}
 }

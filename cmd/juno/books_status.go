@@ -9,12 +9,14 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/health"
+	"juno/internal/health/diagnosis"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
 	"juno/vfs"
@@ -25,7 +27,7 @@ import (
 type bookStatus struct {
 	Book   string `json:"book"`
 	Ledger string `json:"ledger"`
-	// State is "ok", "closed", "copy", "full" or "failed".
+	// State is "ok", "closed", "copy", "full", "old" or "failed".
 	State         string     `json:"state"`
 	LastIndex     juno.Index `json:"last_index"`
 	BackupIndex   juno.Index `json:"backup_index"`
@@ -33,6 +35,8 @@ type bookStatus struct {
 	ArchivedIndex juno.Index `json:"archived_index"`
 	ArchivedAge   int64      `json:"archived_age_ms"`
 	Problem       string     `json:"problem"`
+
+	oldRules bool // the book needs juno upgrade, whatever its State is
 }
 
 // statusOfBooks prints a row for every book of a root.
@@ -56,6 +60,9 @@ func statusOfBooks(ctx context.Context, c cli.Console, root, format string) erro
 	if errPrint := print(c.Out, rows); errPrint != nil {
 		return errPrint
 	}
+	if err == nil && slices.ContainsFunc(rows, func(s bookStatus) bool { return s.oldRules }) {
+		return diagnosis.ExitOldRules
+	}
 	return exitWithBooks(c, err)
 }
 
@@ -70,7 +77,7 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 	}
 	full := false
 	if err == nil {
-		s.LastIndex, full, err = checkBook(ctx, c, b)
+		full, err = s.check(ctx, c, b)
 	}
 	switch {
 	case errors.As(err, new(cli.ExitCode)):
@@ -87,32 +94,38 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 		s.Problem = "the book refuses new writes; raise size_bytes_max in " +
 			filepath.Join(b.Path, "juno.conf")
 		warnTo(c)(s.Problem)
+	case s.oldRules:
+		s.State, s.Problem = "old", "its rules are too old; run: juno upgrade "+shellWord(b.Path)
 	}
 	return s, err
 }
 
-// checkBook runs the checks of juno status on a book, reads its tokens as the gateway does, and
-// returns its last entry. full reports whether the book exceeds its setting size_bytes_max.
-func checkBook(
+// check runs the checks of juno status on a book, reads its tokens as the gateway does, and sets
+// s.LastIndex and s.oldRules. full reports whether the book exceeds its setting size_bytes_max.
+func (s *bookStatus) check(
 	ctx context.Context, c cli.Console, b bookroot.Book,
-) (last juno.Index, full bool, _ error) {
+) (full bool, _ error) {
 	log, err := backend.OpenLog(backendOptions(cli.Console{Err: io.Discard}), b.Path)
 	if err != nil {
-		return 0, false, err
+		return false, err
 	}
-	last = log.Head().Index
+	s.LastIndex = log.Head().Index
 	_, full = backend.IsFull(log, log.Internal().Settings().SizeBytesMax)
 	if err := log.Close(); err != nil {
-		return last, full, err
+		return full, err
 	}
 	// Run juno status for its warnings and its exit code, and discard its table.
 	c.Out = io.Discard
-	if err := statusHere(ctx, c, b.Path, ""); err != nil || b.Closed {
-		return last, full, err
+	err = statusHere(ctx, c, b.Path, "")
+	if errors.Is(err, diagnosis.ExitOldRules) {
+		s.oldRules, err = true, nil
+	}
+	if err != nil || b.Closed {
+		return full, err
 	}
 	path := filepath.Join(b.Path, bookroot.TokensName)
 	if _, err := readLogins(path); err != nil {
-		return last, full, fmt.Errorf("%s: %w", path, err)
+		return full, fmt.Errorf("%s: %w", path, err)
 	}
 	// A binding is a line with the ledger's hash in the token file. It keeps the gateway from
 	// accepting these tokens for another ledger.
@@ -121,7 +134,7 @@ func checkBook(
 			"printf '\\n%%s\\n' %s >> %s\n",
 			shellWord(strings.TrimSpace(bookroot.BindingLine(b.Genesis.ID()))), shellWord(path))
 	}
-	return last, full, nil
+	return full, nil
 }
 
 // lastRound returns the newest entry that a backup or archive job has covered, and the age of that

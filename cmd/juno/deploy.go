@@ -13,7 +13,6 @@ import (
 	"juno/contracts"
 	"juno/db/hopper"
 	"juno/internal/cli"
-	"juno/internal/command/rules2"
 	"juno/internal/command/typed"
 	"juno/internal/serve/backend"
 	"juno/shell"
@@ -67,20 +66,14 @@ type moduleText struct {
 	name, text string
 	// adopt allows the upgrade of versions that other clients have deployed.
 	adopt bool
-	// bundled is true for a module of a contract that comes with Juno.
-	bundled bool
 }
 
 // readModules returns the modules of some contracts. Each name is a .hop file or a bundled
-// contract.
-func readModules(names []string) ([]moduleText, error) { return readWith(contractText, names) }
-
-// readWith is like readModules, but gets the text of each contract from read. It keeps only the
-// forms (module NAME …), and fails for a contract that has none.
-func readWith(read func(name string) (string, error), names []string) ([]moduleText, error) {
+// contract. It keeps only the forms (module NAME …), and fails for a contract that has none.
+func readModules(names []string) ([]moduleText, error) {
 	var all []moduleText
 	for _, name := range names {
-		text, err := read(name)
+		text, err := contractText(name)
 		if err != nil {
 			return nil, err
 		}
@@ -91,10 +84,7 @@ func readWith(read func(name string) (string, error), names []string) ([]moduleT
 		before := len(all)
 		for _, f := range forms {
 			if len(f.List) > 1 && f.List[0].Name == "module" {
-				all = append(all, moduleText{
-					name: f.List[1].Name, text: text[f.From:f.To],
-					bundled: filepath.Ext(name) != ".hop",
-				})
+				all = append(all, moduleText{name: f.List[1].Name, text: text[f.From:f.To]})
 			}
 		}
 		if len(all) == before {
@@ -157,6 +147,9 @@ func deployToCluster(
 
 // deploy submits modules one at a time, because a module may use the modules before it.
 func deploy(ctx context.Context, c cli.Console, to shell.Ledger, modules []moduleText) error {
+	if err := new(typed.Rules).Require(ctx, to.Query); err != nil {
+		return err
+	}
 	for _, m := range modules {
 		if err := deployModule(ctx, c, to, m); err != nil {
 			return fmt.Errorf("deploy %s: %w", m.name, err)
@@ -183,27 +176,11 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 		return fmt.Errorf("%s. An upgrade keeps the module's rows and vaults: review them and "+
 			"its versions in the table modules, then repeat with --adopt", foreign)
 	}
-	journal, err := new(typed.Rules).Journal(ctx, to.Query)
-	if err != nil {
-		return err
-	}
-	// The bundled text calls functions that the ledger's older rules lack. Deploy the earlier text
-	// of the same contract, which package rules2 keeps.
-	if m.bundled && !journal && rules2.Refuses(m.text) {
-		earlier, err := readWith(rules2.Text, []string{m.name})
-		if err != nil {
-			return err
-		}
-		m.text = earlier[0].text
-		fmt.Fprintf(c.Err, "warning: this ledger's rules allow only the earlier %s, which accepts "+
-			"any name as the payer: run juno upgrade, then deploy it again\n", m.name)
-	}
-	// The form (use NAME :hash H) pins the command to the module's current version. From
-	// juno.RulesJournal on, the ledger refuses to upgrade the version of another client who is no
-	// operator, unless the command pins it, so a pin would weaken the check, and is sent only with
-	// --adopt. Under earlier rules the pin is the only check.
+	// The form (use NAME :hash H) pins the command to the module's current version. The ledger
+	// refuses to upgrade the version of another client who is no operator, unless the command pins
+	// it, so a pin would weaken the check, and is sent only with --adopt.
 	text := m.text
-	if len(before) > 0 && (m.adopt || !journal) {
+	if len(before) > 0 && m.adopt {
 		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)
 	}
 	outcomes, err := to.Submit(ctx, []string{text}, juno.Single, nil)
@@ -211,14 +188,6 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 		return err
 	}
 	if err := outcomeError(&outcomes[0]); err != nil {
-		code := outcomes[0].Result.Code
-		// Under older rules, a call of a newer function fails with one of these codes, whose
-		// message does not name the remedy.
-		if !journal && rules2.Refuses(m.text) &&
-			(code == hopper.CodeUnbound || code == juno.CodeLanguage) {
-			return fmt.Errorf("%w\n%s needs rules version %d: run juno upgrade first", err, m.name,
-				juno.RulesJournal)
-		}
 		return err
 	}
 	return reportDeployed(ctx, c, to, m.name, before, outcomes[0].Index)

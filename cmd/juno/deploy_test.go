@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"io"
 	"os/exec"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/test/oldrules"
 	"juno/internal/test/testenv"
 	"juno/shell"
 )
@@ -68,13 +68,7 @@ func (b releasedBooks) upgrade() {
 		b.Fatal(err)
 	}
 	defer ledger.Close()
-	key, err := ledger.Directory().NodeKey()
-	if err != nil {
-		b.Fatal(err)
-	}
-	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: nowMillis()}
-	change.Approve(key, ledger.Directory().Genesis.ID())
-	if _, err := ledger.Propose(b.Context(), juno.EntryMode, change.Payload()); err != nil {
+	if err := oldrules.Upgrade(b.Context(), ledger); err != nil {
 		b.Fatal(err)
 	}
 }
@@ -130,7 +124,6 @@ func TestDeployOverPlantedModule(t *testing.T) {
 	b := newReleasedBooks(t)
 	b.submit("carol", plantedRecurring)
 	const refusal = "version 1 was deployed by carol, who is no operator"
-	b.deploy(bundledModule(t, "recurring", false), "", true, refusal)
 	b.upgrade()
 	b.deploy(bundledModule(t, "recurring", false), "", true, refusal)
 	b.deploy(bundledModule(t, "recurring", true), "", false, "recurring upgraded to version 2,")
@@ -140,13 +133,10 @@ func TestDeployOverPlantedModule(t *testing.T) {
 func TestDeployOverReleasedContract(t *testing.T) {
 	testenv.Slow(t)
 	b := newReleasedBooks(t)
-	b.deploy(bundledModule(t, "hold", false), "", false, "run juno upgrade, then deploy")
+	b.deploy(bundledModule(t, "hold", false), "", true, "rules version 2, and anything but")
 	b.submit("alice", `(hold.place! "h9" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 1))`)
-	copied := bundledModule(t, "hold", false)
-	copied.bundled = false
-	b.deploy(copied, "", true, "run juno upgrade first")
 	b.upgrade()
-	b.deploy(bundledModule(t, "hold", false), "", false, "hold upgraded to version 3,")
+	b.deploy(bundledModule(t, "hold", false), "", false, "hold upgraded to version 2,")
 	b.submit("bob", `(let ((alice (balance "alice" "USD")) (bob (balance "bob" "USD")))
 		(hold.capture! "open" 2 (as-owner "bob"))
 		(require (= (balance "alice" "USD") (+ alice 3)) "the rest goes back")
@@ -159,10 +149,6 @@ func TestDeployRace(t *testing.T) {
 	module := func(name string, adopt bool) moduleText {
 		return moduleText{name: name, text: "(module " + name + " always)", adopt: adopt}
 	}
-	// Earlier rules cannot make a command depend on the absence of a module.
-	b.deploy(module("a", false), "(module a always)", true, "just before this upgrade")
-	b.deploy(module("b", false), "", false, "b deployed, entry")
-	b.deploy(module("b", false), `(module b always (doc "x"))`, true, "E-PIN")
 	b.upgrade()
 	b.deploy(module("c", false), "(module c always)", true, "E-GOVERN")
 	b.deploy(module("c", true), `(module c always (doc "x"))`, true, "E-PIN")
@@ -175,33 +161,5 @@ func TestDeployOverUnknownHistory(t *testing.T) {
 	got := foreignVersion([]moduleVersion{{number: 1, index: 7}}, "bank")
 	if !strings.Contains(got, "does not retain the entry") {
 		t.Errorf("a version without its entry: %q", got)
-	}
-}
-
-// hiddenRules is a ledger that fails every query which can show its rules version.
-type hiddenRules struct {
-	shell.Ledger
-	err error
-}
-
-func (f hiddenRules) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	if strings.Contains(q.Text, "hopper(") || strings.Contains(q.Text, "rules_version") {
-		return nil, f.err
-	}
-	return f.Ledger.Query(ctx, q)
-}
-
-// A query that fails for another reason than the rules must not select the earlier contract.
-func TestDeployWithUnknownRules(t *testing.T) {
-	b := newReleasedBooks(t)
-	b.upgrade()
-	d := b.open("bank")
-	defer d.Close()
-	late := &juno.QueryError{Message: "the statement took too long", Offset: -1, Code: "57014"}
-	var out strings.Builder
-	err := deploy(t.Context(), cli.Console{Out: &out, Err: &out}, hiddenRules{d, late},
-		[]moduleText{bundledModule(t, "hold", false)})
-	if !errors.Is(err, late) || out.Len() > 0 {
-		t.Errorf("output %q, error %v", &out, err)
 	}
 }

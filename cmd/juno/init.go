@@ -41,9 +41,6 @@ to each juno.conf, and must be the same throughout a cluster.
 --nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
 from the key requests (FILE.pub) that juno key generate writes, and DIR holds no secret: each party
 runs juno join. Nodes are numbered in the order of their requests. See docs/CONSORTIUM.md.
-
---rules creates a ledger with the rules version of an earlier release, for programs that were
-written for that release. juno upgrade raises the version later. See docs/UPGRADING.md.
 `,
 	Setup: setupInit,
 }
@@ -71,15 +68,12 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	set.Var(&members, "member", "a request `file` of a node, administrator or client; repeat it")
 	protect := set.Bool("protect-clients", true,
 		"with --member: replacing a client's lost key needs the administrators")
-	rules := set.Int("rules", int(juno.RulesVersion()), "the rules `version` to begin with")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		switch given := cli.GivenFlags(set); {
-		case *rules < 1 || *rules > int(juno.RulesVersion()):
-			return cli.Usagef("--rules %d: want 1 to %d", *rules, juno.RulesVersion())
 		case len(members) > 0:
 			return initMembers(c, words[0], members, given, enrol.Terms{
 				Threshold: *threshold, ProtectClients: *protect, Open: *open,
-				CheckpointEvery: *every, Rules: uint8(*rules),
+				CheckpointEvery: *every,
 			}, *transport)
 		case given["protect-clients"]:
 			return cli.Usagef("--protect-clients needs --member; for another cluster, see juno " +
@@ -87,7 +81,6 @@ func setupInit(set *flag.FlagSet) cli.Action {
 		}
 		o := datadir.Options{
 			Clients: strings.Split(*clients, ","), Open: *open, CheckpointEvery: *every,
-			Rules: uint8(*rules),
 		}
 		var modules []moduleText
 		if *with != "" {
@@ -130,29 +123,17 @@ func initAlone(
 		}
 	}
 	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", shellWord(dir.Path), o.Clients[0],
-		firstPayment(dir.Genesis))
+		firstPayment)
 	return nil
 }
 
-// firstPayment returns example commands for a first payment, which suit the ledger's rules version.
-func firstPayment(g *juno.Genesis) string {
-	// The field Contracts holds the rules version.
-	if g.Contracts < juno.RulesJournal {
-		return `a first payment there:
-  CreateCurrency USD 2
-  CreateAccount cash
-  CreateAccount sales
-  AdjustAccount cash 100 USD
-  transfer(cash->sales, 12.50 USD)
-`
-	}
-	return `a first payment there:
+// firstPayment has example commands for a first payment.
+const firstPayment = `a first payment there:
   CreateCurrency USD 2
   Open "cash" kind asset floor none
   Open "sales" kind income
   Post ref "sale-1" debit "cash" 12.50 USD, credit "sales" 12.50 USD
 `
-}
 
 // sayKeys prints the new ledger's hash, and where the private keys of its clients are.
 func sayKeys(c cli.Console, dir *datadir.Directory) error {
@@ -206,7 +187,7 @@ func initCluster(c cli.Console, path string, n int, listen string, o datadir.Opt
 		fmt.Fprintf(c.Out, "%s at %s: juno server %s\n", m.ID, m.Address, shellWord(places[i].Path))
 	}
 	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s --as %s\n%s",
-		shellWord(path), o.Clients[0], firstPayment(dir.Genesis))
+		shellWord(path), o.Clients[0], firstPayment)
 	return nil
 }
 

@@ -23,10 +23,6 @@ func initMembers(
 	if given["threshold"] && t.Threshold < 1 {
 		return cli.Usagef("--threshold %d: want at least 1", t.Threshold)
 	}
-	if t.ProtectClients && t.Rules < juno.RulesJournal {
-		return cli.Usagef("--rules %d has no client protection: add --protect-clients=false, or "+
-			"use version %d or later", t.Rules, juno.RulesJournal)
-	}
 	l := &enrol.Ledger{}
 	var err error
 	if l.Transport, err = juno.ParseTransport(transport); err != nil {

@@ -1,12 +1,10 @@
 package main
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 
-	"juno"
 	"juno/internal/cli"
 	"juno/internal/test/testenv"
 )
@@ -14,14 +12,8 @@ import (
 // TestInitHint types what juno init suggests. Typed twice, a journal entry is made once.
 func TestInitHint(t *testing.T) {
 	testenv.Slow(t)
-	for rules := uint8(1); rules <= juno.RulesVersion(); rules++ {
-		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) { typeInitHint(t, rules) })
-	}
-}
-
-func typeInitHint(t *testing.T, rules uint8) {
 	t.Chdir(t.TempDir())
-	_, out, says := runOld("init", "books", "--clients", "bank,alice", "--rules", fmt.Sprint(rules))
+	_, out, says := runOld("init", "books", "--clients", "bank,alice")
 	shell := regexp.MustCompile(`(?m)^next: juno (.*)$`).FindStringSubmatch(out)
 	lines := regexp.MustCompile(`(?m)^  (.*)$`).FindAllStringSubmatch(out, -1)
 	if shell == nil || lines == nil {
@@ -34,10 +26,6 @@ func typeInitHint(t *testing.T, rules uint8) {
 	for _, line := range lines {
 		typed(line[1], "ok, entry")
 	}
-	if rules >= juno.RulesJournal {
-		typed(lines[len(lines)-1][1], "replayed")
-	}
-	typed("SELECT 'rules ' || value FROM settings WHERE name = 'rules_version'",
-		fmt.Sprint("rules ", rules))
+	typed(lines[len(lines)-1][1], "replayed")
 	typed("SELECT book_balance, currency FROM accounts WHERE name = 'sales'", "12.50 | USD")
 }

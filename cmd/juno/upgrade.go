@@ -23,10 +23,9 @@ var upgradeVerb = cli.Verb{
   juno upgrade --connect town --sign-only up --by ann        and on another machine:
   juno upgrade --connect town --with up --by ben
 
-Rules version 3 adds journal entries, version 4 pending entries and batches, version 5 held
-deadlines, and version 6 commands between parties. Install this release on every node: the upgrade
-is refused unless every voter reports that it can run the new rules. Administrators approve it; in a
-ledger that has none, the key of its node does.
+A ledger whose rules version is below 6 takes no writes other than plain command texts. Install this
+release on every node: the upgrade is refused unless every voter reports that it can run the new
+rules. Administrators approve it; in a ledger that has none, the key of its node does.
 
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
 exports. See docs/UPGRADING.md.

@@ -7,15 +7,19 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/oldrules"
 	"juno/vfs"
 	"juno/wal"
 )
 
 // An upgrade has the same effect on both engines, and fences the log of this one too.
 func TestUpgradeOnBothEngines(t *testing.T) {
-	one, other := newPairWith(t, datadir.Options{
-		Clients: []string{"bank", "alice", "bob"}, Rules: juno.ContractsVersion,
-	})
+	one, other := newPairWith(t, datadir.Options{Clients: []string{"bank", "alice", "bob"}})
+	for _, path := range []string{one, other} {
+		if err := oldrules.Set(path, juno.ContractsVersion); err != nil {
+			t.Fatal(err)
+		}
+	}
 	said := newJournal()
 	own, err := embedded.Open(one, embedded.Options{Answer: said.add})
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/gateway"
 	"juno/internal/access/scope"
+	"juno/internal/test/oldrules"
 )
 
 // books is a ledger in this process, as a gateway wants it.
@@ -145,9 +146,9 @@ func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 	s := &site{}
 	s.clock.Store(int64(begin))
 	path := t.TempDir()
-	_, err := datadir.Create(path, datadir.Options{
-		Clients: []string{"bank", "alice", "bob"}, Created: begin, Rules: rules,
-	})
+	_, err := oldrules.Create(path, datadir.Options{
+		Clients: []string{"bank", "alice", "bob"}, Created: begin,
+	}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,6 @@ package query
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -91,14 +90,6 @@ var commandTooLong = pattern(`text of \d+ bytes, at most`)
 
 // IsCommandTooLong recognizes the error of a signer for a text beyond juno.CommandTextBytesMax.
 func IsCommandTooLong(err error) bool { return commandTooLong().MatchString(err.Error()) }
-
-// FirstUse returns the entry that has first used a reference, the name by which a client makes
-// a command idempotent. r is a trial's refusal of another use. Under rules version 3 only the
-// message names that entry.
-func FirstUse(r *juno.Result) (first juno.Index, ok bool) {
-	_, err := fmt.Sscanf(r.Message, "reference %q was used by entry %d", new(string), &first)
-	return first, err == nil
-}
 
 // Caution returns a warning about the advice in a refusal's message, or "". Front ends add it. The
 // message itself cannot be changed, because receipts and audit packages hold the messages as they

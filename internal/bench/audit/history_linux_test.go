@@ -18,6 +18,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/bench/stats"
+	"juno/internal/test/oldrules"
 )
 
 var previous = flag.String("previous", "", "the program of release 0.5.0, to compare with")
@@ -84,9 +85,9 @@ func writeAged(b *testing.B, payments int) string {
 	var now atomic.Int64
 	now.Store(books.Start.UnixMilli())
 	clock := func() juno.Millis { return juno.Millis(now.Load()) }
-	_, err := datadir.Create(dir+"/books", datadir.Options{
-		Clients: []string{"operator"}, Created: clock(), Rules: juno.RulesHold, // those of 0.5.0
-	})
+	_, err := oldrules.Create(dir+"/books", datadir.Options{
+		Clients: []string{"operator"}, Created: clock(), // those of 0.5.0
+	}, juno.RulesHold)
 	must(b, err)
 	write := func(from, to int) {
 		l, err := embedded.Open(dir+"/books", embedded.Options{Clock: clock})

@@ -20,6 +20,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/bench/stats"
+	"juno/internal/test/oldrules"
 	"juno/internal/test/pgserver"
 )
 
@@ -248,7 +249,7 @@ func openLedger(b *testing.B, dir string, books Books) ledger {
 	_, missing := os.Stat(dir)
 	if missing != nil {
 		const rules = 4 // which the baseline can execute
-		_, err := datadir.Create(dir, datadir.Options{Clients: []string{"operator"}, Rules: rules})
+		_, err := oldrules.Create(dir, datadir.Options{Clients: []string{"operator"}}, rules)
 		must(b, err)
 	}
 	l, err := embedded.Open(dir, embedded.Options{})

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
-	"juno/internal/command/outcome"
 )
 
 // idleRoundsMax is how often commands are submitted without one of them getting through, before the
@@ -57,7 +56,7 @@ const (
 	creation   = -1 - iota // creates a currency or an account, or is part of an undo
 	move                   // moves a known row to other accounts
 	annotation             // stores links, a tag or a price
-	record                 // heads an atomic batch, or is a step of the lease
+	record                 // heads an atomic batch
 )
 
 func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
@@ -168,92 +167,10 @@ func (p *Plan) eachMissing(add func(text string, entry int) error) error {
 	})
 }
 
-// submit sends a chunk to a ledger without atomic batches. It sends the missing commands again
-// while mayPass allows that, and gives up after idleRoundsMax rounds without progress.
-func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
-	places := make([]int, len(c.texts))
-	for i := range places {
-		places[i] = i
-	}
-	// places has the indexes in the chunk of the commands that are still to be sent, and texts has
-	// those commands.
-	texts, unknown := c.texts, map[int]bool{}
-	for idle, anyUnknown := 0, false; len(texts) > 0; {
-		outcomes, err := p.ledger.Submit(ctx, texts, juno.Batch, nil)
-		again := places
-		if err == nil {
-			again, err = c.count(outcomes, places, unknown, r)
-		}
-		anyUnknown = anyUnknown || slices.ContainsFunc(outcomes, func(o juno.Outcome) bool {
-			return outcome.IsUnknown(o.Err)
-		})
-		if idle++; len(again) < len(places) {
-			idle = 0
-		}
-		switch {
-		case len(again) == 0:
-			return nil
-		case ctx.Err() != nil:
-			return outcome.AfterRetry(ctx.Err(), anyUnknown)
-		case !mayPass(err, idle) || idle == idleRoundsMax:
-			return outcome.AfterRetry(err, anyUnknown)
-		}
-		places, texts = again, make([]string, len(again))
-		for i, place := range again {
-			texts[i] = c.texts[place]
-		}
-	}
-	return nil
-}
-
-// mayPass reports whether submitting again may get past a failure. idle is the number of rounds
-// without progress.
-//
-// A refusal by the ledger is normally final. But commands that a client sends twice can change
-// their order, so that one is refused for lack of money which the next one brings. So a refusal is
-// worth another round as long as other commands get through.
-func mayPass(err error, idle int) bool {
-	if _, refused := errors.AsType[*refusedError](err); refused {
-		return idle == 0
-	}
+// mayPass reports whether submitting again may get past a failure.
+func mayPass(err error) bool {
 	return slices.ContainsFunc([]error{
 		juno.ErrUnknown, juno.ErrBusy, juno.ErrNoQuorum, juno.ErrReused, juno.ErrTooOld,
 		juno.ErrMissing, context.DeadlineExceeded,
 	}, func(passing error) bool { return errors.Is(err, passing) })
-}
-
-// count adds outcomes to a result. places has the index in the chunk of each outcome's command.
-// unknown collects the indexes that have ended with an error: a later replay of such a command
-// counts as added by this import.
-//
-// count returns the indexes of the commands that may not be in the ledger, and an error that says
-// why. It prefers an error of the connection to a refusal, which may be its consequence.
-func (c *chunk) count(
-	outcomes []juno.Outcome, places []int, unknown map[int]bool, r *Result,
-) (again []int, err error) {
-	var refused error
-	for i := range outcomes {
-		o, place := &outcomes[i], places[i]
-		switch {
-		case o.Err != nil:
-			if unknown[place] = true; err == nil {
-				err = o.Err
-			}
-		case o.Result.Status == juno.StatusOK && o.Replayed && !unknown[place]:
-			r.Replayed++
-			continue
-		case o.Result.Status == juno.StatusOK:
-			r.Added++
-			continue
-		case c.entries[place] == creation && o.Result.Code == juno.CodeExists:
-			continue // an earlier attempt created it
-		case refused == nil:
-			refused = c.refused(place, &o.Result)
-		}
-		again = append(again, place)
-	}
-	if err == nil {
-		err = refused
-	}
-	return again, err
 }

@@ -118,7 +118,7 @@ func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome,
 		if errors.Is(err, juno.ErrUnknown) {
 			r.Unknown, anyUnknown = len(c.texts), true
 		}
-		if err == nil || ctx.Err() != nil || !mayPass(err, round) || round == idleRoundsMax {
+		if err == nil || ctx.Err() != nil || !mayPass(err) || round == idleRoundsMax {
 			return outcomes, outcome.AfterRetry(err, anyUnknown)
 		}
 	}
@@ -129,8 +129,6 @@ func (p *Plan) Written(r Result) string {
 	done, all := r.Added+r.Replayed, p.Entries-p.Known
 	stopped := fmt.Sprintf("stopped after %d of %d entries", done, all)
 	switch {
-	// Without atomic batches, only the entries are counted.
-	case !p.atomic:
 	case r.Unknown > 0:
 		stopped += fmt.Sprintf(", and the next %d commands may be applied, all or none", r.Unknown)
 	case r.Added+r.Created+len(r.IDs) == 0:

@@ -153,7 +153,7 @@ func TestPartsFollowEachOtherWithoutQueries(t *testing.T) {
 
 // References belong to one client, so only the turn keeps the second part from paying twice.
 func TestImportIsOvertakenBetweenParts(t *testing.T) {
-	b := newJointAccount(t, juno.RulesVersion())
+	b := newJointAccount(t)
 	const first = "1, 2, 3, 4, 5, 6, 7, 8,"
 	b.sendInParts(func(part int) {
 		if part == 2 {
@@ -209,8 +209,8 @@ func TestTwoClientsImportAtOnce(t *testing.T) {
 		list("memo", "2,"):          "2 added, 1 known",
 		list("id", "1,k 2,l"):       "1 added, 2 known",
 	} {
-		b := newJointAccount(t, juno.RulesAtomic)
-		b.interrupt(0, func() { b.want(first, "as ann", "added, 0 known") })
+		b := newJointAccount(t)
+		b.interrupt(func() { b.want(first, "as ann", "added, 0 known") })
 		b.want(list("memo", "1, 2,")+day, "", want)
 		b.wantCells(received, "6")
 	}
@@ -234,7 +234,25 @@ func (b *bench) keyOf(client string) string {
 }
 
 func TestNotesOfANewPlanAreReported(t *testing.T) {
-	b := newJointAccount(t, juno.RulesAtomic)
-	b.interrupt(0, func() { b.want(list("id", "1,k"), "", "1 added") })
+	b := newJointAccount(t)
+	b.interrupt(func() { b.want(list("id", "1,k"), "", "1 added") })
 	b.want(list("memo", "1, 2,"), "", "1 added, 1 known…line 2 is known by its content")
+}
+
+// newJointAccount returns a ledger in which two clients can pay from a.
+func newJointAccount(t *testing.T) *bench {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", "CreateAccount b")
+	b.do(`(create-account! "a" (keys-any (list `+b.keyOf("ann")+" "+b.keyOf("bank")+")))",
+		"AdjustAccount a 100 USD")
+	return b
+}
+
+// interrupt calls f once, just before an import sends its first batch.
+func (b *bench) interrupt(f func()) {
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		b.send = nil
+		f()
+		return submit(texts)
+	}
 }

@@ -103,14 +103,9 @@ func (c *checker) settleOpening(g *register) {
 }
 
 // lacksStatement reports whether a statement is missing between the last day of one (through) and
-// the first day of the next (from). That needs a gap of more than transferDays. Release 0.5.0
-// linked rows across longer gaps within consecutive months, so under its rules version the gap must
-// also hold a whole calendar month.
+// the first day of the next (from). That needs a gap of more than transferDays.
 func (c *checker) lacksStatement(through, from journal.Date) bool {
-	month := func(day journal.Date) int { return 12*day.Time().Year() + int(day.Time().Month()) }
-	skipsMonth := month(from)-month(through) > 1
-	return from > addDays(through, c.transferDays()) &&
-		(skipsMonth || c.books.rules != juno.RulesHold)
+	return from > addDays(through, c.transferDays())
 }
 
 // settle computes g.excess: the amount by which the cleared balance would exceed the bank's, if the

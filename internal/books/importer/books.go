@@ -12,6 +12,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/books/imports"
 	"juno/internal/command/journal"
+	"juno/internal/command/typed"
 	"juno/internal/query/nearby"
 )
 
@@ -121,6 +122,10 @@ func Scales(ctx context.Context, ledger Ledger) (map[string]int, error) {
 	return b.scales, err
 }
 
+// isAtomic reports whether the ledger has juno.RulesAtomic, since which its state keeps the records
+// of imports, and the dates and postings of references. Only a reconciliation meets one without.
+func (b *books) isAtomic() bool { return b.rules >= juno.RulesAtomic }
+
 func (b *books) loadScales() error {
 	b.scales = map[string]int{}
 	return b.each(scalesSQL, func(row []juno.Value) error {
@@ -131,7 +136,7 @@ func (b *books) loadScales() error {
 
 // load reads what every check needs to know of the ledger. Unless b.at is set, its first query
 // fixes the index at which all later queries read.
-func (b *books) load() error {
+func (b *books) load(p purpose) error {
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {
 		case "rules_version":
@@ -150,8 +155,10 @@ func (b *books) load() error {
 	if err != nil {
 		return err
 	}
-	if b.rules < juno.RulesJournal {
-		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
+	// A reconciliation only reads, so all that it needs is a ledger with journal entries.
+	if err := typed.CheckRules(b.rules); err != nil &&
+		(p != reconciling || b.rules < juno.RulesJournal) {
+		return err
 	}
 	b.prefetchBooks()
 	if err := b.findDropped(); err != nil {

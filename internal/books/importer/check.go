@@ -289,9 +289,6 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	// A large entry may exceed a limit, so its command is printed and parsed as it will be
 	// sent.
 	text := st.String()
-	if !c.atomic {
-		text = fenced(text, c.fence())
-	}
 	if len(text) > juno.CommandTextBytesMax {
 		return c.file.Errorf(e.DateCell, "the entry takes %d bytes as a command, at most %d",
 			len(text), juno.CommandTextBytesMax)

@@ -20,8 +20,7 @@
 // An import is one atomic batch, or several if it is past the limit of one. If another client
 // changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
 // the import stops there and can be run again. If the cause is another import, or only that the
-// statement's account has changed, the file is planned again instead (replan.go). Below
-// juno.RulesAtomic each entry applies by itself.
+// statement's account has changed, the file is planned again instead (replan.go).
 //
 // # Terms
 //
@@ -82,11 +81,10 @@
 // in the ledger without keeping its effects. A flow is the effect of the missing entries on one
 // balance (flows.go). The ledger stores a balance as credits less debits, while items and the
 // postings of a file count debits as positive. A client's scope limits the accounts that it can see
-// and use. Concurrent imports are serialized by numbered turns (turns.go), or under older rules by
-// a lease (lease.go).
+// and use. Concurrent imports are serialized by numbered turns (turns.go).
 //
-// A ledger's rules version says which features it has. Atomic batches, records, links and payment
-// ids need version 4, juno.RulesAtomic. Version 5, juno.RulesHold, came with release 0.5.0.
+// An import needs the rules version typed.RulesMin. A reconciliation only reads, and also works on
+// a ledger with older rules, which may lack records, links and payment ids.
 //
 // The ledger may hold entries that an earlier release has imported, and importing their file again
 // must add nothing. Several searches therefore look for a row as an earlier release would have
@@ -127,7 +125,7 @@
 //     cleared, so March's is posted, with a note. This applies if statements are missing for more
 //     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
 //     row. It does not apply to a cheque or a transfer, and a reference or a common number still
-//     links the pair. Under rules version 5, a whole calendar month must be missing.
+//     links the pair.
 //
 // Within the search limits below, any other pair of equal amounts is a suspected duplicate. So is a
 // row that may be:

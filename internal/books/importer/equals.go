@@ -191,7 +191,7 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 		return nil
 	}
 	query := fmt.Sprintf("%sstarts_with(reference, ?) AND log_index < %d", usesWhere, first)
-	if c.atomic {
+	if c.books.isAtomic() {
 		query += fmt.Sprintf(" AND (date IS NULL OR date BETWEEN '%s' AND '%s')", days[0],
 			days[len(days)-1])
 	}

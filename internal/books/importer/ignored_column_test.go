@@ -9,10 +9,9 @@ import (
 
 func TestAnIgnoredFeeStopsOnlyTheFirstImportOfAnAccount(t *testing.T) {
 	const file = "Date,Memo,Amount,FX fee\n2025-03-05,Hotel,-102.50,2.50\n"
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesVersion()} {
 		for _, earlier := range []string{rentWithID, rentWithoutID} {
-			b := newBenchWithRules(t, rules)
-			b.want(earlier, ofBank, "1 added")
+			b := newBenchWithRent(t, rules, earlier)
 			for _, options := range []string{ofSavings, ofBank + "; strict"} {
 				got := b.run(file, options)
 				if strings.Contains(got, "added") || !strings.Contains(got, "FX fee") {

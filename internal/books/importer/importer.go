@@ -3,7 +3,6 @@ package importer
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"fmt"
 	"maps"
 	"strconv"
@@ -165,7 +164,6 @@ type Plan struct {
 	file    *bookfile.File
 	client  string
 	options Options
-	atomic  bool   // the ledger has atomic batches
 	known   []bool // by entry
 	// renamed has new references for the missing entries whose number in their series differs
 	// between the ledger and the file.
@@ -192,9 +190,6 @@ type Plan struct {
 	// tookTurn says that this import's last batch has taken its turn, and was not a replay, which
 	// could mean that another process had sent it.
 	tookTurn bool
-	lease    int // the next step of the lease; odd while an import holds it
-
-	probeNonce string // see leaseProbe
 }
 
 // firstEntries is the length of Plan.First.
@@ -218,7 +213,7 @@ func Check(
 	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
 		c.checkRefunds, c.compareBalances, c.planStatements, c.planLinks, c.planMoves,
-		c.planItemized, c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
+		c.planItemized, c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices,
 		c.checkThirdParty)
 	if err != nil {
 		c.dropSpool()
@@ -251,7 +246,7 @@ func decideVerdicts(
 ) (*checker, error) {
 	c, err := newChecker(ctx, ledger, file, client, o)
 	if err == nil && o.purpose != reconciling {
-		err = inTurn(c.checkOptions, c.chooseDirection, c.planOpenings)
+		err = inTurn(c.chooseDirection, c.planOpenings)
 	}
 	if err == nil {
 		err = inTurn(c.readRegisters, c.checkBankAccount, func() error {
@@ -299,7 +294,7 @@ func newChecker(
 	c := &checker{
 		Plan: &Plan{
 			ledger: ledger, file: file, client: client, options: o, renamed: map[int]string{},
-			toSuspense: map[int]bool{}, probeNonce: rand.Text(),
+			toSuspense: map[int]bool{},
 		},
 		matching: newMatching(),
 		books:    &books{ctx: ctx, ledger: ledger, client: client},
@@ -317,29 +312,14 @@ func newChecker(
 	if o.Recategorize || c.reviews {
 		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
 	}
-	if err := c.books.load(); err != nil {
+	if err := c.books.load(o.purpose); err != nil {
 		return nil, err
 	}
-	c.atomic = c.books.rules >= juno.RulesAtomic
 	if err := c.nameRun(); err != nil {
 		return nil, cmp.Or(file.Ambiguity, err)
 	}
 	c.prefetchFile()
 	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.checkIgnoredColumn)
-}
-
-// checkOptions refuses options and files that need a newer rules version than the ledger has.
-func (c *checker) checkOptions() error {
-	switch {
-	case c.file.HasRefunds() && c.books.rules < juno.RulesHold:
-		return fmt.Errorf("the role reverses needs rules version %d, as earlier ones cannot "+
-			"reverse a payment by its id: run juno upgrade first", juno.RulesHold)
-	case c.options.Recategorize:
-		return c.books.needRules("--recategorize", "earlier ones keep no record of imports")
-	case c.options.Match == matchAll:
-		return c.books.needRules("--match all", "earlier ones cannot link a row with an entry")
-	}
-	return nil
 }
 
 // refusal describes a result that is not OK.

@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/books/bookfile"
+	"juno/internal/test/oldrules"
 )
 
 // bench is a real ledger whose operator is bank.
@@ -30,7 +31,7 @@ func newBench(t testing.TB) *bench { return newBenchWithRules(t, juno.RulesVersi
 
 func newBenchWithRules(t testing.TB, rules uint8) *bench {
 	path := filepath.Join(t.TempDir(), "books")
-	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}, Rules: rules})
+	_, err := oldrules.Create(path, datadir.Options{Clients: []string{"bank", "ann"}}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -253,19 +254,12 @@ func TestSelfPaymentsAreChecked(t *testing.T) {
 }
 
 func TestApplyRetries(t *testing.T) {
-	b := newBenchWithRules(t, juno.RulesJournal)
+	b := newBench(t)
 	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "a"`)
-	// The first round arrives in reverse order, and the outcome of its first entry is lost.
+	// The outcome of the first round is lost.
 	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
-		if len(texts) == 1 {
-			return submit(texts)
-		}
-		b.send, texts = nil, slices.Clone(texts)
-		slices.Reverse(texts)
-		outcomes := submit(texts)
-		slices.Reverse(outcomes)
-		outcomes[0] = juno.Outcome{Err: juno.ErrUnknown}
-		return outcomes
+		b.send = nil
+		return slices.Repeat([]juno.Outcome{{Err: juno.ErrUnknown}}, len(submit(texts)))
 	}
 	b.want(rows("-5", "2", "3"), "account a", "3 added, 0 known")
 	if got := b.cells("SELECT count(*) FROM journal"); got != "3" {

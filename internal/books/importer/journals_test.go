@@ -3,8 +3,6 @@ package importer
 import (
 	"strings"
 	"testing"
-
-	"juno"
 )
 
 func TestPricesOfAJournal(t *testing.T) {
@@ -30,23 +28,14 @@ func TestPricesOfAJournal(t *testing.T) {
 	b.want(changed, "create", "0 added…has another rate…closed for that day")
 	b.want(changed+entry, "create; prices all", "1 added")
 	wantRates("USD 2 ACME 7 USD 0.95")
-
-	newBenchWithRules(t, juno.RulesJournal).want(journal, "create", "1 added…have no prices")
 }
 
 func TestPricesBesideRatesByHand(t *testing.T) {
 	const journal = "P 2025-03-01 USD 0.8 EUR\n2025-03-02 Sale\n  bank  10 USD\n  sales\n"
-	check := func(b *bench, options, want string) {
-		t.Helper()
-		b.do("CreateCurrency USD 2", "CreateCurrency EUR 2", "Price 2025-01-01 USD 0.9 EUR")
-		b.want(journal, options, "1 added")
-		if got := b.cells("SELECT rate FROM prices ORDER BY date"); got != want {
-			t.Errorf("the rates are %q, want %q", got, want)
-		}
-	}
-	check(newBenchWithRules(t, juno.RulesAtomic), "create", "0.9")
-	check(newBenchWithRules(t, juno.RulesAtomic), "create; prices all", "0.9 0.8")
-	check(newBenchWithRules(t, juno.RulesHold), "create", "0.9 0.8")
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", "CreateCurrency EUR 2", "Price 2025-01-01 USD 0.9 EUR")
+	b.want(journal, "create", "1 added")
+	b.wantCells("SELECT rate FROM prices ORDER BY date", "0.9 0.8")
 }
 
 func TestAssignmentsAreComparedWithTheBooks(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 )
 
 // hasPaymentIDs reports whether the file has payment ids, and the ledger's rules can store them.
-func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
+func (c *checker) hasPaymentIDs() bool { return c.books.isAtomic() && c.file.HasPaymentIDs() }
 
 // surveyPayments sets books.complete and books.unpaid, which let some searches for payment ids be
 // skipped.

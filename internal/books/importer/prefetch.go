@@ -27,8 +27,8 @@ func (b *books) prefetchBooks() {
 	for _, text := range []string{scalesSQL, derivedSQL, referencesSQL, firstSQL("postings")} {
 		b.prefetch(text)
 	}
-	if b.rules >= juno.RulesAtomic {
-		b.prefetch(runsSQL("statements"))
+	if b.isAtomic() {
+		b.prefetch(runsSQL)
 	}
 }
 
@@ -46,16 +46,12 @@ func (c *checker) prefetchFile() {
 	if c.options.purpose != importing {
 		return
 	}
-	b.prefetchTrial(c.leaseProbe(0))
-	if c.atomic && c.account != "" {
+	if c.account != "" {
 		b.prefetchTrial(assertProbe(c.account))
 	}
-	if c.atomic {
-		// firstFree will try the turns 0, 1, 3, 7 and so on. The earlier batches bound how far it
-		// gets.
-		for turn := 0; turn <= min(2*len(b.batches), prefetchedTurnMax); turn = 2*turn + 1 {
-			b.prefetchTrial(c.turnProbe(turn))
-		}
+	// firstFree will try the turns 0, 1, 3, 7 and so on. The earlier batches bound how far it gets.
+	for turn := 0; turn <= min(2*len(b.batches), prefetchedTurnMax); turn = 2*turn + 1 {
+		b.prefetchTrial(c.turnProbe(turn))
 	}
 }
 

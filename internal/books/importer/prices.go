@@ -39,11 +39,6 @@ func (c *checker) planPrices() error {
 	if len(c.file.Prices) == 0 || c.options.Prices == pricesNone {
 		return nil
 	}
-	if !c.atomic {
-		c.Notes = append(c.Notes, "the ledger's rules have no prices: run juno upgrade, and "+
-			"import the file again with --prices all")
-		return nil
-	}
 	missing, stored, err := c.missingPrices()
 	if err != nil || len(missing) == 0 {
 		return err
@@ -59,12 +54,6 @@ func (c *checker) planPrices() error {
 	for _, p := range missing {
 		cause := obstacle
 		byHand := stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll
-		// Release 0.4.0 imported no prices, and 0.5.0 imported all. For a pair with rates set by
-		// hand, each rules version keeps the behavior of its release, so under version 4 the pair
-		// gets none without --prices all.
-		if cause == "" && byHand && c.books.rules < juno.RulesHold {
-			cause = "the pair has rates that were set by hand: give --prices all"
-		}
 		if cause == "" {
 			_, replaces := stored.rates[keyOfPrice(p)]
 			cause = c.planPrice(p, replaces)

@@ -223,7 +223,7 @@ func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
 
 // refuseLoneMoves refuses to post a row again while a move of its reversed entry stands.
 func (c *checker) refuseLoneMoves() error {
-	if !c.atomic || c.missingOf(c.reversedRows).count == 0 {
+	if c.missingOf(c.reversedRows).count == 0 {
 		return nil
 	}
 	moves, err := c.books.loadMoves()

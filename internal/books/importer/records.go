@@ -54,9 +54,6 @@ func tagCommand(reference, actor, client, key, value string) string {
 // client can tag it. It also sets c.guards, because the matches hold only while the accounts are
 // unchanged.
 func (c *checker) planLinks() error {
-	if !c.atomic {
-		return nil
-	}
 	// An entry whose signer is hidden has the actor "", and cannot be named in a tag command.
 	mayTag := map[string]bool{c.client: true, "": false}
 	for _, g := range c.registerList {
@@ -112,7 +109,7 @@ func (g *register) linkOf(l *line, linked *item) imports.Link {
 func (c *checker) planStatements() error {
 	size := 0
 	for _, g := range c.registerList {
-		if !c.atomic || !g.loaded || !imports.Covers(c.account, g.account) {
+		if !g.loaded || !imports.Covers(c.account, g.account) {
 			continue
 		}
 		s := c.statementOf(g)

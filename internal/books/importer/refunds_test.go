@@ -97,8 +97,6 @@ func TestWrongRefundsWriteNothing(t *testing.T) {
 	}
 	b.want(strings.ToUpper(paymentList("p5,ann,shop,5,", "r5,shop,ann,1,p5")), withRefunds,
 		"line 3, column 5…E-NOENTRY…a column payment_id, spelled exactly so")
-	newBenchWithRules(t, juno.RulesAtomic).want(paymentList("p1,ann,shop,40,"), withRefunds,
-		"the role reverses needs rules version 5")
 }
 
 // TestRefundNeedsOnlyTheFundsOfItsTurn has a refund that only an earlier row makes affordable.

@@ -3,20 +3,17 @@ package importer
 import (
 	"slices"
 
-	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
 )
 
 // A row whose entry was reversed by hand normally stays known. But a person who reverses a row's
 // entry, books nothing in its place, and gives the row another account wants it posted again. Such
-// a row is called renewed. Under rules version 5 the row stays known instead, as release 0.5.0
-// promised.
+// a row is called renewed.
 
 // findRenewed returns the reversed entries of renewed rows.
 func (c *checker) findRenewed() (map[usedAt]bool, error) {
-	if len(c.kept) == 0 || c.file.Shape != bookfile.Statement || c.options.Recategorize ||
-		c.books.rules == juno.RulesHold {
+	if len(c.kept) == 0 || c.file.Shape != bookfile.Statement || c.options.Recategorize {
 		return nil, nil
 	}
 	moves, err := c.books.loadMoves()

@@ -39,10 +39,10 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 		// that this attempt has counted.
 		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
 		found = max(found, 0)
-		// If no other import has posted a row, taken a turn or a step of the lease, or created
-		// anything, a refused entry or creation would be refused again. Any other refusal is
-		// retried, in the end without the guards.
-		if found == 0 && next.turn <= p.nextTurn() && next.lease <= p.lease &&
+		// If no other import has posted a row, taken a turn or created anything, a refused entry or
+		// creation would be refused again. Any other refusal is retried, in the end without the
+		// guards.
+		if found == 0 && next.turn <= p.nextTurn() &&
 			len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
 			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
 				return p.explain(err)
@@ -72,14 +72,8 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 // attempt applies the plan, unless another import has come first.
 func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
 	defer p.dropSpool() // another attempt has another plan
-	switch {
-	case p.commands() == 0 && !p.restates:
+	if p.commands() == 0 && !p.restates {
 		return nil
-	// The next step is a release, so another import holds the lease.
-	case p.lease%2 == 1:
-		return p.revokeLease(ctx)
-	case p.atomic:
-		return p.applyBatches(ctx, r, progress)
 	}
-	return p.applyLeased(ctx, r, progress)
+	return p.applyBatches(ctx, r, progress)
 }

@@ -22,10 +22,9 @@ func (b *bench) reverseFirst() {
 
 func TestARowThatWasCorrectedByHandStaysKnown(t *testing.T) {
 	testenv.Slow(t)
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesVersion()} {
 		for _, first := range []string{rentWithID, rentWithoutID} {
-			b := newBenchWithRules(t, rules)
-			b.want(first, ofBank+"; create", "1 added")
+			b := newBenchWithRent(t, rules, first)
 			b.reverseFirst()
 			b.do(`Open "sales" floor none`, booked(`ref "right"`, "03-02", -450))
 			for _, next := range []string{rentWithID, rentWithoutID} {

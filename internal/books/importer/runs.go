@@ -56,27 +56,17 @@ type batch struct {
 	run         *run
 }
 
+// runsSQL is the query for all imports.
+const runsSQL = "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
+	"known, log_index, statements FROM imports ORDER BY log_index"
+
 // loadRuns reads the earlier imports.
 func (b *books) loadRuns() error {
-	if b.rules < juno.RulesAtomic {
+	if !b.isAtomic() {
 		return nil
 	}
-	err := b.readRuns("statements")
-	if err != nil && b.rules < juno.RulesHold { // the nodes may be of a release without that column
-		err = b.readRuns("''")
-	}
-	return err
-}
-
-// runsSQL returns the query for all imports. statements is the expression for the last column.
-func runsSQL(statements string) string {
-	return "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
-		"known, log_index, " + statements + " FROM imports ORDER BY log_index"
-}
-
-func (b *books) readRuns(statements string) error {
 	b.runs, b.batches = nil, nil
-	err := b.each(runsSQL(statements), func(row []juno.Value) error {
+	err := b.each(runsSQL, func(row []juno.Value) error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
 			signer: row[4].Text, undone: row[6].Kind != juno.Null,
@@ -111,16 +101,6 @@ func (b *books) runAround(index int64) *run {
 		return nil
 	}
 	return b.batches[n-1].run
-}
-
-// needRules returns an error if the ledger's rules are older than juno.RulesAtomic, which option
-// needs for the reason because.
-func (b *books) needRules(option, because string) error {
-	if b.rules >= juno.RulesAtomic {
-		return nil
-	}
-	return fmt.Errorf("%s needs rules version %d, as %s: run juno upgrade first", option,
-		juno.RulesAtomic, because)
 }
 
 // errFirst ends the reading of a file or a query after its first entry.

@@ -332,7 +332,7 @@ func (c *checker) loadAccounts(items []*item) error {
 	}
 	var lost []string
 	for _, it := range items {
-		if _, held := entries[it.claimKey()]; !held && c.atomic {
+		if _, held := entries[it.claimKey()]; !held && c.books.isAtomic() {
 			lost = append(lost, it.Reference)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"juno"
 	"juno/internal/books/bookfile"
 )
 
@@ -86,10 +85,6 @@ func (c *checker) noteVerdicts() {
 	if c.unsearched {
 		c.Notes = append(c.Notes, unsearchedNote)
 	}
-	if c.Matched > 0 && !c.atomic {
-		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
-			"%d, so another statement can match their entries again", juno.RulesAtomic))
-	}
 }
 
 // evidenceBy returns the evidence of one reason whose rows are posted.
@@ -115,13 +110,13 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 }
 
 // remedy says how to change a verdict: by a plan, after an undo unless this is a dry run. It
-// returns byHand instead if an undo would not help, because the ledger's rules have none, or
-// because the file has payment ids, which an undo does not free.
+// returns byHand instead if an undo would not help, because the file has payment ids, which an undo
+// does not free.
 func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:
 		return planRemedy
-	case c.atomic && !c.hasPaymentIDs():
+	case !c.hasPaymentIDs():
 		return "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + planRemedy
 	}
 	return byHand

@@ -18,7 +18,7 @@ import (
 // both links, which would have no effect, and rows to post.
 func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
-		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
+		if !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
 			continue
 		}
 		code, _, err := c.books.try(assertProbe(g.account))

@@ -44,9 +44,6 @@ func (p *Plan) turnProbe(turn int) string {
 
 // planTurn finds the first turn that is free at the index of the check.
 func (c *checker) planTurn() (err error) {
-	if !c.atomic {
-		return nil
-	}
 	c.turn, err = firstFree(func(turn int) (bool, error) { return c.isTaken(c.books, turn) })
 	return err
 }

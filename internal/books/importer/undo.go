@@ -75,10 +75,7 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Und
 // several signers have used the id, it prefers the client's own import.
 func (u *undoing) plan(id string) error {
 	b := u.books
-	if err := b.load(); err != nil {
-		return err
-	}
-	if err := b.needRules("--undo", "earlier ones keep no record of imports"); err != nil {
+	if err := b.load(importing); err != nil {
 		return err
 	}
 	for _, r := range b.runs {

@@ -171,7 +171,7 @@ func TestALimitedClientMatchesAndUndoes(t *testing.T) {
 		}
 	}
 	seen := &books{ctx: ctx, ledger: signed{b, "ann"}, client: "ann"}
-	if err := seen.load(); err != nil || len(seen.runs) != 2 {
+	if err := seen.load(importing); err != nil || len(seen.runs) != 2 {
 		t.Errorf("ann sees %d imports, %v", len(seen.runs), err)
 	}
 }

@@ -50,7 +50,7 @@ func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string)
 func (c *checker) checkUnit() error {
 	unit, given := c.file.Unit()
 	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {
-		return c.books.needRules("--unit", "earlier ones keep no record of an import's unit")
+		return nil
 	}
 	if given || !c.file.IsTable() {
 		return nil
@@ -118,13 +118,13 @@ func (b *books) needsConversion(currency string, minor bool) bool {
 // version 4 any entry with a reference may be one.
 func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
 	read := readStored(func(s *entry) {
-		imported := b.rules < juno.RulesAtomic || bookfile.IsDerived(s.reference) ||
+		imported := !b.isAtomic() || bookfile.IsDerived(s.reference) ||
 			b.runAt(s.index, s.actor) != nil
 		for _, p := range s.postings {
 			found = found || imported && accounts[p.Account]
 		}
 	})
-	if b.rules >= juno.RulesAtomic && len(b.runs) == 0 && !b.derived {
+	if b.isAtomic() && len(b.runs) == 0 && !b.derived {
 		return false, nil
 	}
 	err = b.each(storedWhere+"reversed_by IS NULL", func(row []juno.Value) error {

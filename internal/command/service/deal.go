@@ -35,7 +35,7 @@ func parseDeal(text string) (*journal.Command, error) {
 
 // CheckDeal returns a *juno.RefusalError unless a text can be a deal on this ledger.
 func (c Client) CheckDeal(ctx context.Context, text string) error {
-	if err := c.Rules.RequireDeals(ctx, c.Query); err != nil {
+	if err := c.Rules.Require(ctx, c.Query); err != nil {
 		return err
 	}
 	_, err := parseDeal(text)

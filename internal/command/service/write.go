@@ -67,7 +67,7 @@ func (c Client) ApplyEach(ctx context.Context, all []api.Command) ([]juno.Outcom
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	if err := b.RequireWords(ctx, c.Query, c.Rules); err != nil {
+	if err := c.Rules.Require(ctx, c.Query); err != nil {
 		return nil, err
 	}
 	outcomes, err := c.Sender.Submit(ctx, b.Texts, juno.Batch, nil)
@@ -93,7 +93,7 @@ func (c Client) DryRun(
 	if err := w.Err(); err != nil {
 		return trial, err
 	}
-	if err := c.Rules.RequireWords(ctx, c.Query, w.Command()); err != nil {
+	if err := w.CheckRules(ctx, c.Query, c.Rules); err != nil {
 		return trial, err
 	}
 	signers, err := c.owners(ctx, append([]juno.PrivateKey{c.Key}, cosigners...))

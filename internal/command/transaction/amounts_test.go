@@ -29,7 +29,7 @@ func (b *bank) read(text string) string {
 
 // withHolds begins a transaction after n holds of a cent on the account a.
 func withHolds(t testing.TB, n int, level Isolation) *counting {
-	c := &counting{bank: newBank(t, juno.RulesParties)}
+	c := &counting{bank: newBank(t)}
 	holds := []string{"CreateCurrency EUR 2"}
 	for i := range n {
 		holds = append(holds,
@@ -101,7 +101,7 @@ func TestSumsFollowAnotherAdjustment(t *testing.T) {
 }
 
 func TestSumsNameNoHiddenAccount(t *testing.T) {
-	b := newBank(t, juno.RulesParties)
+	b := newBank(t)
 	b.do(`Post ref "sale" debit "c" 1 USD, credit "b" 1 USD`)
 	w := query.Writes{Client: "bank", Steps: []query.Step{{Command: `Reverse "sale"`}}}
 	ctx := scope.With(t.Context(), must(scope.New([]string{"b"})).For("bank"))

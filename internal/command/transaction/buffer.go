@@ -46,9 +46,6 @@ type mark struct {
 	statements int  // how many statements have been added
 	generated  int  // how many references have been generated
 	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
-
-	// seen is what the application has seen of programs. Only groupProtocol uses it.
-	seen sight
 }
 
 // restore discards what was added after a mark.

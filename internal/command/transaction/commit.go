@@ -105,10 +105,10 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 	if err := s.learnKeys(ctx, items); err != nil {
 		return v, err
 	}
-	d := s.dependence(b, items)
+	d := s.dependence(items)
 	// Release the locks that the commit takes, and keep the ones that the block had before.
 	defer s.unlock(len(s.locker.held))
-	read, _ := s.reads.keys() // without those that the protocol has added to the dependence
+	read, _ := s.reads.keys() // without those that returned values have added to the dependence
 	if err := s.lockWritten(ctx, writtenKeys(items), read, lockWrite); err != nil {
 		return v, err
 	}
@@ -163,10 +163,6 @@ func (v verdict) located(items []*item) verdict {
 func (s *Session) sendChecked(
 	ctx context.Context, b *buffer, items []*item, d *dependence,
 ) (v verdict, err error) {
-	send, err := s.protocol().sender(ctx, b, items)
-	if err != nil {
-		return v, err
-	}
 	admit := s.coordinator.Admit
 	if d.whole {
 		// Validate once before other writers have to wait. That finds most conflicts, and computes
@@ -186,7 +182,7 @@ func (s *Session) sendChecked(
 	for failed.count < attemptsMax && !(d.whole && failed.hopeless()) {
 		expect, at, err := s.check(ctx, d)
 		if err == nil {
-			v, err = send(expect)
+			v, err = s.sendItems(ctx, b, items, expect, false)
 		}
 		// The ledger checks no preconditions of a replay. If another transaction has made this
 		// write after the check, check again, so that both do not act on the same reads.
@@ -228,16 +224,16 @@ func (s *Session) sendItems(
 	}
 	// A request number, cosigners and a gas limit each apply to one command. Unless the items are
 	// sent separately, any of them rules out a batch.
-	oneCommand := !separate && (!s.batches() || b.request != 0 || b.untried)
+	oneCommand := !separate && (b.request != 0 || b.untried)
 	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
 		return s.sendBatch(ctx, b.request, items, expect)
 	}
 	if err := checkGroup(items); err != nil {
 		return v, err
 	}
-	c, _, err := group(items)
+	c, owners, err := group(items)
 	if err == nil {
-		err = s.pinGroup(ctx, c, items)
+		err = s.pinGroup(ctx, c, items, owners)
 	}
 	if e, ok := errors.AsType[*Error](err); ok && b.untried && e.Hint == "" {
 		e.Hint = "After a query has shown a program, all writes must apply without cosigners " +

@@ -16,7 +16,9 @@ const holdMax = 2 * time.Second
 
 // Coordinator is what the sessions of one server share. The zero value is ready to use.
 type Coordinator struct {
-	rules    typed.Rules
+	// Rules remembers the ledger's rules version.
+	Rules typed.Rules
+
 	locks    lockTable
 	checkers atomic.Int32 // see checkersMax
 

@@ -40,18 +40,35 @@ func (s *Session) repeatable() bool { return s.level == RepeatableRead && s.snap
 
 // guarded returns the keys that items write and that REPEATABLE READ protects.
 func (s *Session) guarded(items []*item) []statekey.Key {
-	p := s.protocol()
-	return slices.DeleteFunc(writtenKeys(items), func(k statekey.Key) bool { return !p.guards(k) })
+	return slices.DeleteFunc(writtenKeys(items), func(k statekey.Key) bool { return !s.guards(k) })
 }
 
-// dependence returns what must be unchanged for items of a buffer to commit.
-func (s *Session) dependence(b *buffer, items []*item) *dependence {
+// guards reports whether a concurrent change of a written key could be lost: the block overwrites
+// the key, or the application may have read it.
+func (s *Session) guards(k statekey.Key) bool {
+	return k.Overwritten() || s.observed.has(k) && k != statekey.Labels
+}
+
+// dependence returns what must be unchanged for items to commit.
+func (s *Session) dependence(items []*item) *dependence {
 	d := &dependence{items: items}
 	if s.repeatable() {
 		d.guarded = s.guarded(items)
 	}
 	d.read, d.whole = s.reads.keys()
-	s.protocol().widen(d, b)
+	// At SERIALIZABLE, the value that a command has returned counts as a read of the keys that the
+	// command read.
+	for _, it := range d.items {
+		if s.level == Serializable && it.keys != nil && it.value != "" {
+			d.valued = append(d.valued, it.keys.Read...)
+			// Leave out the keys that the item also writes. A payment reads the balances that it
+			// changes, but payments commute.
+			d.read = append(d.read, slices.DeleteFunc(slices.Clone(it.keys.Read),
+				func(k statekey.Key) bool { return slices.Contains(it.keys.Written, k) })...)
+		}
+	}
+	d.read, d.valued = statekey.Sorted(d.read), statekey.Sorted(d.valued)
+	d.whole = d.whole || slices.Contains(d.read, statekey.Everything)
 	return d
 }
 
@@ -64,7 +81,7 @@ func (s *Session) check(
 ) (expect []journal.Expectation, at juno.Index, err error) {
 	at, err = s.validate(ctx)
 	if err == nil {
-		expect, err = s.protocol().preconditions(ctx, d, at)
+		expect, err = s.preconditions(ctx, d, at)
 	}
 	d.whole = d.whole || len(expect) > expectationsMax
 	if d.whole {

@@ -22,9 +22,9 @@ type distant struct {
 }
 
 func newDistant(t *testing.T) *distant {
-	d := &distant{bank: newBank(t, juno.RulesVersion()), nearest: newBank(t, juno.RulesVersion())}
+	d := &distant{bank: newBank(t), nearest: newBank(t)}
 	d.session = New(d, new(Coordinator))
-	must(d.session.Batches(t.Context()))
+	d.session.coordinator.Rules.Begin(juno.RulesVersion())
 	d.session.Begin(ReadCommitted)
 	d.quorum = 0
 	return d
@@ -162,7 +162,8 @@ const unnamedRead = "SELECT count(*) FROM accounts WHERE name LIKE 'b%'"
 func (c *contended) begin(t *testing.T, reads int) *Session {
 	s := New(c, new(Coordinator))
 	s.Begin(Serializable)
-	s.rules, s.snapshot = juno.RulesVersion(), 1
+	s.coordinator.Rules.Begin(juno.RulesVersion())
+	s.snapshot = 1
 	c.bank, c.head = &bank{t: t, session: s}, 2
 	for range reads {
 		must(s.Read(t.Context(), juno.Query{Text: unnamedRead}))

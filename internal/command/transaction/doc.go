@@ -42,17 +42,14 @@
 // # Blocks
 //
 // The writes of a block are normally buffered. Each is normally tried first, after the writes
-// before it. From rules version 4 on, a plain payment needs only their net changes of its own
-// accounts, as long as they are plain too (summary.go). From version 5 on, the nodes keep the
-// earlier writes of a long block in memory for the other trials (rules5.go). Queries read a
-// snapshot plus the buffered writes (package query). COMMIT normally sends them as one command, a
-// Group, if they fit, and otherwise as an atomic batch of commands. [Mode] says which writes are
-// not buffered.
+// before it. A plain payment needs only their net changes of its own accounts, as long as they are
+// plain too (summary.go). For the other trials, the nodes keep the earlier writes of a long block
+// in memory (trial_kept.go). Queries read a snapshot plus the buffered writes (read_buffered.go).
+// COMMIT normally sends them as one command, a Group, if they fit, and otherwise as an atomic batch
+// of commands. [Mode] says which writes are not buffered.
 //
-// The rules version of the ledger decides the protocol for these steps (rules.go). Version 3
-// (juno.RulesJournal) has groups, and uses groupProtocol. Version 4 (juno.RulesAtomic) adds atomic
-// batches, payment ids and "expect moves", and uses batchProtocol. From version 5 (juno.RulesHold)
-// on, a precondition can name any key, and keyProtocol is used.
+// On a ledger whose rules are older than typed.RulesMin, a session only reads, and sends single
+// command texts outside a block (rules.go).
 //
 // # Isolation
 //
@@ -60,8 +57,7 @@
 // finds the keys that a query reads. The ledger enforces every level by preconditions, so the
 // levels hold among any number of servers. A write that is sent at once may have fewer
 // preconditions (see writeAtOnce), and moves the block's snapshot forward at any level. This list
-// describes how keyProtocol commits the buffered writes after a BEGIN; rules3.go and rules4.go say
-// how the earlier protocols differ:
+// describes how the buffered writes are committed after a BEGIN:
 //
 //   - A command that was tried when it was buffered applies only if it moves the money that its
 //     trial moved.

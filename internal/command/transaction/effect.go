@@ -132,6 +132,7 @@ func (it *item) names() (all []uniqueName) {
 // writtenKeys returns the keys that items are known to change, sorted. It omits the keys that they
 // create.
 func writtenKeys(items []*item) (all []statekey.Key) {
+	type balance struct{ account, currency string }
 	seen := make(map[balance]bool, len(items))
 	for _, it := range items {
 		if it.keys != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/state"
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/written"
@@ -235,8 +236,8 @@ func checkGroup(items []*item) error {
 
 func tooLarge(size int) error {
 	return fail("54000", "the writes of the transaction take %d bytes, at most %d", size, bytesMax).
-		advise("That is the limit of one command. A transaction can be larger from rules " +
-			"version 4 on (juno upgrade), if it has no request number and no cosigners.")
+		advise("That is the limit of one command. A transaction can be larger if it has no " +
+			"request number and no cosigners.")
 }
 
 // randomName returns 100 random bits as a nonce or a reference.
@@ -264,4 +265,25 @@ func together(items []*item) (command.Parsed, error) {
 		return command.Parsed{}, err
 	}
 	return command.Format(*c), nil
+}
+
+// runsProgram reports whether what an item moves may depend on the state.
+func (it *item) runsProgram() bool {
+	switch {
+	case it.plain:
+		return false
+	case it.Journal == nil:
+		return isProgram(it.Language, it.Text)
+	}
+	return slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
+		return st.Entry.Program != "" ||
+			st.Verb == journal.Do && isProgram(juno.CommandLanguage(st.Text), st.Text)
+	})
+}
+
+// isProgram reports whether a text that is no journal command is a program. It is one if it is in
+// Hopper, or has none of the fixed verbs that state.Parse knows.
+func isProgram(language juno.Language, text string) bool {
+	_, noVerb := state.Parse(language, text)
+	return language == juno.LanguageHopper || noVerb != nil && noVerb.Code == juno.CodeLanguage
 }

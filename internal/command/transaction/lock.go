@@ -8,6 +8,7 @@ import (
 
 	"juno/internal/access/scope"
 	"juno/internal/command/statekey"
+	"juno/internal/query"
 )
 
 // writerWaitMax is how long a write waits for the locks of others if the session has no lock
@@ -95,7 +96,7 @@ func locksOf(keys []statekey.Key) []statekey.Key {
 	return statekey.Sorted(locks)
 }
 
-// learnKeys asks the protocol for the keys of items that have had no trial. It does so only if they
+// learnKeys runs a trial for the keys of the items that have had none yet. It does so only if they
 // are needed: at REPEATABLE READ, or while some session has a lock that a write must wait for. It
 // does nothing if there are more than trialItemsMax items.
 func (s *Session) learnKeys(ctx context.Context, items []*item) error {
@@ -104,8 +105,20 @@ func (s *Session) learnKeys(ctx context.Context, items []*item) error {
 		!s.repeatable() && !s.coordinator.locks.excludesWriters() {
 		return nil
 	}
-	if err := s.learnRules(ctx); err != nil {
+	// A plain command text is sent under any rules, but a trial needs the current ones.
+	err := s.requireRules(ctx)
+	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil {
+		return nil
+	}
+	if err != nil {
 		return err
 	}
-	return s.protocol().learn(ctx, items)
+	found, _, err := s.trySteps(ctx, query.Report{Keys: true}, nil, items, 0)
+	for _, f := range found {
+		// A refusal is ignored here, because the commit will report it.
+		if !f.item.plain && !isRefused(f.Outcome) {
+			f.item.keys = f.keys
+		}
+	}
+	return err
 }

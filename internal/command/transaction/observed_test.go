@@ -4,7 +4,6 @@ import (
 	"errors"
 	"testing"
 
-	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -12,7 +11,7 @@ func TestCurrenciesAtRepeatableRead(t *testing.T) {
 	testenv.Slow(t)
 	const pay, issue = `Post debit "a" 1 USD, credit "b" 1 USD`, "AdjustAccount a 1 USD"
 	const join = "SELECT scale FROM currencies c JOIN accounts a ON currency = c.name AND a.name = "
-	b := newBank(t, juno.RulesVersion())
+	b := newBank(t)
 	for _, c := range []struct {
 		query, write string
 		conflicts    bool

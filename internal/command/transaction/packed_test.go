@@ -52,7 +52,7 @@ func (b *bank) insert(st Statement) string {
 }
 
 func newIdleBank(t *testing.T) *bank {
-	b := newBank(t, juno.RulesParties)
+	b := newBank(t)
 	must(0, b.session.Rollback())
 	return b
 }

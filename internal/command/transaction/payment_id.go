@@ -61,24 +61,17 @@ func idUsedTwice(id string) juno.Outcome {
 // payment without an id shows its log position in that column, and the application could not pass
 // that to Reverse.
 //
-// There are three exceptions. Below juno.RulesParties it gives no ids. Drivers add RETURNING *
-// unasked, so that gets none either. A statement with a request number gets none, because it must
-// be the same command when it is sent again.
-func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
-	identifies, err := s.identifiesReturned(ctx, st, b)
-	if identifies {
+// There are two exceptions. Drivers add RETURNING * unasked, so that gets no ids. A statement with
+// a request number gets none, because it must be the same command when it is sent again.
+func (b *buffer) identifyReturned(st *Statement) {
+	if b.identifiesReturned(st) {
 		b.identify()
 	}
-	return err
 }
 
 // identifiesReturned reports whether identifyReturned gives ids.
-func (s *Session) identifiesReturned(ctx context.Context, st *Statement, b *buffer) (bool, error) {
-	if !returns(st.Write, idColumn) || ReturnsAll(st.Write) || b.request != 0 {
-		return false, nil
-	}
-	err := s.learnRules(ctx)
-	return s.returnsIDs(), err
+func (b *buffer) identifiesReturned(st *Statement) bool {
+	return returns(st.Write, idColumn) && !ReturnsAll(st.Write) && b.request == 0
 }
 
 // nameReplays corrects the column payment_id of RETURNING for the rows that are replays. Such a row

@@ -28,7 +28,8 @@ func (s *Session) pinUntried(ctx context.Context, items []*item, at juno.Index) 
 }
 
 // pinGroup makes a group of items apply only if their programs move what their trials moved.
-func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items []*item) error {
+// owners has the item of each statement.
+func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items, owners []*item) error {
 	if !slices.ContainsFunc(items, func(it *item) bool { return it.moves != "" }) {
 		return nil
 	}
@@ -47,10 +48,13 @@ func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items []*ite
 			return err
 		}
 		for _, f := range found {
-			if isRefused(f.Outcome) {
+			switch refused := isRefused(f.Outcome); {
+			case refused && f.item == whole:
+				culprit := locate(&f.Result, owners)
+				return refusedItem(culprit, f.Outcome)
+			case refused:
 				return Refused(f.Outcome)
-			}
-			if f.item == whole {
+			case f.item == whole:
 				c.Moves = f.moves
 			}
 		}

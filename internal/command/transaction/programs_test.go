@@ -29,14 +29,8 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func eachBank(t *testing.T, test func(*bank)) {
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic, juno.RulesHold} {
-		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) { test(newBank(t, rules)) })
-	}
-}
-
-func newBank(t testing.TB, rules uint8) *bank {
-	o := datadir.Options{Clients: []string{"bank"}, Rules: rules}
+func newBank(t testing.TB) *bank {
+	o := datadir.Options{Clients: []string{"bank"}}
 	dir := must(datadir.Create(t.TempDir(), o))
 	b := &bank{t: t}
 	b.Ledger = must(embedded.Open(dir.Path, embedded.Options{
@@ -96,39 +90,36 @@ func TestProgramIsPinnedAgainstTheClock(t *testing.T) {
 		`(transfer! "a" "b" "USD" (if (< (now) @%s) 1 2))`,
 		`(do (transfer! "a" "b" "USD" 1) (if (< (now) @%s) 0 (do (transfer! "c" "d" "USD" 1) 0)))`,
 	} {
-		eachBank(t, func(b *bank) {
-			b.call(fmt.Sprintf(program, wallClock()+3000), false)
-			seen := b.paid()
-			b.delay.Store(3001)
-			b.commitOrConflict(seen)
-		})
+		b := newBank(t)
+		b.call(fmt.Sprintf(program, wallClock()+3000), false)
+		seen := b.paid()
+		b.delay.Store(3001)
+		b.commitOrConflict(seen)
 	}
 }
 
 // The table trial, a query and the commit each give a program another hash and index.
 func TestProgramIsPinnedAgainstItsEntry(t *testing.T) {
-	eachBank(t, func(b *bank) {
-		hash := b.call("(tx-hash)", false)
-		target := b.call(`(let ((to (if (= (tx-hash) `+hash+`) "b" "d")))
-			(transfer! "a" to "USD" 1) to)`, false)
-		b.commitOrConflict(strings.Trim(target, `"`) + "=1")
-	})
-	eachBank(t, func(b *bank) {
-		next := b.Ledger.Head().Index + 1
-		b.call(fmt.Sprintf(`(transfer! "a" "b" "USD" (if (= (tx-id) %d) 1 2))`, next), false)
-		seen := b.paid()
-		b.do(`Open "e"`)
-		b.commitOrConflict(seen)
-	})
+	b := newBank(t)
+	hash := b.call("(tx-hash)", false)
+	target := b.call(`(let ((to (if (= (tx-hash) `+hash+`) "b" "d")))
+		(transfer! "a" to "USD" 1) to)`, false)
+	b.commitOrConflict(strings.Trim(target, `"`) + "=1")
+
+	b = newBank(t)
+	next := b.Ledger.Head().Index + 1
+	b.call(fmt.Sprintf(`(transfer! "a" "b" "USD" (if (= (tx-id) %d) 1 2))`, next), false)
+	seen := b.paid()
+	b.do(`Open "e"`)
+	b.commitOrConflict(seen)
 }
 
 func TestUntriedProgramIsPinnedByAQuery(t *testing.T) {
-	eachBank(t, func(b *bank) {
-		b.call(`(transfer! "a" "b" "USD" (balance "a" "USD"))`, true)
-		seen := b.paid()
-		b.do("AdjustAccount a 900 USD")
-		b.commitOrConflict(seen)
-	})
+	b := newBank(t)
+	b.call(`(transfer! "a" "b" "USD" (balance "a" "USD"))`, true)
+	seen := b.paid()
+	b.do("AdjustAccount a 900 USD")
+	b.commitOrConflict(seen)
 }
 
 func TestPinnedProgramsCommitWithTheirValues(t *testing.T) {
@@ -141,44 +132,38 @@ func TestPinnedProgramsCommitWithTheirValues(t *testing.T) {
 		{seen: `Group { Open ` + name + `; Post debit "a" 1 USD, credit ` + name + ` 1 USD; ` +
 			`Do "(require true \"\")" }`},
 	} {
-		eachBank(t, func(b *bank) {
-			b.call(c.seen, true)
-			b.paid()
-			if c.later != "" {
-				b.call(c.later, true)
-			}
-			if o, err := b.session.Commit(t.Context()); err != nil || o.Result.Value != c.value {
-				b.t.Errorf("%+v: value %q, %v", c, o.Result.Value, err)
-			}
-		})
+		b := newBank(t)
+		b.call(c.seen, true)
+		b.paid()
+		if c.later != "" {
+			b.call(c.later, true)
+		}
+		if o, err := b.session.Commit(t.Context()); err != nil || o.Result.Value != c.value {
+			b.t.Errorf("%+v: value %q, %v", c, o.Result.Value, err)
+		}
 	}
 }
 
 func TestReplayOfAPinnedProgramHasItsValue(t *testing.T) {
-	eachBank(t, func(b *bank) {
-		const post = `Post ref "p" run (do (transfer! "a" "b" "USD" 1) 7)`
-		b.call(post, false)
-		must(b.session.Commit(t.Context()))
-		alone := b.call(post, false)
-		b.session.Begin(ReadCommitted)
-		if inBlock := b.call(post, false); alone != "7" || inBlock != "7" || b.paid() != "b=1" {
-			b.t.Errorf("values %q and %q; paid %s", alone, inBlock, b.paid())
-		}
-	})
+	b := newBank(t)
+	const post = `Post ref "p" run (do (transfer! "a" "b" "USD" 1) 7)`
+	b.call(post, false)
+	must(b.session.Commit(t.Context()))
+	alone := b.call(post, false)
+	b.session.Begin(ReadCommitted)
+	if inBlock := b.call(post, false); alone != "7" || inBlock != "7" || b.paid() != "b=1" {
+		b.t.Errorf("values %q and %q; paid %s", alone, inBlock, b.paid())
+	}
 }
 
 func TestUntriedProgramHasTheDigestThatAQueryShowed(t *testing.T) {
-	eachBank(t, func(b *bank) {
-		b.call(`(transfer! "a" "b" "USD" 1)`, true)
-		b.paid()
-		b.call(`(transfer! "a" "d" "USD" 1)`, true)
-		want := "expect unchanged"
-		if b.session.rules >= juno.RulesAtomic {
-			want = "expect moves"
-		}
-		o := must(b.session.Commit(t.Context()))
-		if text, _, err := b.session.Logged(t.Context(), o.Request); !strings.Contains(text, want) {
-			b.t.Errorf("the command is %s: %v", text, err)
-		}
-	})
+	b := newBank(t)
+	b.call(`(transfer! "a" "b" "USD" 1)`, true)
+	b.paid()
+	b.call(`(transfer! "a" "d" "USD" 1)`, true)
+	const want = "expect moves"
+	o := must(b.session.Commit(t.Context()))
+	if text, _, err := b.session.Logged(t.Context(), o.Request); !strings.Contains(text, want) {
+		b.t.Errorf("the command is %s: %v", text, err)
+	}
 }

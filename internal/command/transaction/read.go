@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"math"
 	"slices"
 
 	"juno"
@@ -101,7 +100,7 @@ func (s *Session) inBlock(
 	if q.At, err = s.Snapshot(ctx); err != nil || b.count == 0 {
 		return q, err
 	}
-	return s.protocol().attach(ctx, q, of)
+	return s.attach(ctx, q, of)
 }
 
 // readSet is the queries whose results a commit depends on.
@@ -239,15 +238,8 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	if err == nil {
 		defer rows.Close()
 		var b []byte
-		// provisional is the log index by which appendRow recognizes the rows of the buffered
-		// writes. Under rules version 3 it is the next index. Later it is the greatest integer,
-		// which matches none of those rows, because a result shows NULL for their indexes.
-		provisional := q.At + 1
-		if s.batches() {
-			provisional = math.MaxInt64
-		}
 		for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-			b = appendRow(b[:0], rows.Columns(), row, provisional)
+			b = appendRow(b[:0], row)
 			h.Write(b)
 		}
 		err = rows.Err()
@@ -259,24 +251,11 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	return (*[sha256.Size]byte)(h.Sum(nil)), err
 }
 
-// appendRow encodes a row for a digest. A row with the log index provisional is one that the
-// buffered writes made or changed. Its index, times and transfer id can differ between two runs of
-// the query without any conflict, so they are left out.
-func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
-	isProvisional := func(i int) bool {
-		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)
-	}
-	own := false
+// appendRow encodes a row for a digest. The indexes and times of buffered writes cannot make two
+// runs of a query differ, because a result shows NULL for them.
+func appendRow(b []byte, row []juno.Value) []byte {
 	for i := range row {
-		own = own || isProvisional(i)
-	}
-	for i := range row {
-		v, c := &row[i], columns[i]
-		if own && (isProvisional(i) || c.Kind == juno.Instant || c.Name == "transfer_id") {
-			b = append(b, 0)
-			continue
-		}
-		b = juno.AppendText(append(b, 1, byte(v.Kind)), v.Plain())
+		b = juno.AppendText(append(b, byte(row[i].Kind)), row[i].Plain())
 	}
 	return b
 }

@@ -69,7 +69,6 @@ type Session struct {
 type block struct {
 	state    State
 	level    Isolation
-	rules    uint8      // the ledger's rules version; 0 until it is asked for
 	begun    bool       // a statement has read or written
 	read     bool       // a statement has read
 	snapshot juno.Index // the entry that statements read at; 0 until it is taken
@@ -287,6 +286,6 @@ func notUndone(applied []span) error {
 		return nil
 	}
 	return fail("25000", "cannot roll back what is already committed: %s", describe(applied)).
-		advise("A write commits at once if it returns log_index or status, if " + ModeSetting +
-			" is immediate, or before juno upgrade. A transfer back corrects a wrong one.")
+		advise("A write commits at once if it returns log_index or status, or if " + ModeSetting +
+			" is immediate. A transfer back corrects a wrong one.")
 }

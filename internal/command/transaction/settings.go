@@ -15,14 +15,12 @@ const (
 	//   - A statement whose RETURNING names status or error_code is normally sent row by row.
 	//   - A write that returns a position in the log is normally sent at once, if nothing is
 	//     buffered.
-	//   - Below juno.RulesAtomic, statements outside a block are normally sent row by row.
 	//   - Outside a block, each row normally has its own request number, and a statement that is
 	//     too large for one atomic batch may be sent in parts.
 	Atomic Mode = "atomic"
 	// Strict buffers every write of a block, and applies a statement whole or not at all.
 	Strict Mode = "strict"
-	// Immediate sends every write at once, normally row by row. It is the mode of ledgers whose
-	// rules have no groups.
+	// Immediate sends every write at once, normally row by row.
 	Immediate Mode = "immediate"
 )
 

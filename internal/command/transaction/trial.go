@@ -37,10 +37,6 @@ type finding struct {
 	changes []query.Change
 	keys    *statekey.Sets
 	sums    []query.Sum
-
-	// payments are the payments of all items that were tried together, and balances are tests of
-	// the balances after them. Only groupProtocol sets them.
-	payments, balances []string
 }
 
 // admit tries the items of a buffer that were not tried yet. It drops the rows that ON CONFLICT
@@ -54,9 +50,6 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		}
 		r, err := s.try(ctx, b, at)
 		if err != nil {
-			return nil, err
-		}
-		if err := s.protocol().see(ctx, b, r.at.Index, r.upto); err != nil {
 			return nil, err
 		}
 		// If a write that had passed before is refused at the newer entry, keep the old snapshot,
@@ -146,7 +139,7 @@ func (s *Session) moves(b *buffer) bool {
 // succeed.
 func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Index) error {
 	if !s.moves(b) && s.state != Idle && b.logged == "" {
-		now, err := s.protocol().try(ctx, b, 0)
+		now, err := s.tryAt(ctx, b, 0)
 		if err != nil {
 			return err
 		}

@@ -66,7 +66,10 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	ctx = nearby.Writing(ctx, st.Rows != nil)
 	s.NoteQuery()
 	s.begun = s.state == Open
-	buffered, err := s.chooseMode(ctx, &st)
+	if err := s.checkRules(ctx, &st); err != nil {
+		return nil, err
+	}
+	buffered, err := s.chooseMode(&st)
 	if err != nil {
 		return nil, err
 	}
@@ -123,36 +126,24 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	return r, err
 }
 
-// chooseMode sets st.Mode to the mode that is in force and sets st.returnsStatus. It reports
-// whether the statement is buffered until COMMIT, rather than sent at once.
-func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
-	// One row outside a block is the same in all modes, so it does not wait for a query.
-	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || ReturnsAll(st.Write) {
-		if st.Mode, err = s.Mode(ctx, st.Mode); err != nil {
-			return false, err
-		}
-	}
+// chooseMode sets st.returnsStatus, and reports whether the statement is buffered until COMMIT,
+// rather than sent at once.
+func (s *Session) chooseMode(st *Statement) (buffered bool, err error) {
 	// Drivers add RETURNING * by themselves, and do not look at the status.
-	st.returnsStatus = returns(st.Write, "status", "error_code") &&
-		(!s.batches() || !ReturnsAll(st.Write))
+	st.returnsStatus = returns(st.Write, "status", "error_code") && !ReturnsAll(st.Write)
 	// column is a column of RETURNING that forces the statement to commit now, or "".
 	column := needsCommit(st.Write)
 	if st.Awaited || st.Mode == Strict && !st.Implicit && ReturnsAll(st.Write) {
 		column = "" // it is NULL until the commit
 	}
-	hint := returnID
-	// Without batches, a payment's id is its log position.
-	if !s.batches() && returns(st.Write, idColumn) {
-		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
-	}
 	switch {
 	case s.state == Idle:
 	case column != "" && st.Mode == Strict && !st.Implicit:
 		return false, fail("0A000", "RETURNING %s is not known before COMMIT", column).
-			advise(hint)
+			advise(returnID)
 	case column != "" && s.Buffered() > 0:
 		return false, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier "+
-			"writes wait for it", column).advise(hint)
+			"writes wait for it", column).advise(returnID)
 	case st.Mode == Immediate && s.Buffered() > 0:
 		return false, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
 			ModeSetting)
@@ -240,7 +231,7 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	// A deferred statement is not tried now. That requires that its result does not depend on the
 	// trial: it is an INSERT, and ON CONFLICT cannot skip any of its rows.
 	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
-		!st.Awaited && s.batches()
+		!st.Awaited
 	if !deferred {
 		if err := s.Settle(ctx); err != nil {
 			return nil, err
@@ -319,18 +310,15 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := b.addStatement(st, date); err != nil {
 		return err
 	}
-	if err := s.checkWords(ctx, b.items[first:]); err != nil {
-		return err
-	}
-	if s.batches() && identifies {
+	if identifies {
 		b.identify()
-	} else if err := s.identifyReturned(ctx, st, b); err != nil {
-		return err
+	} else {
+		b.identifyReturned(st)
 	}
 	if err := checkEach(b.items[first:]); err != nil {
 		return err
 	}
-	if s.batches() && !st.SkipConflicts { // refuse an oversized block before its trial
+	if !st.SkipConflicts { // refuse an oversized block before its trial
 		if err := checkBatch(b.count, b.bytes); err != nil {
 			return err
 		}
@@ -378,7 +366,7 @@ func (s *Session) Unsettled() bool { return s.buffer.tried < len(s.buffer.items)
 
 // checkSize refuses a buffer that cannot be committed whole.
 func (s *Session) checkSize(b *buffer) error {
-	if s.batches() && b.request == 0 && !b.untried {
+	if b.request == 0 && !b.untried {
 		return checkBatch(b.count, b.bytes)
 	}
 	if b.count == 0 {

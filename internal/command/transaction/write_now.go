@@ -21,15 +21,14 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if p != nil {
 		newBytes, err = s.checkPacked(ctx, st, p, b)
 	} else {
-		err = s.checkUnpacked(ctx, st, b)
+		err = s.checkUnpacked(st, b)
 	}
 	if err != nil {
 		return nil, err
 	}
 	// byRows says that the mode lets the rows apply one by one. checked says that the write depends
 	// on what the block has read, and so needs preconditions.
-	byRows := b.count == 1 || st.Mode == Immediate ||
-		st.Mode == Atomic && (!s.batches() || st.returnsStatus)
+	byRows := b.count == 1 || st.Mode == Immediate || st.Mode == Atomic && st.returnsStatus
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
 	// separate says that each row has its own request number. In the mode Atomic that normally
 	// holds even if the rows apply atomically, as it would if each were sent by itself.
@@ -48,13 +47,6 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		}
 		return s.writeRows(ctx, st, b.count, p.chunks)
 	}
-	if err := s.learnRules(ctx); err != nil {
-		return nil, err
-	}
-	if !s.groups() {
-		return nil, fail("0A000", "a write after a SERIALIZABLE or locked read needs rules "+
-			"version %d", juno.RulesJournal).advise("An administrator runs juno upgrade.")
-	}
 	if p != nil {
 		return s.writePacked(ctx, st, p, b, separate)
 	}
@@ -62,17 +54,12 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 }
 
 // checkUnpacked adds the rows of a statement to an empty buffer, and checks what needs no trial.
-func (s *Session) checkUnpacked(ctx context.Context, st *Statement, b *buffer) error {
+func (s *Session) checkUnpacked(st *Statement, b *buffer) error {
 	if err := b.addStatement(st, 0); err != nil {
 		return err
 	}
-	if err := s.identifyReturned(ctx, st, b); err != nil {
-		return err
-	}
-	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
-		return err
-	}
-	return s.checkWords(ctx, b.items)
+	b.identifyReturned(st)
+	return cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items))
 }
 
 // chunks yields the items of a statement in order, some at a time. It can be iterated repeatedly.

@@ -15,10 +15,7 @@ import (
 func (s *Session) checkPacked(
 	ctx context.Context, st *Statement, p *packed, b *buffer,
 ) (newBytes int, err error) {
-	p.request, p.seed = st.Request, randomName()
-	if p.identifies, err = s.identifiesReturned(ctx, st, b); err != nil {
-		return 0, err
-	}
+	p.request, p.seed, p.identifies = st.Request, randomName(), b.identifiesReturned(st)
 	longest := slices.MaxFunc(p.commands, func(a, b packedCommand) int {
 		return cmp.Compare(a.rows, b.rows)
 	})
@@ -31,7 +28,7 @@ func (s *Session) checkPacked(
 			return 0, err
 		}
 		one := []*item{it}
-		err = cmp.Or(checkEach(one), s.checkRepeated(st, b, one), s.checkWords(ctx, one), ctx.Err())
+		err = cmp.Or(checkEach(one), s.checkRepeated(st, b, one), ctx.Err())
 		if err != nil {
 			return 0, err
 		}

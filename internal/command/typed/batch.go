@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/command"
 	"juno/internal/command/submit"
 )
 
@@ -15,10 +14,8 @@ import (
 type Batch struct {
 	Texts []string
 
-	size   int            // the total bytes of Texts
-	unique bool           // one of the texts has a nonce
-	newest command.Parsed // the command that needs the latest rules version
-	rules  uint8          // that version
+	size   int  // the total bytes of Texts
+	unique bool // one of the texts has a nonce
 }
 
 // Add appends a write, unless it is invalid. It also returns an error if the batch has become too
@@ -35,25 +32,12 @@ func (b *Batch) Add(w Write) error {
 	if err := checkSize(text); err != nil {
 		return AtEntry(len(b.Texts), err)
 	}
-	if rules, _ := needsRules(w.command); rules > b.rules {
-		b.newest, b.rules = w.command, rules
-	}
 	b.Texts, b.size = append(b.Texts, text), b.size+len(text)
 	return submit.CheckAtomic(len(b.Texts), b.size)
 }
 
 // Size returns the bytes of all texts.
 func (b *Batch) Size() int { return b.size }
-
-// RequireWords returns a *juno.RefusalError unless the ledger's rules version has journal commands,
-// and the verbs and clauses that the batch's statements use, except the ones that
-// command.Parsed.Needs overlooks.
-func (b *Batch) RequireWords(ctx context.Context, query Query, rules *Rules) error {
-	if err := rules.Require(ctx, query); err != nil {
-		return err
-	}
-	return rules.RequireWords(ctx, query, b.newest)
-}
 
 // Incomplete returns an error unless all of some independent commands are in the log. The error
 // wraps juno.ErrUnknown if any command is or may be in the log, because every other error promises
@@ -98,10 +82,7 @@ func PostAll(
 func (b *Batch) Send(
 	ctx context.Context, to Submitter, query Query, rules *Rules,
 ) ([]juno.Outcome, error) {
-	if err := rules.RequireAtomic(ctx, query); err != nil || len(b.Texts) == 0 {
-		return nil, err
-	}
-	if err := b.RequireWords(ctx, query, rules); err != nil {
+	if err := rules.Require(ctx, query); err != nil || len(b.Texts) == 0 {
 		return nil, err
 	}
 	outcomes, err := to.Submit(ctx, b.Texts, juno.Atomic, nil)

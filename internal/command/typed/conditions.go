@@ -32,14 +32,11 @@ type bound struct {
 	field, test, cause string
 }
 
-// availableTest begins the test of AvailableMin. Its function needs juno.RulesAtomic.
-const availableTest = ">= (available"
-
 func (c *Condition) bounds() []bound {
 	return slices.DeleteFunc([]bound{
 		{c.BalanceMin, "balance_min", ">= (balance", "less than %s %s"},
 		{c.BalanceMax, "balance_max", "<= (balance", "more than %s %s"},
-		{c.AvailableMin, "available_min", availableTest, "less than %s %s available"},
+		{c.AvailableMin, "available_min", ">= (available", "less than %s %s available"},
 	}, func(b bound) bool { return b.amount == nil })
 }
 
@@ -107,23 +104,4 @@ func (b *builder) condition(field string, c *Condition) {
 	case c.Version != nil && *c.Version > VersionMax:
 		b.fail(juno.CodeSyntax, field+".version", "%d is too large", *c.Version)
 	}
-}
-
-// needsRules is command.Parsed.NeedsRules, and also knows what the conditions of Expect need. It
-// finds them in the command, because an api.Command may have been stored as its text.
-func needsRules(c command.Parsed) (version uint8, what string) {
-	switch version, what = c.NeedsRules(); {
-	case c.Journal == nil:
-	case version < juno.RulesHold && slices.ContainsFunc(c.Journal.Expect, expectsID):
-		return juno.RulesHold, "an id beside a version"
-	case version == 0 && slices.ContainsFunc(c.Journal.Statements, boundsAvailable):
-		return juno.RulesAtomic, "available_min"
-	}
-	return version, what
-}
-
-// boundsAvailable reports whether a statement is a program of Expect that checks an AvailableMin.
-func boundsAvailable(st journal.Statement) bool {
-	return strings.HasPrefix(st.Text, "(require (") &&
-		strings.Contains("\n"+st.Text, "\n(require ("+availableTest+" ")
 }

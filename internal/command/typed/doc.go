@@ -12,8 +12,8 @@
 // called a replay. A payment id is a name that is unique among all clients. A pending entry
 // reserves money until it is captured, which pays all or part of it, or is voided or expires. The
 // funds of a balance include the sums that are pending on it. A reversal takes back all or part of
-// an entry. The rules version of a ledger decides which commands it accepts: juno.RulesJournal is
-// 3, and juno.RulesAtomic is 4.
+// an entry. The rules version of a ledger decides which commands it accepts. Reads work under every
+// version, and writes need RulesMin (rules.go).
 //
 // The life of a payment is the list of its events, such as being placed as a pending entry,
 // captured and refunded. It is empty for a payment that was only posted. A limited reader is a

@@ -15,14 +15,11 @@ import (
 // LookupPending returns the pending entries with a reference, in any state and in the order of the
 // log, and the index at which they were read. Without a client it returns the entries of all
 // clients.
-func (r *Rules) LookupPending(
+func LookupPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (found []juno.PendingEntry, read juno.Index, err error) {
 	if err := juno.CheckName(reference); err != nil {
 		return nil, 0, invalid("reference", err)
-	}
-	if err := r.requireAtomic(ctx, query, "a pending entry"); err != nil {
-		return nil, 0, err
 	}
 	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
 	heads, read, err := query.All(ctx, at, "SELECT actor, holder, state, scheduled, expires_at, "+
@@ -130,10 +127,10 @@ func seesPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (bool, error) {
 	var rules Rules
-	if has, err := rules.reach(ctx, query, juno.RulesAtomic); err != nil || !has {
+	if has, err := rules.hasPending(ctx, query); err != nil || !has {
 		return false, err
 	}
-	found, _, err := rules.LookupPending(ctx, query, reference, client, at)
+	found, _, err := LookupPending(ctx, query, reference, client, at)
 	return len(found) > 0, err
 }
 
@@ -154,7 +151,7 @@ func (r *Rules) Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
 		page, err = Balances(ctx, query, q)
 		return page, nil, err
 	}
-	has, err := r.reach(ctx, query, juno.RulesAtomic)
+	has, err := r.hasPending(ctx, query)
 	if err != nil {
 		return page, nil, err
 	}
@@ -179,4 +176,10 @@ func fundsOf(b *juno.Balance, row []juno.Value, err *error) juno.Funds {
 		PendingDebits: AmountOf(row[6], err), PendingCredits: AmountOf(row[7], err),
 		Available: AmountOf(row[8], err),
 	}
+}
+
+// hasPending reports whether the ledger's rules have pending entries.
+func (r *Rules) hasPending(ctx context.Context, query Query) (bool, error) {
+	version, err := r.reach(ctx, query, juno.RulesAtomic)
+	return version >= juno.RulesAtomic, err
 }

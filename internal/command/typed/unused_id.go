@@ -3,7 +3,6 @@ package typed
 import (
 	"encoding/hex"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -27,10 +26,6 @@ func unusedIDs(statements []journal.Statement) (all []journal.Expectation) {
 		}
 	}
 	return all
-}
-
-func expectsID(e journal.Expectation) bool {
-	return strings.HasPrefix(e.State, string(statekey.ID)+":")
 }
 
 // Restate corrects the result of a command, which has the given text, for its sender. If the

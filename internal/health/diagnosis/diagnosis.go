@@ -29,6 +29,7 @@ const (
 	ExitNodeDown      cli.ExitCode = 13 // a node does not answer the caller
 	ExitBehind        cli.ExitCode = 14 // a node lags, catches up, or completes no writes
 	ExitWarning       cli.ExitCode = 15 // any other problem, such as a nearly full disk
+	ExitOldRules      cli.ExitCode = 16 // the ledger is healthy, but needs juno upgrade
 )
 
 // The thresholds from which juno status reports a problem.
@@ -89,6 +90,7 @@ func New(
 	}
 	s.compare()
 	s.checkCluster(Health(config, all))
+	s.checkRules()
 	for i := range s.Nodes {
 		s.checkNode(&s.Nodes[i])
 	}
@@ -131,7 +133,7 @@ func (s *Cluster) Transient(final juno.Index) bool {
 			return true
 		}
 	}
-	return s.Code() != cli.ExitOK && s.Code() != ExitWarning
+	return s.Code() != cli.ExitOK && s.Code() < ExitWarning
 }
 
 // Code returns the exit code of the worst problem, or cli.ExitOK if there is no problem.

@@ -24,7 +24,9 @@ func TestHistory(t *testing.T) {
 		var nodes []client.NodeStatus
 		var reports []*juno.NodeReport
 		for _, h := range []juno.HistoryReport{fourth, tiered, tiered, tiered} {
-			sent := juno.NodeReport{Reachable: true, DiskFreeBytes: -1, History: h}
+			sent := juno.NodeReport{
+				Reachable: true, DiskFreeBytes: -1, History: h, Rules: int(juno.RulesVersion()),
+			}
 			r := juno.ReadNodeReport(sent.Facts())
 			nodes = append(nodes, client.NodeStatus{Voter: true, Report: *r})
 			reports = append(reports, r)

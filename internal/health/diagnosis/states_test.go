@@ -14,6 +14,7 @@ func voters(states string) (*juno.EpochConfig, []client.NodeStatus) {
 	for i := range all {
 		all[i].Node.ID, all[i].Voter = juno.NodeID(i+1), true
 		all[i].Report = juno.NodeReport{
+			Rules:     int(juno.RulesVersion()),
 			Reachable: true, DiskFreeBytes: -1, State: juno.Hash{states[i]},
 		}
 		config.Voters = append(config.Voters, juno.Member{ID: all[i].Node.ID})
@@ -50,5 +51,19 @@ func TestOneHaltedNodeIsNoHalt(t *testing.T) {
 	all[1].Report.Halted = true
 	if s := New(juno.ClusterID{}, config, all, 0); s.Code() != ExitHalted {
 		t.Errorf("two halted nodes: %+v", s.Problems)
+	}
+}
+
+func TestOldRulesAskForAnUpgrade(t *testing.T) {
+	config, all := voters("aaaa")
+	for i := range 3 {
+		all[i].Report.Rules = juno.RulesHold
+	}
+	if s := New(juno.ClusterID{}, config, all, 0); len(s.Problems) > 0 {
+		t.Errorf("one node has executed the upgrade: %v", s.Problems)
+	}
+	all[3].Report.Rules = juno.RulesHold
+	if s := New(juno.ClusterID{}, config, all, 0); s.Code() != ExitOldRules || s.Transient(0) {
+		t.Errorf("problems %v, transient: %t", s.Problems, s.Transient(0))
 	}
 }

@@ -20,7 +20,6 @@ type Terms struct {
 	ProtectClients  bool
 	Open            bool
 	CheckpointEvery uint64 // entries between two checkpoints; 0: the default
-	Rules           uint8  // the first rules version; 0: the newest one
 }
 
 // NewGenesis makes a genesis from requests. The nodes are voters, numbered from 1 in the order of
@@ -31,7 +30,7 @@ func NewGenesis(requests []*juno.KeyRequest, t Terms) (*juno.Genesis, error) {
 	}
 	g := &juno.Genesis{
 		Created: juno.Millis(time.Now().UnixMilli()), Open: t.Open,
-		Contracts: cmp.Or(t.Rules, juno.RulesVersion()), ProtectClients: t.ProtectClients,
+		Contracts: juno.RulesVersion(), ProtectClients: t.ProtectClients,
 	}
 	if _, err := rand.Read(g.Nonce[:]); err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 	}
 	s := &Session{dir: &directory{options: o, path: path}}
 	s.AdvanceDeadlines()
-	s.identity.Ledger = filepath.Base(path)
+	s.identity.Ledger, s.identity.FirstRules = filepath.Base(path), dir.Genesis.Contracts
 	if s.name, s.unsigned = SignerName(dir, name); s.unsigned != nil {
 		return s, nil
 	}

@@ -34,6 +34,7 @@ var _ shell.Numbered = (*Session)(nil)
 func (l *Local) Session(name string) (*Session, error) {
 	s := &Session{backend: l, name: name}
 	s.identity.Ledger = filepath.Base(l.Directory().Path)
+	s.identity.FirstRules = l.Genesis().Contracts
 	if name == "" {
 		s.unsigned = embedded.ErrReadOnly
 		return s, nil
@@ -55,7 +56,9 @@ func (k *Remote) Session(name string) (*Session, error) {
 	if s.unsigned != nil && name != "" {
 		return nil, s.unsigned
 	}
-	s.identity = shell.Identity{Ledger: filepath.Base(k.Path), Remote: true}
+	s.identity = shell.Identity{
+		Ledger: filepath.Base(k.Path), Remote: true, FirstRules: k.Genesis().Contracts,
+	}
 	if s.unsigned == nil {
 		s.identity.Client, s.identity.Key = cmp.Or(k.Name(), k.As), k.KeyID()
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/oldrules"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
@@ -56,7 +57,8 @@ func newLedger(t *testing.T) string { return newLedgerUnder(t, juno.RulesVersion
 // newLedgerUnder is newLedger for a given rules version.
 func newLedgerUnder(t *testing.T, rules uint8) string {
 	dir := filepath.Join(t.TempDir(), "books")
-	run(t, "init", dir, "--clients", signer, "--rules", fmt.Sprint(rules))
+	run(t, "init", dir, "--clients", signer)
+	check(t, oldrules.Set(dir, rules))
 	run(t, append([]string{"shell", dir}, seed...)...)
 	return dir
 }
@@ -83,10 +85,18 @@ func newPartialLedger(t *testing.T) string {
 
 // newCluster starts four nodes, and returns the directory of their clients.
 func newCluster(t *testing.T, flags ...string) (dir string, c *servers.Processes) {
+	return newClusterUnder(t, juno.RulesVersion(), flags...)
+}
+
+// newClusterUnder is newCluster for a given rules version.
+func newClusterUnder(
+	t *testing.T, rules uint8, flags ...string,
+) (dir string, c *servers.Processes) {
 	dir = filepath.Join(t.TempDir(), "town")
 	run(t, append([]string{
 		"init", dir, "--nodes", "4", "--clients", signer, "--listen", testcluster.Address(t, 4),
 	}, flags...)...)
+	check(t, oldrules.Set(dir, rules))
 	nodes, err := filepath.Glob(filepath.Join(dir, "node?"))
 	check(t, err)
 	c = servers.NewProcesses(t, dir, nodes, func(_ juno.NodeID, path string) *exec.Cmd {

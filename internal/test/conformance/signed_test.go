@@ -62,13 +62,9 @@ func into(columns string) string {
 // content of idempotency keys follow from these bytes, so a retry across an upgrade needs them.
 func TestSignedTexts(t *testing.T) {
 	t.Parallel()
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
-		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
-			dir := newLedgerUnder(t, rules)
-			payInEverySpelling(t, dir)
-			compareSigned(t, signedTexts(t, dir))
-		})
-	}
+	dir := newLedger(t)
+	payInEverySpelling(t, dir)
+	compareSigned(t, signedTexts(t, dir))
 }
 
 func payInEverySpelling(t *testing.T, dir string) {

@@ -72,7 +72,7 @@ func (w *world) expectFull(client string, c command) {
 		!strings.Contains(string(text), "E-FULL") {
 		fullBook.failf("%s\n%s: %s", c.text, response.Status, text)
 	}
-	statement := w.front.statement(c)
+	statement := w.statement(w.front, c)
 	for _, statements := range [][]string{{statement}, {"BEGIN", statement, "COMMIT"}} {
 		_, err := runPostgres(w, client, statements)
 		if err == nil || !strings.Contains(err.Error(), "E-FULL") {

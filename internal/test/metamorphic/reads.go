@@ -8,8 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"juno"
 )
 
 // read is a call of a subcommand that must not write. In its arguments DIR is the directory, NEW an
@@ -85,10 +83,10 @@ func (w *world) checkReads(all []read) {
 
 // runRead runs a subcommand on a directory that no node has open, and checks its output.
 func (w *world) runRead(r read, path string) {
-	complete := !w.isCluster() && !w.shortened && w.rules >= juno.RulesJournal &&
+	complete := !w.isCluster() && !w.shortened && !w.hasOldRules() &&
 		w.model.accounts[checking].owner != ""
-	if w.rules < juno.RulesJournal && slices.Contains(r.args, rolledBack) {
-		return // those rules have no transactions, so the statement is a write
+	if w.hasOldRules() && slices.Contains(r.args, rolledBack) {
+		return // the transaction is refused
 	}
 	log, written := logDigests(path), w.newPath("output")
 	text, err := w.execute(w.program, w.arguments(r, path, written)...)

@@ -155,12 +155,12 @@ func (w *world) send(f *front, st step, verdicts []bool) {
 		}
 	}
 	for i, c := range commands {
-		w.expect(f, st.client, []string{f.statement(c)}, verdicts[i])
+		w.expect(f, st.client, []string{w.statement(f, c)}, verdicts[i])
 	}
 }
 
-func (f *front) statement(c command) string {
-	if f.sql && c.row != "" {
+func (w *world) statement(f *front, c command) string {
+	if f.sql && c.row != "" && !w.hasOldRules() {
 		return insertTransfers + c.row
 	}
 	return f.call + c.text
@@ -170,20 +170,21 @@ func (f *front) statement(c command) string {
 func (w *world) together(f *front, commands []command) []string {
 	var statements, rows []string
 	for _, c := range commands {
-		statements, rows = append(statements, f.statement(c)), append(rows, c.row)
+		statements, rows = append(statements, w.statement(f, c)), append(rows, c.row)
 	}
 	switch {
 	case commands[0].alone || w.grouping == alone || w.rules < juno.RulesJournal:
 		return nil
 	case w.grouping == inGroup:
 		return []string{f.call + groupText(commands)}
+	// Under old rules, only the Go clients send several command texts together.
+	case w.hasOldRules() && (f != &goFront || w.rules < juno.RulesAtomic):
+		return nil
 	case w.grouping == transaction:
 		queries := w.transactionQueries()
 		begin := "BEGIN ISOLATION LEVEL " +
 			oneOf(w.rand, "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE")
 		return slices.Concat([]string{begin}, statements, queries, []string{"COMMIT"}, queries)
-	case w.rules < juno.RulesAtomic:
-		return nil
 	case !f.sql:
 		return statements
 	case !slices.Contains(rows, ""):
@@ -273,6 +274,7 @@ func (w *world) bookByHand(reference string, p datedAmount) {
 
 func (w *world) upgrade() {
 	if w.rules < juno.RulesVersion() {
+		w.checkOldRules()
 		w.administer("upgrade", w.target())
 		w.rules = juno.RulesVersion()
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/command/typed"
 )
 
 // step is one of: commands of a client, an import, the upgrade, or an event.
@@ -75,8 +76,7 @@ func drawScript(r *rand.Rand, v vocabulary, n int) (s script) {
 			add(step{event: &events[weighted(d, events, func(e event) int { return e.weight })]})
 		}
 		d.m.passTime()
-		// An import records its run differently under each rules version.
-		if d.rules >= juno.RulesJournal && d.rules == v.last && d.oneIn(30) {
+		if d.rules >= typed.RulesMin && d.oneIn(30) {
 			add(d.importStep())
 		}
 		if d.rules >= juno.RulesHold && d.oneIn(40) {

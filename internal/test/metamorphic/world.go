@@ -25,6 +25,7 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/sys/budget"
 	"juno/internal/sys/ports"
+	"juno/internal/test/oldrules"
 	"juno/server"
 )
 
@@ -88,8 +89,7 @@ func (w *world) archivePath() string { return filepath.Join(w.temp, "archive") }
 func (w *world) create() {
 	w.home, w.shortened = w.newPath("books"), slices.Contains(w.retention, "certified")
 	o := datadir.Options{
-		Clients: append(slices.Clip(clients), guest), Rules: w.rules,
-		CheckpointEvery: checkpointEvery,
+		Clients: append(slices.Clip(clients), guest), CheckpointEvery: checkpointEvery,
 	}
 	if count := len(w.retention); count == 1 {
 		w.nodes = []*node{{path: w.home, retention: w.retention[0]}}
@@ -110,6 +110,7 @@ func (w *world) create() {
 		places = append(places, datadir.Place{Path: n.path, Address: n.address})
 	}
 	must(datadir.CreateCluster(places, o))
+	check(oldrules.Set(w.home, w.rules))
 	if w.engine != nil {
 		check(w.engine.Init(w.home, len(w.nodes)))
 	}

@@ -27,7 +27,7 @@ func (c *counting) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 
 // longTransaction has placed holds of 1 USD on the account a, so many that the node keeps them.
 func longTransaction(t *testing.T) *counting {
-	c := &counting{bank: newBank(t, juno.RulesHold)}
+	c := &counting{bank: newBank(t)}
 	c.do(`Open "till" kind asset floor none`, `SetQuota "bank" 100000000`,
 		`Post ref "old" pending debit "a" 10 USD, credit "b" 10 USD`)
 	c.session = New(c, new(Coordinator))
@@ -119,7 +119,7 @@ func TestWriteBetweenCheckAndCommit(t *testing.T) {
 		pay: true, `(#transfer "c" "d" (% 1 1) "x")`: true,
 		`Post ref "y" debit "a" 1 USD, credit "b" 1 USD`: false,
 	} {
-		b := newBank(t, juno.RulesHold)
+		b := newBank(t)
 		b.session = New(overtaken{b, other}, new(Coordinator))
 		b.session.Begin(Serializable)
 		must(b.session.Read(t.Context(),
@@ -135,7 +135,7 @@ func TestWriteBetweenCheckAndCommit(t *testing.T) {
 }
 
 func TestTrialNamesNoHiddenAccount(t *testing.T) {
-	b := newBank(t, juno.RulesHold)
+	b := newBank(t)
 	b.do(`Open "payer" floor none`, `Post ref "sale" debit "payer" 1 USD, credit "b" 1 USD`)
 	w := query.Writes{Client: "bank", Steps: []query.Step{{Command: `Reverse "sale"`}}}
 	ctx := scope.With(t.Context(), must(scope.New([]string{"b"})).For("bank"))
