@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"reflect"
 	"strings"
 	"unicode/utf8"
 
@@ -53,6 +52,10 @@ type Table struct {
 	// it is negative, there are no such columns.
 	Decimals int
 	Software string // the program that writes the file
+	// Reserve is for a server, which must bound its memory. If it is not nil, it is called with an
+	// estimate of the writer's memory before that grows, and its error ends the file. A row group
+	// then also ends when its values are large.
+	Reserve func(bytes int) error
 }
 
 // WriteParquet writes the result of a query as a Parquet file, and returns the number of rows.
@@ -61,7 +64,13 @@ type Table struct {
 // has the same amounts as DECIMAL(38, Decimals), or NULL where an amount does not fit exactly. The
 // file's metadata names the ledger and the entry.
 func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error) {
-	return newTableWriter(w, t, rows, 0).finish(rows)
+	memory := parquetMemory{reserve: t.Reserve}
+	if err := memory.begin(rows.Columns()); err != nil {
+		return 0, err
+	}
+	writer := newTableWriter(w, t, rows, 0)
+	writer.memory = memory
+	return writer.finish(rows)
 }
 
 // tableWriter writes one Parquet file.
@@ -71,6 +80,7 @@ type tableWriter struct {
 	recorder *recorder
 	batch    []parquet.Row // rows not passed to out yet
 	count    int64         // the number of rows before the batch
+	memory   parquetMemory
 
 	grouping grouping
 	index    int   // the field with the entry of a row, if there is a grouping
@@ -108,6 +118,9 @@ func (w *tableWriter) finish(rows juno.Rows) (int64, error) {
 		if err := w.prepare(index); err != nil {
 			return w.count, err
 		}
+		if err := w.reserve(row); err != nil {
+			return w.count, err
+		}
 		record, err := w.recorder.record(row)
 		if err != nil {
 			return w.count, err
@@ -142,46 +155,55 @@ func (w *tableWriter) writeBatch() error {
 }
 
 // parquetSchema returns the fields and the Parquet schema for the columns of a query result. scale
-// is Table.Decimals. The schema is derived from a struct type that is built at run time, because
-// the library sorts the columns of a group by name, but keeps the order of a struct's fields.
+// is Table.Decimals.
 func parquetSchema(columns []juno.Column, scale int) ([]parquetField, *parquet.Schema) {
 	var fields []parquetField
-	var members []reflect.StructField
+	var root orderedGroup
 	taken := make(map[string]bool)
-	add := func(f parquetField, name, options string, of any) {
+	add := func(f parquetField, name string, node parquet.Node) {
 		fields = append(fields, f)
-		name = parquetName(name, taken)
-		members = append(members, reflect.StructField{
-			Name: fmt.Sprintf("F%d", len(members)), Type: reflect.TypeOf(of),
-			Tag: reflect.StructTag(fmt.Sprintf(`parquet:"%s,optional%s"`, name, options)),
-		})
+		member := parquet.Group{parquetName(name, taken): parquet.Optional(node)}
+		root.fields = append(root.fields, member.Fields()...)
 	}
 	for i, c := range columns {
 		switch kind := c.Kind.Cells(); kind {
 		case juno.Integer:
-			add(parquetField{source: i, kind: kind}, c.Name, "", int64(0))
+			add(parquetField{source: i, kind: kind}, c.Name, parquet.Int(64))
 		case juno.Float:
-			add(parquetField{source: i, kind: kind}, c.Name, "", float64(0))
+			add(parquetField{source: i, kind: kind}, c.Name, parquet.Leaf(parquet.DoubleType))
 		case juno.Text:
 			if c.Kind == juno.Instant {
-				add(parquetField{source: i, kind: c.Kind}, c.Name, ",timestamp(millisecond)",
-					int64(0))
+				add(parquetField{source: i, kind: c.Kind}, c.Name,
+					parquet.Timestamp(parquet.Millisecond))
 				continue
 			}
-			add(parquetField{source: i, kind: kind}, c.Name, "", "")
+			add(parquetField{source: i, kind: kind}, c.Name, parquet.String())
 		default: // blobs are hexadecimal, as in csv
-			add(parquetField{source: i, kind: juno.Text}, c.Name, "", "")
+			add(parquetField{source: i, kind: juno.Text}, c.Name, parquet.String())
 		}
 		if c.Kind == juno.Exact && scale >= 0 {
 			add(parquetField{source: i, decimal: true}, c.Name+decimalSuffix,
-				fmt.Sprintf(",decimal(%d:%d)", scale, decimalDigitsMax), [decimalBytes]byte{})
+				parquet.Decimal(scale, decimalDigitsMax,
+					parquet.FixedLenByteArrayType(decimalBytes)))
 		}
 	}
-	return fields, parquet.SchemaOf(reflect.New(reflect.StructOf(members)).Interface())
+	return fields, parquet.NewSchema("", &root)
 }
 
-// parquetName returns a unique name for a column that the library accepts. A statement may name its
-// columns freely, but the library parses names as part of a struct tag, and allows no duplicates.
+// orderedGroup is a group whose columns keep their order, which a parquet.Group sorts by name. A
+// struct type that is built at run time would keep the order too, but Go never frees such a type,
+// so every query with new names would leave memory behind.
+type orderedGroup struct {
+	parquet.Group
+	fields []parquet.Field
+}
+
+// Fields implements parquet.Node.
+func (g *orderedGroup) Fields() []parquet.Field { return g.fields }
+
+// parquetName returns a unique name for a column. A statement may name its columns freely, but the
+// library allows no duplicates. The stored datasets have names without the characters that are
+// special in a struct tag.
 func parquetName(name string, taken map[string]bool) string {
 	name = strings.Map(func(r rune) rune {
 		if r < ' ' || r == utf8.RuneError || strings.ContainsRune("\",\\`", r) {

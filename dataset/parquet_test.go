@@ -77,7 +77,8 @@ func TestParquet(t *testing.T) {
 		{{}, {}, {}, {}, {}, {}, {}},
 	}}
 	var file bytes.Buffer
-	if _, err := WriteParquet(&file, Table{"t", juno.ClusterID{7}, 18, "test"}, table); err != nil {
+	of := Table{Name: "t", Ledger: juno.ClusterID{7}, Decimals: 18, Software: "test"}
+	if _, err := WriteParquet(&file, of, table); err != nil {
 		t.Fatal(err)
 	}
 	f, err := parquet.OpenFile(bytes.NewReader(file.Bytes()), int64(file.Len()))

@@ -38,7 +38,7 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 	if err != nil {
 		return nil, d.Explain(err)
 	}
-	if err := d.Collect(rows); err != nil {
+	if err := d.Collect(ctx, rows); err != nil {
 		return nil, err
 	}
 	if err := l.addPosition(d.Receipt); err != nil {

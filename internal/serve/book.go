@@ -181,6 +181,7 @@ func (b *book) parquet(ctx context.Context, w io.Writer, rows juno.Rows) error {
 	_, err = dataset.WriteParquet(w, dataset.Table{
 		Name: "query", Ledger: b.backend.Genesis().ID(), Decimals: scale,
 		Software: b.options.Version,
+		Reserve:  func(bytes int) error { return budget.ReserveResponse(ctx, bytes) },
 	}, rows)
 	return err
 }

@@ -1,6 +1,7 @@
 package reading
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"juno"
 	"juno/internal/access/scope"
 	"juno/internal/query"
+	"juno/internal/sys/budget"
 )
 
 // The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.
@@ -79,29 +81,55 @@ func (d *Draft) Explain(err error) error {
 	return d.request.Locate(err)
 }
 
+// These estimates of a receipt's memory follow measurements of the live heap.
+const (
+	// valueBytes is a kept cell without its text, with its part of the slice of rows.
+	valueBytes = 96
+	// documentCopies is the memory for each byte of the receipt's JSON, whose buffer grows by
+	// doubling.
+	documentCopies = 3
+)
+
 // Collect reads the result of d.Query into the receipt, and closes the rows. It fails if the result
-// is too large or lacks entries, because a receipt proves only a whole result.
-func (d *Draft) Collect(rows juno.Rows) error {
+// is too large or lacks entries, because a receipt proves only a whole result. It reserves memory
+// for the rows, and for the document that will be made of them; see budget.ReserveResponse.
+func (d *Draft) Collect(ctx context.Context, rows juno.Rows) error {
 	defer rows.Close()
 	r := d.Receipt
 	if r.Columns = slices.Clone(rows.Columns()); len(r.Columns) == 0 {
 		return unprovable("a result without columns cannot be proven", "")
 	}
-	rowsMax, size := juno.QueryReceiptCellsMax/len(r.Columns), 0
+	rowsMax := juno.QueryReceiptCellsMax / len(r.Columns)
 	if d.request.RowsMax > 0 {
 		rowsMax = min(rowsMax, d.request.RowsMax)
 	}
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+	// size counts the bytes of the texts, and document estimates them in JSON.
+	size, document := 0, 0
+	for _, c := range r.Columns {
+		size, document = size+len(c.Name), document+JSONTextBytes(c.Name)
+	}
+	for {
+		// The estimate of the document may be too high, so it refuses only a receipt that is far
+		// too large. FormatQueryReceipt checks the exact length.
+		if size > juno.ReceiptBytesMax || document > 2*juno.ReceiptBytesMax {
+			return tooLarge(fmt.Sprintf("%d MiB", juno.ReceiptBytesMax>>20))
+		}
+		memory := valueBytes*len(r.Rows)*len(r.Columns) + size + documentCopies*document
+		if err := budget.ReserveResponse(ctx, memory); err != nil {
+			return err
+		}
+		row, ok := rows.Next()
+		if !ok {
+			break
+		}
 		kept := make([]juno.Value, len(row))
 		for i := range row {
 			kept[i] = Signed(row[i])
 			size += len(row[i].Text) + 2*len(row[i].Blob)
 		}
-		switch r.Rows = append(r.Rows, kept); {
-		case len(r.Rows) > rowsMax:
+		document += JSONBytes(row)
+		if r.Rows = append(r.Rows, kept); len(r.Rows) > rowsMax {
 			return tooLarge(fmt.Sprintf("%d rows", rowsMax))
-		case size > juno.ReceiptBytesMax:
-			return tooLarge(fmt.Sprintf("%d MiB", juno.ReceiptBytesMax>>20))
 		}
 	}
 	if last := query.Wrap(rows).Lacks(); last > 0 && rows.Err() == nil {

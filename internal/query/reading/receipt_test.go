@@ -1,6 +1,7 @@
 package reading
 
 import (
+	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -39,7 +40,7 @@ func collect(n int, row []juno.Value) (*juno.QueryReceipt, error) {
 	}
 	d, _ := NewDraft(juno.Query{}, scope.Scope{})
 	d.Receipt.Genesis = &juno.Genesis{}
-	return d.Receipt, d.Collect(rows)
+	return d.Receipt, d.Collect(context.Background(), rows)
 }
 
 func TestCellsBoundary(t *testing.T) {
