@@ -70,24 +70,3 @@ func endedBy(ctx context.Context) error {
 	}
 	return nil
 }
-
-// endsWithin is how long the client of an ended request may take to read what is being sent.
-const endsWithin = time.Second
-
-// interruptWhenEnded makes the end of the request reach a Write that waits for a client which has
-// stopped reading. The handler calls done before it returns.
-func (r *response) interruptWhenEnded() (done func()) {
-	ctx, finished := r.request, make(chan struct{})
-	stop := context.AfterFunc(ctx, func() {
-		defer close(finished)
-		if endedBy(ctx) != nil && r.sending.Load() {
-			// A writer without deadlines is in memory, and does not wait.
-			_ = http.NewResponseController(r).SetWriteDeadline(time.Now().Add(endsWithin))
-		}
-	})
-	return func() {
-		if !stop() {
-			<-finished
-		}
-	}
-}

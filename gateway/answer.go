@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -9,10 +10,10 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
-	"time"
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sys/budget"
 	"juno/internal/text/csvrow"
 	"juno/internal/text/spreadsheet"
 )
@@ -96,22 +97,25 @@ func (g *Gateway) answerRowsWith(
 		return err
 	}
 	defer rows.Close()
+	if err := reserveColumns(r.Context(), rows); err != nil {
+		return err
+	}
 	describeRead(w, rows)
 	w.Header().Set("Content-Type", form)
 	var to sink
-	switch p := newTimedWriter(w, g.options.StuckAfter); form {
+	switch form {
 	case typeLines:
-		to = &lineSink{out: p, members: members}
+		to = &lineSink{out: w, members: members}
 	case typeCSV:
-		return answerFile(p, rows, func(out io.Writer) error {
+		return answerFile(w, rows, func(out io.Writer) error {
 			return copyRows(&csvSink{out: out}, rows)
 		})
 	case typeParquet:
-		return answerFile(p, rows, func(out io.Writer) error {
+		return answerFile(w, rows, func(out io.Writer) error {
 			return g.options.Parquet(r.Context(), out, rows)
 		})
 	default:
-		to = &documentSink{out: p, members: members}
+		to = &documentSink{ctx: r.Context(), out: w, members: members}
 	}
 	return copyRows(to, rows)
 }
@@ -143,8 +147,8 @@ func setNotes(h http.Header, prefix string, rows query.Rows) {
 // answerFile sends rows as CSV or Parquet. These formats have no place for notes (see setNotes),
 // which are complete only after the last row, so the notes are sent as trailers. Few clients show
 // trailers, so the notes that are known at the first write are headers too.
-func answerFile(p *timedWriter, rows juno.Rows, write func(io.Writer) error) error {
-	addNotes := func(prefix string) { setNotes(p.w.Header(), prefix, query.Wrap(rows)) }
+func answerFile(w http.ResponseWriter, rows juno.Rows, write func(io.Writer) error) error {
+	addNotes := func(prefix string) { setNotes(w.Header(), prefix, query.Wrap(rows)) }
 	begun := false
 	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
 		if !begun {
@@ -154,7 +158,7 @@ func answerFile(p *timedWriter, rows juno.Rows, write func(io.Writer) error) err
 			// add no trailers later.
 			addNotes(http.TrailerPrefix) // keeps a short response chunked
 		}
-		return p.Write(b)
+		return w.Write(b)
 	}), flushBytes)
 	if err := write(out); err != nil {
 		return err
@@ -206,25 +210,6 @@ func appendEnd(b []byte, count int, rows query.Rows) []byte {
 	return append(b, '}', '\n')
 }
 
-// timedWriter renews the write deadline for each Write. So a slow caller is served, and one that
-// stops reading is disconnected.
-type timedWriter struct {
-	w       http.ResponseWriter
-	control *http.ResponseController
-	after   time.Duration
-}
-
-func newTimedWriter(w http.ResponseWriter, after time.Duration) *timedWriter {
-	return &timedWriter{w, http.NewResponseController(w), after}
-}
-
-// Write implements io.Writer.
-func (p *timedWriter) Write(b []byte) (int, error) {
-	// An httptest recorder has no deadlines, and never blocks.
-	_ = p.control.SetWriteDeadline(time.Now().Add(p.after))
-	return p.w.Write(b)
-}
-
 // columnsJSON describes columns: [{"name":…,"type":…}].
 func columnsJSON(columns []juno.Column) []byte {
 	b := []byte{'['}
@@ -248,7 +233,8 @@ func headJSON(h juno.Head) []byte {
 // documentSink builds one JSON document in memory, so that an error in the last row can still
 // become an error response.
 type documentSink struct {
-	out     *timedWriter
+	ctx     context.Context
+	out     io.Writer
 	b       []byte
 	columns []juno.Column
 	first   bool
@@ -267,6 +253,7 @@ func (s *documentSink) row(values []juno.Value) error {
 		s.b = append(s.b, ',')
 	}
 	s.first = false
+	capacity := cap(s.b)
 	if s.b = appendRow(s.b, s.columns, values); len(s.b) > documentBytesMax {
 		return &problem{
 			Status: http.StatusBadRequest,
@@ -274,7 +261,11 @@ func (s *documentSink) row(values []juno.Value) error {
 			Hint:   "Use LIMIT, or ask for " + typeLines + " or " + typeCSV + ".",
 		}
 	}
-	return nil
+	if cap(s.b) == capacity {
+		return nil
+	}
+	// This also covers the next time that the buffer grows, when two buffers are in memory.
+	return budget.ReserveResponse(s.ctx, outputCopies*cap(s.b))
 }
 
 func (s *documentSink) end(count int, rows query.Rows) error {
@@ -289,7 +280,7 @@ const flushBytes = 32 << 10
 // lineSink writes a JSON line with the columns, one for each row, and a last one with the number of
 // rows. If the last line is missing, the result was cut off.
 type lineSink struct {
-	out     *timedWriter
+	out     io.Writer
 	b       []byte
 	columns []juno.Column
 	members string

@@ -3,10 +3,6 @@ package gateway
 import (
 	"errors"
 	"fmt"
-	"io"
-	"net"
-	"net/http"
-	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -81,32 +77,6 @@ func TestReportTimeBoundary(t *testing.T) {
 				t.Errorf("a report after %s: got %v, want %v", takes, err, want)
 			}
 			g.reports <- struct{}{} // once the report has ended
-		})
-	}
-}
-
-// pipedResponse is a response that is written straight to a connection.
-type pipedResponse struct {
-	http.ResponseWriter
-	net.Conn
-}
-
-func (p pipedResponse) Write(b []byte) (int, error) { return p.Conn.Write(b) }
-
-func TestStalledCallerBoundary(t *testing.T) {
-	for pause, want := range map[time.Duration]error{
-		30*time.Second - 1: nil, 30*time.Second + 1: os.ErrDeadlineExceeded,
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			caller, conn := net.Pipe()
-			defer conn.Close()
-			reading := time.AfterFunc(pause, func() { _, _ = io.Copy(io.Discard, caller) })
-			defer reading.Stop()
-			w := newTimedWriter(pipedResponse{Conn: conn}, stuckAfterDefault)
-			_, err := w.Write([]byte("row"))
-			if !errors.Is(err, want) {
-				t.Errorf("a pause of %s: got %v, want %v", pause, err, want)
-			}
 		})
 	}
 }

@@ -45,7 +45,9 @@
 //     is upgraded, the only writes are command texts without a key, and what clients have signed.
 //   - A result lacks history if the ledger no longer retains log entries that the query needs.
 //   - The budget limits the memory and the connections that all books and tokens of a process
-//     share. The registry lists the running requests, so that an administrator can cancel one.
+//     share. A handler that builds a large response reserves its memory there first; see
+//     budget.ReserveResponse. Write deadlines are the job of the server, in package serve.
+//   - The registry lists the running requests, so that an administrator can cancel one.
 //   - The explorer is the web UI (package explorer). The prefix is the path under which a proxy or
 //     a process with several books serves the gateway, such as /books.
 //

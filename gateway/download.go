@@ -30,7 +30,6 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	}
 	ctx := query.WithClock(r.Context(),
 		query.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
-	out := newTimedWriter(w, g.options.StuckAfter)
 	var lacks juno.Index
 	write := func(to io.Writer) (escaped int, err error) {
 		rows, err := g.query(ctx, g.read(r), q)
@@ -38,6 +37,9 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 			return 0, err
 		}
 		defer rows.Close()
+		if err := reserveColumns(ctx, rows); err != nil {
+			return 0, err
+		}
 		// This makes the second run read at the same log entry as the first.
 		q.At = rows.Head().Index
 		sink := &csvSink{out: to, escaper: &spreadsheet.Escaper{}}
@@ -67,6 +69,6 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Type", typeCSV)
 	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`.csv"`)
 	w.Header().Set("Juno-Escaped-Cells", strconv.Itoa(escaped))
-	_, err = write(out)
+	_, err = write(w)
 	return err
 }

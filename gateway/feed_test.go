@@ -79,6 +79,20 @@ func TestFollow(t *testing.T) {
 	}
 }
 
+// TestTailReadsNoMoreThanItKeeps matters for long entries, of which one range would not fit into
+// memory.
+func TestTailReadsNoMoreThanItKeeps(t *testing.T) {
+	s := newSite(t, Options{})
+	s.tail.bytesMax = 2000 // four entries or so
+	for range 10 {
+		s.pay()
+	}
+	lines, err := s.tail.from(t.Context(), 1)
+	if err != nil || len(lines) == 0 || !strings.HasPrefix(string(lines[0]), `{"index":1,`) {
+		t.Errorf("the lines from entry 1 are %q, %v", lines, err)
+	}
+}
+
 // TestManyFollow: followers from everywhere in the log, of whom some come late or read slowly, all
 // get every entry once and in order, whatever is kept for them.
 func TestManyFollow(t *testing.T) {

@@ -54,15 +54,11 @@ type Options struct {
 	// FollowersMax is how many callers follow the log at once, with the same exception for an equal
 	// share. Default: 256.
 	FollowersMax int
-	// StuckAfter is how long a write to a caller that has stopped reading may block. Default: 30
-	// seconds.
-	StuckAfter time.Duration
 }
 
 const (
 	queriesMaxDefault   = 64
 	followersMaxDefault = 256
-	stuckAfterDefault   = 30 * time.Second
 	// bodyBytesMax is above the longest command in base64, and the longest statement.
 	bodyBytesMax = 2 << 20
 	// formBytesMax bounds the body of a caller who is not known yet, and so has no share of the
@@ -105,9 +101,6 @@ func newGateway(book string, ledger Ledger, o Options) *Gateway {
 	}
 	if o.FollowersMax <= 0 {
 		o.FollowersMax = followersMaxDefault
-	}
-	if o.StuckAfter <= 0 {
-		o.StuckAfter = stuckAfterDefault
 	}
 	g := &Gateway{
 		ledger: ledger, options: o, book: book, id: ledger.Genesis().ID().String(),
@@ -214,6 +207,15 @@ func (g *Gateway) routes() []route {
 	}
 }
 
+// Patterns returns the routes of the API and of the web UI, as patterns of http.ServeMux.
+func Patterns() (all []string) {
+	g := new(Gateway)
+	for _, r := range slices.Concat(g.routes(), g.pages()) {
+		all = append(all, r.pattern)
+	}
+	return all
+}
+
 // route wraps a handler in the steps that all routes share: authentication, limits, the choice of
 // read consistency, metrics and error responses.
 func (g *Gateway) route(r route) http.Handler {
@@ -249,6 +251,9 @@ func (g *Gateway) route(r route) http.Handler {
 			defer out.interruptWhenEnded()()
 			out.Header().Set("Juno-Ledger", g.id)
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
+			err = out.memory.reserveHeader(request)
+		}
+		if err == nil {
 			request, err = g.choose(request)
 		}
 		// A gateway on a single node may first have to catch up, or warn that the node is stale.
@@ -266,20 +271,7 @@ func (g *Gateway) route(r route) http.Handler {
 		default:
 			err = r.serve(out, request)
 		}
-		if err == nil {
-			return
-		}
-		// The status has been sent. Cut the connection, so that the caller cannot mistake a partial
-		// response for a complete one.
-		if out.written {
-			panic(http.ErrAbortHandler)
-		}
-		// If the request was ended from outside, report that cause. Clearing out.request lets
-		// response.Write send the error instead of aborting.
-		if cause := endedBy(out.request); cause != nil {
-			err, out.request = cause, nil
-		}
-		r.fail(out, request, err)
+		out.finish(request, &r, err)
 	})
 }
 
@@ -360,35 +352,6 @@ func (g *Gateway) readIn(ctx context.Context) Ledger {
 	}
 	return g.ledger
 }
-
-// response records the status of a response, and whether it has begun.
-type response struct {
-	http.ResponseWriter
-	status  int
-	written bool
-	sending atomic.Bool     // the body has begun
-	request context.Context // nil until the request is admitted
-}
-
-// WriteHeader implements http.ResponseWriter.
-func (r *response) WriteHeader(status int) {
-	r.status, r.written = status, true
-	r.ResponseWriter.WriteHeader(status)
-}
-
-// Write implements http.ResponseWriter.
-func (r *response) Write(b []byte) (int, error) {
-	r.sending.Store(true)
-	// A stream with a backlog never waits on its context, so it must notice here that it was ended.
-	if r.written && endedBy(r.request) != nil {
-		panic(http.ErrAbortHandler)
-	}
-	r.written = true
-	return r.ResponseWriter.Write(b)
-}
-
-// Unwrap is for http.ResponseController.
-func (r *response) Unwrap() http.ResponseWriter { return r.ResponseWriter }
 
 func tooManyAtOnce(what string) error {
 	return &problem{

@@ -11,8 +11,8 @@ type budgetCollector struct{ gateway *Gateway }
 
 var (
 	bufferBytes = prometheus.NewDesc("juno_buffered_bytes",
-		"Memory reserved for transactions, request bodies, prepared statements and cursors.",
-		nil, nil)
+		"Memory reserved for transactions, request bodies, responses, prepared statements and "+
+			"cursors.", nil, nil)
 	bufferLimit = prometheus.NewDesc("juno_buffered_limit_bytes",
 		"The limit of that memory, for all books together.", nil, nil)
 	limitRefusals = prometheus.NewDesc("juno_limit_refusals_total",

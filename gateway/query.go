@@ -47,6 +47,9 @@ func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows,
 	}
 	activity.From(ctx).SetText(q.Text)
 	rows, err := l.Query(ctx, q)
+	if err == nil && caller.IsReading(ctx) {
+		rows = newReservingRows(ctx, rows)
+	}
 	if err != nil {
 		done()
 		return nil, err

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"net/http"
 
 	"juno"
@@ -19,21 +20,32 @@ func (g *Gateway) queryReceipt(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	done, err := g.queries.take(caller.From(r.Context()).Token)
+	document, warnings, err := g.proveQuery(r.Context(), q)
 	if err != nil {
 		return err
 	}
-	defer done()
-	receipt, err := g.options.QueryReceipt(r.Context(), q)
-	if err != nil {
-		return err
-	}
-	document, err := juno.FormatQueryReceipt(receipt)
-	if err != nil {
-		return err
-	}
-	w.Header()[warningHeader] = append(w.Header()[warningHeader], receipt.Warnings...)
+	// The rows are garbage now, and only the document waits for the reader.
+	memoryOf(r).response.Set(cap(document))
+	w.Header()[warningHeader] = append(w.Header()[warningHeader], warnings...)
 	w.Header().Set("Content-Type", typeJSON)
 	_, _ = w.Write(document) // the caller has gone if this fails
 	return nil
+}
+
+// proveQuery makes the document of a query receipt in a query slot. Options.QueryReceipt reserves
+// the memory of the rows and of the document.
+func (g *Gateway) proveQuery(
+	ctx context.Context, q juno.Query,
+) (document []byte, warnings []string, _ error) {
+	done, err := g.queries.take(caller.From(ctx).Token)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer done()
+	receipt, err := g.options.QueryReceipt(ctx, q)
+	if err != nil {
+		return nil, nil, err
+	}
+	document, err = juno.FormatQueryReceipt(receipt)
+	return document, receipt.Warnings, err
 }

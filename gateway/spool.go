@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io"
 	"log/slog"
@@ -10,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/sys/budget"
 )
 
 const (
@@ -38,6 +41,7 @@ var (
 type spool struct {
 	http.ResponseWriter
 	gateway   *Gateway
+	ctx       context.Context
 	started   time.Time
 	status    int
 	memory    bytes.Buffer
@@ -48,13 +52,17 @@ type spool struct {
 
 // serveSpooled serves a request through a spool. After an error the spooled bytes are discarded.
 func (g *Gateway) serveSpooled(w http.ResponseWriter, request *http.Request, r *route) error {
-	s := &spool{ResponseWriter: w, gateway: g, started: time.Now(), status: http.StatusOK}
+	s := &spool{
+		ResponseWriter: w, gateway: g, ctx: request.Context(), started: time.Now(),
+		status: http.StatusOK,
+	}
 	defer s.release()
 	h := w.Header()
 	if err := r.serve(s, request); err != nil {
-		h.Del("Content-Disposition") // or a browser would save the error as the file
 		return err
 	}
+	// The handler has released what it built, and only the spool waits for the reader.
+	memoryOf(request).response.Set(s.memory.Cap() / budget.ResponseStep * budget.ResponseStep)
 	if s.streaming { // the response counts as finished on return, so nothing may stay in a buffer
 		if err := s.FlushError(); !errors.Is(err, http.ErrNotSupported) {
 			return err
@@ -109,7 +117,9 @@ func (s *spool) hold(b []byte) (err error) {
 	switch {
 	case time.Since(s.started) > spoolWithin:
 		err = errSpoolLate
-	case s.size+n <= spoolMemoryBytes:
+	// Bytes for which the budget has no memory go to the file.
+	case s.file == nil && s.size+n <= spoolMemoryBytes &&
+		budget.ReserveResponse(s.ctx, outputCopies*int(s.size+n)) == nil:
 		s.memory.Write(b)
 	case s.gateway.spooled.Load()+n > spoolBytesMax:
 		err = errSpoolFull
@@ -143,7 +153,7 @@ func (s *spool) send() error {
 	s.ResponseWriter.WriteHeader(s.status)
 	// If there is no file, its section is empty, and the nil file is never read.
 	held := io.MultiReader(&s.memory, io.NewSectionReader(s.file, 0, s.size-int64(s.memory.Len())))
-	_, err := io.CopyN(newTimedWriter(s.ResponseWriter, s.gateway.options.StuckAfter), held, s.size)
+	_, err := io.CopyN(s.ResponseWriter, held, s.size)
 	return err
 }
 

@@ -2,6 +2,8 @@ package gateway
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"sync"
 
 	"juno"
@@ -10,6 +12,13 @@ import (
 
 // tailBytesMax limits the cached lines. It holds some seconds of the log at the highest load.
 const tailBytesMax = 16 << 20
+
+// takenBytes is the size from which a follower gets no further lines at once. A follower that has
+// stopped reading keeps its lines in memory after the cache has dropped them.
+const takenBytes = 64 << 10
+
+// errTailFull ends a read of the ledger whose lines fill the cache.
+var errTailFull = errors.New("the cache is full")
 
 // tail caches the feed's lines for the newest entries. The first follower that needs an entry reads
 // it from the ledger, and the others get it from here, so that many cost little more than one.
@@ -22,7 +31,7 @@ type tail struct {
 
 	mu    sync.Mutex
 	first juno.Index // the entry of the first line
-	// The elements of lines are never modified, so followers use them without the lock.
+	// The bytes of a line are never modified, so followers use them without the lock.
 	lines [][]byte
 	bytes int
 	// generation is the ledger's health.Verdict.Generation from before the lines were read. It
@@ -72,7 +81,12 @@ func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 	case next < t.first:
 		return nil, true
 	}
-	return t.lines[next-t.first:], true
+	lines = t.lines[next-t.first:]
+	count := 0
+	for size := 0; count < len(lines) && size < takenBytes; count++ {
+		size += len(lines[count])
+	}
+	return slices.Clone(lines[:count]), true
 }
 
 // read adds lines to the cache, beginning at the entry next. The caller holds t.turn.
@@ -82,10 +96,16 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	var lines [][]byte
 	size := 0
 	err := readEntries(ctx, t.ledger, next, to, t.form, func(line []byte) error {
+		if len(lines) > 0 && size+len(line) > t.bytesMax {
+			return errTailFull
+		}
 		lines = append(lines, append([]byte(nil), line...))
 		size += len(line)
 		return nil
 	})
+	if errors.Is(err, errTailFull) {
+		err = nil
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	// The old lines are dropped if the new ones do not continue them, as when nobody has followed
@@ -100,6 +120,7 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 		t.bytes -= len(t.lines[drop])
 		drop++
 	}
+	clear(t.lines[:drop]) // or the slice's array would keep them in memory
 	t.first, t.lines = t.first+juno.Index(drop), t.lines[drop:]
 	return err
 }

@@ -159,7 +159,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 		// Limit the number of open connections.
 		bounded := serve.Limit(listener)
 		server := &http.Server{
-			Handler:           w.Handler(service.EventLog(c)),
+			Handler:           serve.DropStalled(w.Handler(service.EventLog(c))),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.Note,
 			TLSConfig: config,

@@ -1,7 +1,6 @@
 package explorer
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"embed"
@@ -257,7 +256,7 @@ const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src
 // answer renders a template as the response. It renders into a buffer first, so that nothing is
 // written if the template fails.
 func answer(w http.ResponseWriter, status int, name string, f frame) error {
-	var b bytes.Buffer
+	b := pageBuffer{visit: f.visit}
 	if err := templates()[name].ExecuteTemplate(&b, "frame", f); err != nil {
 		return err
 	}
@@ -266,7 +265,7 @@ func answer(w http.ResponseWriter, status int, name string, f frame) error {
 	h.Set("Content-Security-Policy", policy)
 	h.Set("Referrer-Policy", "same-origin")
 	w.WriteHeader(status)
-	_, _ = w.Write(b.Bytes()) // the reader has gone if this fails
+	_, _ = w.Write(b.text.Bytes()) // the reader has gone if this fails
 	return nil
 }
 

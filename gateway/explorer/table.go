@@ -269,6 +269,9 @@ func (v *visit) read(
 		if shown[i] = present(&columns[i]); shown[i].heading != "" {
 			t.Columns = append(t.Columns, Heading{shown[i].heading, shown[i].class})
 		}
+		if err := v.keep(cellBytes + len(shown[i].heading)); err != nil {
+			return false, err
+		}
 	}
 	for {
 		row, any := rows.Next()
@@ -284,6 +287,9 @@ func (v *visit) read(
 			if shown[i].heading != "" {
 				cells = append(cells, shown[i].cell(v, &columns[i], &row[i]))
 			}
+		}
+		if err := v.keepRow(cells); err != nil {
+			return false, err
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
@@ -418,13 +424,16 @@ func (t *Table) align() {
 		for _, row := range t.Rows {
 			most = max(most, places(row[i].Text))
 		}
+		// The cells share these texts, so the padding takes no memory for each cell.
+		digits := strings.Repeat(digitBlank, most)
+		whole := pointBlank + strings.TrimPrefix(digits, digitBlank)
 		for _, row := range t.Rows {
 			switch n := places(row[i].Text); {
 			case row[i].Text == "" || n == most:
 			case n == 0:
-				row[i].Pad = pointBlank + strings.Repeat(digitBlank, most-1)
+				row[i].Pad = whole
 			default:
-				row[i].Pad = strings.Repeat(digitBlank, most-n)
+				row[i].Pad = digits[n*len(digitBlank):]
 			}
 		}
 	}

@@ -32,6 +32,7 @@ type visit struct {
 	scales map[string]int // decimal places of the currencies that were looked up
 
 	queries *nearby.Prefetcher[juno.Rows]
+	kept    int // the estimated memory of the page's tables; see keep
 
 	// Prefix is the path under which a proxy serves the pages. Every link begins with it.
 	Prefix string

@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"sync"
-	"time"
 
 	"juno/feed"
 	"juno/gateway"
@@ -72,10 +71,6 @@ func (w *streamedResponse) Write(b []byte) (int, error) {
 
 // Flush implements http.Flusher.
 func (w *streamedResponse) Flush() { w.WriteHeader(http.StatusOK) }
-
-// SetWriteDeadline lets http.ResponseController succeed, and ignores the deadline. The code
-// that reads the response is in this process, and may be slow.
-func (*streamedResponse) SetWriteDeadline(time.Time) error { return nil }
 
 // end closes the response. It must be deferred, because a handler that fails after it has begun to
 // write aborts the response with a panic.
