@@ -289,6 +289,9 @@ func (r *writtenRow) returned(column string, given Value) Value {
 func (r *writtenRow) set(column string, v *Value) (err error) {
 	text := r.text(column)
 	switch {
+	case len(v.Text) > written.CellBytesMax:
+		err = fmt.Errorf("a value of %d bytes does not fit into a command of at most %d",
+			len(v.Text), CommandTextBytesMax)
 	case !slices.ContainsFunc(r.columns, func(c WrittenColumn) bool { return c.Name == column }):
 		// Rails sets updated_at unasked. The ledger overrides it, as a trigger would.
 		if v.Kind != Null && column != "updated_at" {

@@ -2,6 +2,7 @@ package juno_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"juno"
@@ -54,5 +55,18 @@ func TestWriteRow(t *testing.T) {
 			row[2].Text != "E-FUNDS" {
 			t.Errorf("row %d: %+v", i, row)
 		}
+	}
+}
+
+// TestWrittenValueBoundary pads tags with blanks, which the command does not keep.
+func TestWrittenValueBoundary(t *testing.T) {
+	add := func(n int) error {
+		const tags = `{"a":"b"}`
+		w := juno.Write{Into: "accounts", Columns: []string{"name", "tags"}}
+		padded := juno.TextValue(tags + strings.Repeat(" ", n-len(tags)))
+		return w.Add([]juno.Value{juno.TextValue("shop"), padded})
+	}
+	if at, above := add(512<<10), add(512<<10+1); at != nil || above == nil {
+		t.Errorf("a value of 512 KiB: %v; one byte more: %v", at, above)
 	}
 }

@@ -93,6 +93,15 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 	return juno.TextValue(text), nil
 }
 
+// readMemory estimates the memory that read takes for a moment, besides some copies of the data.
+// Only an array in binary format needs any. Each of its elements has at least four bytes of data.
+func (p *parameter) readMemory(data []byte, format int16) int {
+	if format != pgproto3.BinaryFormat || types.Type(p.oid).Element() == 0 {
+		return 0
+	}
+	return itemBytes * min(len(data)/4, arrayBytesMax)
+}
+
 // readValue parses the text form of a type, and returns the ledger's value for it. The name of a
 // catalog object, as in a regclass, stays text. An ambiguous date adds a warning to d.
 func readValue(t types.Type, text string, d *types.Warnings) (juno.Value, error) {

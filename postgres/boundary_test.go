@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno/internal/test/testenv"
+	"juno/postgres/dialect"
 )
 
 // copying sends the data of a COPY in messages of the given lengths.
@@ -96,4 +97,42 @@ func TestStalledClientBoundary(t *testing.T) {
 			t.Errorf("closed after %s, want %s: %v", time.Since(began), limit, err)
 		}
 	})
+}
+
+func TestCopyLineBoundaries(t *testing.T) {
+	read := func(format, data string) error {
+		o := &dialect.CopyOptions{Format: format, Delimiter: ',', Quote: '"', Escape: '"'}
+		_, err := rowsOf(o, []byte(data)).next()
+		return err
+	}
+	tuple := func(n int) string {
+		head := binary.BigEndian.AppendUint32([]byte(copySignature+"\x00\x01"), uint32(n))
+		return string(head) + strings.Repeat("x", n)
+	}
+	for _, c := range []struct {
+		format string
+		limit  int
+		data   func(n int) string
+	}{
+		{"csv", 2000, func(n int) string { return strings.Repeat(",", n-1) }},
+		{"text", 2000, func(n int) string { return strings.Repeat(",", n-1) }},
+		{"csv", 512 << 10, func(n int) string { return strings.Repeat("x", n) }},
+		{"csv", 512 << 10, func(n int) string { return `"` + strings.Repeat("x", n) + `"` }},
+		{"text", 512 << 10, func(n int) string { return strings.Repeat(`\n`, n) }},
+		{"binary", 512 << 10, tuple},
+	} {
+		at, above := read(c.format, c.data(c.limit)), read(c.format, c.data(c.limit+1))
+		if at != nil || above == nil {
+			t.Errorf("%s %.5q at %d: %v; one more: %v", c.format, c.data(9), c.limit, at, above)
+		}
+	}
+}
+
+func TestErrorLengthBoundary(t *testing.T) {
+	longest := strings.Repeat("x", 128<<10)
+	for message, want := range map[string]string{longest: longest, longest + "y": longest + "…"} {
+		if got := responseTo(fail("22023", "%s", message)).Message; got != want {
+			t.Errorf("a message of %d bytes ends with %q", len(message), got[len(got)-5:])
+		}
+	}
 }

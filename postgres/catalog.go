@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/access/activity"
+	"juno/internal/sys/budget"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -145,9 +146,13 @@ func (s *session) askCatalog(
 func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) (rows, error) {
 	var answer catalog.Rows
 	of, before := p.of.statement, s.settings
-	err := s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) (err error) {
-		answer, err = c.Query(activity.With(ctx, s.activity), who, q)
-		return err
+	// The catalog parses the query again, and keeps its whole result in memory.
+	ctx = budget.WithResponse(activity.With(ctx, s.activity), &s.memory.output)
+	err := s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) error {
+		return s.parsingAgain(p.of.parsed, func() (err error) {
+			answer, err = c.Query(ctx, who, q)
+			return err
+		})
 	})
 	if err != nil {
 		s.restore(before) // undoes set_config
@@ -187,12 +192,14 @@ func (s *session) describeCatalog(p *prepared) error {
 	}
 	ctx := s.context()
 	return s.askCatalog(ctx, p.statement, func(c *openCatalog, who *catalog.Session) error {
-		columns, err := c.Describe(ctx, who, catalog.Query{
-			Text: p.query, Types: p.statement.Types,
-			Args: make([]juno.Value, len(p.parameters)),
+		return s.parsingAgain(p.parsed, func() error {
+			columns, err := c.Describe(ctx, who, catalog.Query{
+				Text: p.query, Types: p.statement.Types,
+				Args: make([]juno.Value, len(p.parameters)),
+			})
+			p.columns = catalogColumns(columns)
+			return err
 		})
-		p.columns = catalogColumns(columns)
-		return err
 	})
 }
 

@@ -32,7 +32,10 @@ func (s *session) copyOut(p *portal) error {
 	head := &pgproto3.CopyOutResponse{ColumnFormatCodes: make([]uint16, len(p.columns))}
 	format := newCopyFormat(o)
 	format.encoding = encoding
-	header, err := format.begin(p.columns)
+	var header []byte
+	if err = s.reserveColumns(p.columns); err == nil {
+		header, err = format.begin(p.columns)
+	}
 	if err != nil {
 		p.close()
 		return err

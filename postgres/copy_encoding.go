@@ -115,7 +115,9 @@ func encodingOf(o *dialect.CopyOptions) (copyEncoding, error) {
 //
 // UTF-16 is refused even with a mark: psql drops the rest of a line after a zero byte, so only
 // fragments of such a file arrive.
-func (e copyEncoding) decode(data []byte) ([]byte, error) {
+//
+// Before the result grows, reserve is called with the memory that the conversion takes.
+func (e copyEncoding) decode(data []byte, reserve func(bytes int) error) ([]byte, error) {
 	marked, found := textfile.Marked(data)
 	switch {
 	case marked.UnitBytes > 1:
@@ -139,6 +141,12 @@ func (e copyEncoding) decode(data []byte) ([]byte, error) {
 			end = len(data)
 		} else if bytes.HasPrefix(data[end-1:], []byte("\r\n")) {
 			end++
+		}
+		// A byte can become three in UTF-8, and the line is first converted in another buffer.
+		if most := 3 * end; e.table != nil && len(text)+most > cap(text) {
+			if err := reserve(copyCopies * (len(text) + 2*most)); err != nil {
+				return nil, err
+			}
 		}
 		part, ok := e.decodeLine(data[:end])
 		if !ok {

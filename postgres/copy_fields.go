@@ -4,10 +4,22 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"strconv"
 	"strings"
 
+	"juno/internal/command/written"
 	"juno/postgres/dialect"
+)
+
+// copyFieldsMax limits the values of a line, which may be a header with more names than the COPY
+// has columns. It bounds the memory of a row, in which a value takes far more than its delimiter.
+const copyFieldsMax = 2000
+
+var (
+	errWideLine = fmt.Errorf("the line has more than %d values", copyFieldsMax)
+	errLongCell = fmt.Errorf("a value has more than %d bytes, and does not fit into a command",
+		written.CellBytesMax)
 )
 
 // copyFields reads the rows of a COPY. next returns the values of one row, with nil for NULL, and a
@@ -73,7 +85,9 @@ func (l *copyLines) next() (row [][]byte, err error) {
 	row = l.row[:0]
 	for more := true; more; {
 		var field []byte
-		l.column = len(row)
+		if l.column = len(row); l.column == copyFieldsMax {
+			return nil, errWideLine
+		}
 		if field, more, err = read(); err != nil {
 			return nil, err
 		}
@@ -153,7 +167,7 @@ func (l *copyLines) nullable(quoted bool) bool {
 func (l *copyLines) text() (field []byte, more bool, err error) {
 	whole := l.rest
 	field = l.plain()
-	for {
+	for len(field) <= written.CellBytesMax {
 		at := len(whole) - len(l.rest)
 		if found, more := l.end(); found {
 			if string(whole[:at]) == l.Null {
@@ -170,6 +184,7 @@ func (l *copyLines) text() (field []byte, more bool, err error) {
 		}
 		field = append(field, l.escaped())
 	}
+	return nil, false, errLongCell
 }
 
 // escaped reads the rest of an escape after its backslash: up to three octal digits, an x with up
@@ -205,7 +220,7 @@ func leadingByte(text []byte, base, most int) (n byte, length int) {
 // csv reads one CSV value, which may be quoted. See nullable for when it is NULL.
 func (l *copyLines) csv() (field []byte, more bool, err error) {
 	field, quoted := l.plain(), false
-	for {
+	for len(field) <= written.CellBytesMax {
 		if found, more := l.end(); found {
 			if string(field) == l.Null && l.nullable(quoted) {
 				return nil, more, nil
@@ -221,6 +236,7 @@ func (l *copyLines) csv() (field []byte, more bool, err error) {
 			return nil, false, err
 		}
 	}
+	return nil, false, errLongCell
 }
 
 // quotedPart appends what stands between two quotes.
@@ -234,7 +250,9 @@ func (l *copyLines) quotedPart(field []byte) ([]byte, error) {
 			l.rest = l.rest[1:]
 			return field, nil
 		}
-		field = append(field, c)
+		if field = append(field, c); len(field) > written.CellBytesMax {
+			return nil, fmt.Errorf("a quote is not closed within %d bytes", written.CellBytesMax)
+		}
 	}
 	return nil, errors.New("a quote is not closed")
 }
@@ -295,6 +313,8 @@ func (t *copyTuples) next() (row [][]byte, err error) {
 			row = append(row, nil)
 		case n < 0 || int(n) > len(t.rest):
 			return nil, errTuple
+		case n > written.CellBytesMax:
+			return nil, errLongCell
 		default:
 			row, t.rest = append(row, t.rest[:n:n]), t.rest[n:]
 		}

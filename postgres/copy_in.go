@@ -61,7 +61,7 @@ func (s *session) copyIn(p *portal) error {
 		return err
 	}
 	if o.Format != "binary" {
-		if data, err = encoding.decode(data); err != nil {
+		if data, err = s.decodeCopied(encoding, data); err != nil {
 			return err
 		}
 	}
@@ -114,7 +114,13 @@ func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 		}
 		text += " (" + strings.Join(names, ", ") + ") VALUES (" + strings.Join(values, ", ") + ")"
 	}
-	w, err := s.ledger().DescribeWrite(text)
+	var w *juno.Write
+	// The INSERT is parsed for the first time here, so its memory follows from its columns.
+	err := s.parsingAgain(parsed{memory: copiedColumnBytes * len(c.Copy.Columns)},
+		func() (err error) {
+			w, err = s.ledger().DescribeWrite(text)
+			return err
+		})
 	if q := new(juno.QueryError); errors.As(err, &q) {
 		return nil, &juno.QueryError{Message: q.Message, Offset: -1, Hint: q.Hint, Code: q.Code}
 	}
@@ -153,6 +159,16 @@ func (s *session) copyData(ctx context.Context) ([]byte, error) {
 			return nil, fail("08P01", "unexpected message type %q during COPY", kind)
 		}
 	}
+}
+
+// decodeCopied converts the data of a COPY to UTF-8, and moves its reservation to the result.
+func (s *session) decodeCopied(encoding copyEncoding, data []byte) ([]byte, error) {
+	received := copyCopies * len(data)
+	text, err := encoding.decode(data, func(n int) error {
+		return s.memory.message.Grow(s.life, received+n)
+	})
+	s.memory.message.Set(max(received, cap(text)))
+	return text, err
 }
 
 // addAllCopied makes a command of every row, and calls check after each.

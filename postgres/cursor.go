@@ -25,7 +25,8 @@ func (s *session) declare(p *portal) error {
 		return tooManyPortals()
 	}
 	cursor := &portal{
-		of: p.of, args: p.args, hold: c.Hold, inParts: true, savepoints: s.tx.Savepoints(),
+		of: p.of, args: p.args, decoded: p.decoded, hold: c.Hold, inParts: true,
+		savepoints: s.tx.Savepoints(),
 	}
 	if err := s.open(cursor); err != nil {
 		cursor.close()

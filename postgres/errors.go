@@ -138,11 +138,24 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 			}
 		}
 	}
-	r.Message += note
+	r.Message = shortened(r.Message) + note
 	for _, s := range []*string{&r.Message, &r.Detail, &r.Hint} {
 		*s = strings.ReplaceAll(*s, "\x00", "") // it ends a field
 	}
 	return r
+}
+
+// errorBytesMax limits the message of an error, which can quote a value of megabytes. An error
+// cannot be refused for lack of memory, and waits for its client like any other answer. The limit
+// is above the longest refusal of a command.
+const errorBytesMax = 2 * juno.ResultTextBytesMax
+
+// shortened cuts a message at errorBytesMax.
+func shortened(message string) string {
+	if len(message) <= errorBytesMax {
+		return message
+	}
+	return strings.ToValidUTF8(message[:errorBytesMax], "") + "…"
 }
 
 // positionOf converts a byte offset to a position in characters, from 1.

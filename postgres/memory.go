@@ -1,10 +1,13 @@
 package postgres
 
 import (
+	"strings"
 	"sync"
 
 	"juno"
+	"juno/internal/sql/types"
 	"juno/internal/sys/budget"
+	"juno/postgres/dialect"
 )
 
 // These estimates of memory follow measurements of the live heap.
@@ -14,6 +17,13 @@ const (
 	// copyCopies is how many copies of the data of a COPY are in memory. There is more than one
 	// because the buffer grows, and the data may be converted to UTF-8.
 	copyCopies = 2
+	// copiedColumnBytes is the memory to parse one column of the INSERT that a COPY stands for.
+	copiedColumnBytes = 1 << 10
+	// outputCopies is the memory for each byte of a message that is being encoded. There is more
+	// than one because the buffer grows, and a value may be escaped or converted.
+	outputCopies = 3
+	// itemBytes is the memory of an element while its array is converted between text and binary.
+	itemBytes = 3 * types.ItemBytes
 	// splitBytes is the memory for each statement of a text that has several.
 	splitBytes = 64
 	// objectBytes is the memory of a statement or a savepoint, without its texts and values.
@@ -30,8 +40,10 @@ const (
 // reserves further memory through the same holder.
 type memory struct {
 	holder *budget.Holder
-	// message is for the message that is being answered, its answer, and the data of a COPY.
+	// message is for the message that is being answered, and the data of a COPY.
 	message budget.Holding
+	// output is for the answer to that message, until the client has read it.
+	output budget.Holding
 	// kept is for prepared statements, portals, settings and savepoints.
 	kept budget.Holding
 	// parser is for the syntax tree of a statement, which is released before the statement runs.
@@ -50,6 +62,8 @@ func (s *session) openMemory() {
 	h := s.server.budget.Open(s.caller.Token, s.caller.Address, s.evict)
 	m := &s.memory
 	m.holder, m.message.Holder, m.kept.Holder, m.parser.Holder = h, h, h, h
+	// MayExceed lets a long row exceed the budget while no other session holds much memory.
+	m.output.Holder, m.output.MayExceed = h, true
 	s.tx.UseMemory(h)
 	s.in.reserve = func(n int) error { return s.memory.message.Grow(s.life, messageCopies*n) }
 }
@@ -78,11 +92,52 @@ func (s *session) reserveKept(n int) error {
 	return s.memory.kept.Grow(s.life, s.keptMemory()+n)
 }
 
+// reserveOutput reserves the memory to encode n further bytes for the client.
+func (s *session) reserveOutput(n int) error {
+	if n = len(s.out.out) + outputCopies*n; n < budget.ResponseStep {
+		return nil
+	}
+	return s.memory.output.Grow(s.life, n/budget.ResponseStep*budget.ResponseStep)
+}
+
+// reserveColumns reserves the memory to send the names of columns. A short query can repeat a long
+// name many times.
+func (s *session) reserveColumns(columns []column) error {
+	n := 0
+	for i := range columns {
+		n += len(columns[i].name)
+	}
+	return s.reserveOutput(n)
+}
+
+// reserveRow reserves the memory to send a row of a portal, unless it is an ordinary short one.
+func (s *session) reserveRow(p *portal, row []juno.Value) error {
+	n, items := 0, 0
+	for i := range row {
+		c, v := &p.columns[i], &row[i]
+		n += len(v.Text) + 2*len(v.Blob)
+		if (c.binary || c.iso) && len(v.Text) > keptBytes && types.Type(c.oid).Element() != 0 {
+			// The texts of elements may have commas too. But no array has more elements than this,
+			// because an element takes at least eight bytes of the engine's longest value.
+			items = max(items, min(strings.Count(v.Text, ","), types.TextBytesMax/8))
+		}
+	}
+	// COPY TO can escape every byte, and sends a text of the client's choice for each NULL.
+	if c := p.of.statement; c.Verb == dialect.Copy {
+		n = 2*n + len(row)*len(c.Copy.Null)
+	}
+	if n += items * itemBytes / outputCopies; outputCopies*n < budget.ResponseStep {
+		return nil
+	}
+	return s.reserveOutput(n)
+}
+
 // settleMemory adjusts the reservations to the memory that the session still uses after a message.
 func (s *session) settleMemory() {
 	s.in.release()
 	s.tx.SettleMemory()
-	s.memory.message.Set(counted("", len(s.out.out)))
+	s.memory.message.Set(0)
+	s.memory.output.Set(counted("", len(s.out.out)))
 	// Walking over all portals at every message would slow down a pipeline, so an
 	// estimate that is too high stays until the session is ready for the next query.
 	if !s.busy.Load() {
@@ -99,14 +154,14 @@ func (s *session) keptMemory() int {
 	return n
 }
 
-// counted returns how much to reserve for a statement or portal of n bytes. That is nothing for a
-// small unnamed one; see uncountedBytes. Callers also pass the name "" for other memory that is
-// free while it is small.
+// counted returns how much to reserve for a statement or portal of n bytes, and for its name. That
+// is nothing for a small unnamed one; see uncountedBytes. Callers also pass the name "" for other
+// memory that is free while it is small.
 func counted(name string, n int) int {
 	if name == "" && n <= uncountedBytes {
 		return 0
 	}
-	return n
+	return len(name) + n
 }
 
 // memory estimates the memory of a prepared statement.
@@ -116,7 +171,7 @@ func (p *prepared) memory() int {
 
 // memory estimates the memory of a portal. It includes the statement, which the portal keeps also
 // after the session has forgotten it.
-func (p *portal) memory() int { return p.of.memory() + p.bytes + p.attached }
+func (p *portal) memory() int { return p.of.memory() + p.decoded + p.attached }
 
 // argsMemory estimates the memory of the arguments of a query.
 func argsMemory(args []juno.Arg) (n int) {

@@ -42,6 +42,9 @@ type portal struct {
 	// inParts is true for a cursor, and once the portal is executed with a row limit.
 	inParts bool
 
+	// decoded is an estimate of the memory of args. A binary argument can be far shorter than its
+	// text.
+	decoded int
 	// attached is an estimate of the memory of its query's arguments, which also carry the
 	// uncommitted writes, or of the rows of the catalog that it keeps.
 	attached int
@@ -119,10 +122,10 @@ func (s *session) bind(m *pgproto3.Bind) error {
 	if err := s.checkBytes(p); err != nil {
 		return err
 	}
-	if err := s.reserveKept(counted(m.DestinationPortal, p.memory())); err != nil {
+	if err := s.readArgs(p, m); err != nil {
 		return err
 	}
-	if err := s.readArgs(p, m); err != nil {
+	if err := s.reserveKept(counted(m.DestinationPortal, p.memory())); err != nil {
 		return err
 	}
 	if n := len(m.ResultFormatCodes); n > 1 && n != len(p.columns) {
@@ -173,11 +176,16 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 	p.args = make([]juno.Value, len(parameters))
 	var ambiguous types.Warnings
 	for i, data := range m.Parameters {
-		var err error
-		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i), &ambiguous)
+		format := formatAt(m.ParameterFormatCodes, i)
+		memory := messageCopies*p.bytes + p.decoded + parameters[i].readMemory(data, format)
+		err := s.memory.message.Grow(s.life, memory/parserStep*parserStep)
+		if err == nil {
+			p.args[i], err = parameters[i].read(data, format, &ambiguous)
+		}
 		if err != nil {
 			return err
 		}
+		p.decoded += len(p.args[i].Text) + len(p.args[i].Blob)
 	}
 	s.warnOfAmbiguity(&ambiguous)
 	return nil
@@ -380,7 +388,10 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 			if !ok {
 				return p.answer.err()
 			}
-			var err error
+			err := s.reserveRow(p, row)
+			if err != nil {
+				return err
+			}
 			if s.out.out, err = write(s.out.out, p.columns, row); err != nil {
 				return err
 			}

@@ -44,11 +44,24 @@ func (s *session) query(body []byte) {
 	s.implicit.pipelined = false
 	for i, one := range all {
 		s.implicit.last = i == len(all)-1
-		if err := s.once(one); err != nil {
+		err := s.makeSpace()
+		if err == nil {
+			err = s.once(one)
+		}
+		if err != nil {
 			s.fail(within(err, string(text), one.Offset))
 			return
 		}
 	}
+}
+
+// makeSpace keeps the responses to the earlier statements of a long text from piling up. They are
+// sent, unless they must wait for a commit (see returning.go). Then their memory is reserved.
+func (s *session) makeSpace() error {
+	if len(s.held) > 0 || len(s.deferred) > 0 {
+		return s.reserveOutput(0)
+	}
+	return s.out.spill()
 }
 
 // split cuts a text at its semicolons, by the tokens of the session's dialect.
@@ -102,6 +115,9 @@ func (s *session) once(one juno.Statement) error {
 	}
 	if err != nil {
 		return p.of.place(err)
+	}
+	if err := s.reserveColumns(p.columns); err != nil {
+		return err
 	}
 	if p.columns != nil {
 		s.out.send(describe(p.columns))
@@ -214,6 +230,9 @@ func (s *session) answerDescribe(m *pgproto3.Describe) error {
 	if columns == nil {
 		s.out.send(&pgproto3.NoData{})
 		return nil
+	}
+	if err := s.reserveColumns(columns); err != nil {
+		return err
 	}
 	s.out.send(describe(columns))
 	return nil

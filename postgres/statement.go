@@ -275,7 +275,12 @@ func (s *session) describeQuery(p *prepared) error {
 			given[i] = juno.Text
 		}
 	}
-	takes, columns, err := s.describeByRules(p, given)
+	var takes []juno.ValueKind
+	var columns []juno.Column
+	err := s.parsingAgain(p.parsed, func() (err error) {
+		takes, columns, err = s.describeByRules(p, given)
+		return err
+	})
 	if err != nil {
 		return err
 	}

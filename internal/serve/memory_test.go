@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -138,6 +139,76 @@ func TestEveryBufferHasOneBudget(t *testing.T) {
 	w.wantSQL(conn, values, "")
 	w.wantPayments(2 + 800 + 301)
 	w.awaitReleased()
+}
+
+// TestAnswersReserveMemory asks for answers that exceed the budget, and for ones that fit.
+func TestAnswersReserveMemory(t *testing.T) {
+	t.Parallel()
+	w := smallWorld(t)
+	conn := w.session("loader")
+	for length, want := range map[int]struct {
+		status int
+		state  string
+	}{50_000: {http.StatusOK, ""}, 2_000_000: {http.StatusTooManyRequests, "53400"}} {
+		text := fmt.Sprintf("SELECT repeat('x', %d) AS account", length)
+		link, posted := "?sql="+url.QueryEscape(text), fmt.Sprintf(`{"sql":%q}`, text)
+		for path, body := range map[string]io.Reader{
+			"/v1/query/receipt":                   strings.NewReader(posted),
+			"/v1/query" + link:                    nil,
+			"/v1/query" + link + "&format=csv":    nil,
+			"/v1/query" + link + "&format=ndjson": nil,
+			"/sql.csv" + link:                     nil,
+			"/sql" + link:                         nil,
+		} {
+			answer := w.request("loader", path, body)
+			if _, err := io.ReadAll(answer.Body); err != nil || answer.StatusCode != want.status {
+				t.Errorf("%s of %d bytes: status %d, %v", path, length, answer.StatusCode, err)
+			}
+			w.awaitReleased()
+		}
+		w.wantSQL(conn, text, want.state)
+		w.wantSQL(conn, text+" FROM pg_class LIMIT 1", want.state)
+		w.wantSQL(conn, fmt.Sprintf("COPY (SELECT %s NULL) TO STDOUT (NULL '%s')",
+			strings.Repeat("NULL,", 99), strings.Repeat("x", length/100)), want.state)
+		w.wantSQL(conn, fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency, "+
+			"memo) VALUES ('shop', 'till', 1, 'USD', '%s') RETURNING %s memo",
+			strings.Repeat("x", length/1000), strings.Repeat("memo,", 499)), want.state)
+	}
+	w.wantPayments(1)
+
+	var err error
+	for i := 0; i < 30 && err == nil; i++ {
+		_, err = conn.Prepare(t.Context(), fmt.Sprint(i, strings.Repeat("x", 50_000)), "BEGIN", nil)
+	}
+	if stateOf(err) != "53400" {
+		t.Errorf("statements with long names: %v", err)
+	}
+}
+
+// TestUnreadAnswerGivesWay has a receipt that nobody reads, and that holds the memory which another
+// token needs.
+func TestUnreadAnswerGivesWay(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	w := newWorldWith(t, false, func(o *Options) {
+		o.buffers = budget.NewBuffers(func() int64 { return 56 << 20 })
+	}, "loader submit", "web submit")
+	w.wantHTTP("web", "CreateCurrency USD 2", 200)
+	ask := func(name string, megabytes int) *http.Response {
+		return w.request(name, "/v1/query/receipt", strings.NewReader(fmt.Sprintf(
+			`{"sql":"SELECT repeat('x', 1000000) FROM generate_series(1, %d)"}`, megabytes)))
+	}
+	// The buffer of this document has 32 MB, and is far larger than the buffers of a socket.
+	unread := ask("loader", 20)
+	if got := ask("loader", 12).StatusCode; unread.StatusCode != 200 || got != 429 {
+		t.Fatalf("statuses %d and %d, want 200 and 429", unread.StatusCode, got)
+	}
+	// This request has its 28 MiB only after the unread receipt has gone.
+	conn := w.session("web")
+	w.wantSQL(conn, "SELECT repeat('x', 5000000), repeat('y', 5000000)", "")
+	if _, err := io.ReadAll(unread.Body); err == nil {
+		t.Error("the unread receipt was kept")
+	}
 }
 
 func TestLargestTransactionGivesWay(t *testing.T) {

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"context"
 	"encoding/hex"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
+	"juno/internal/sys/budget"
 )
 
 // answer is a complete query result in memory. It implements Rows.
@@ -35,12 +37,19 @@ func (a *answer) Err() error { return nil }
 // Close implements Rows.
 func (a *answer) Close() error { a.rows = nil; return nil }
 
-// fill reads all rows of a statement.
-func (a *answer) fill(rows juno.Rows, s *tree.Statement) (err error) {
+// fill reads all rows of a statement, and reserves their memory; see budget.ReserveResponse.
+func (a *answer) fill(ctx context.Context, rows juno.Rows, s *tree.Statement) (err error) {
 	// cellBytes estimates the memory of a cell without its text.
 	const cellBytes = 64
 	bytes := 0
 	for cells, more := rows.Next(); more; cells, more = rows.Next() {
+		coming := 0
+		for i := range cells {
+			coming += len(cells[i].Text) + 2*len(cells[i].Blob) + cellBytes
+		}
+		if err := budget.ReserveResponse(ctx, bytes+coming); err != nil {
+			return err
+		}
 		row := make([]juno.Value, len(a.columns))
 		for i := range row {
 			if row[i], err = cell(s.Env, s.Query.Columns[i].Type, cells[i]); err != nil {

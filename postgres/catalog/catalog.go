@@ -95,7 +95,7 @@ func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) 
 	a := &answer{columns: r.columns(q.Types)}
 	if err == nil {
 		defer rows.Close()
-		err = a.fill(rows, r.Statement)
+		err = a.fill(ctx, rows, r.Statement)
 	}
 	switch {
 	case err == nil:

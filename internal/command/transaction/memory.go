@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"context"
+	"slices"
 
 	"juno"
 	"juno/internal/command/written"
@@ -13,6 +14,9 @@ const (
 	// A row takes rowBytes, textCopies times the length of its command, and returnedBytes for each
 	// column of RETURNING.
 	rowBytes, textCopies, returnedBytes = 960, 3, 96
+	// A column that RETURNING names again is sent again, and may be as long as the row's command.
+	// So each repetition takes repeatedCopies times that length.
+	repeatedCopies = 2
 	// postingBytes is a further posting of an entry, or one in the copy of an entry that a later
 	// statement has continued.
 	postingBytes = 160
@@ -36,13 +40,14 @@ const (
 type Growing struct {
 	write           *juno.Write
 	rows, textBytes int
+	repeated        int     // the columns of RETURNING that repeat an earlier one
 	packed          *packed // nil until the statement is packed
 }
 
 // follow takes note of the rows that were added to w, which may be nil.
 func (g *Growing) follow(w *juno.Write) {
 	if g.write != w {
-		*g = Growing{write: w}
+		*g = Growing{write: w, repeated: repeatedColumns(w)}
 	}
 	if w == nil {
 		return
@@ -60,21 +65,35 @@ func (g *Growing) follow(w *juno.Write) {
 	}
 }
 
+// repeatedColumns counts the columns of RETURNING that repeat an earlier one. w may be nil.
+func repeatedColumns(w *juno.Write) (n int) {
+	if w == nil {
+		return 0
+	}
+	for i := range w.Returning {
+		same := func(c juno.Returned) bool { return c.Of == w.Returning[i].Of }
+		if w.Returning[i].Of != "" && slices.ContainsFunc(w.Returning[:i], same) {
+			n++
+		}
+	}
+	return n
+}
+
 // memory estimates the rows so far. For a packed statement it leaves out the items.
 func (g *Growing) memory() int {
-	w := g.write
+	w, repetitions := g.write, repeatedCopies*g.repeated*g.textBytes
 	switch {
 	case w == nil:
 		return 0
 	case g.packed == nil:
-		return g.rows*rowMemory(w, "") + textCopies*g.textBytes
+		return g.rows*rowMemory(w, "") + textCopies*g.textBytes + repetitions
 	}
 	// Go's allocator rounds the size of a text up. The estimate allows an eighth for that.
 	n := g.rows*packedBytes + g.textBytes/8*9 + len(g.packed.entries)*keyBytes/2
 	if len(w.Returning) > 0 {
 		n += g.rows*(resultBytes+cellBytes*(len(w.Columns)+len(w.Returning))) + g.textBytes
 	}
-	return max(n, g.rows*packedBytesMin)
+	return max(n, g.rows*packedBytesMin) + repetitions
 }
 
 // itemsMemory estimates the items of so many commands of a packed statement.

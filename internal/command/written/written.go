@@ -7,6 +7,11 @@
 // it. For that reason the type parameter A stands for juno.Amount.
 package written
 
+// CellBytesMax limits one value of a written row. Parsing a value such as a list of tags takes many
+// times its length in memory, so a value that cannot fit into a command is refused unparsed. The
+// limit is eight times the text of a command, which leaves space for escapes and blanks.
+const CellBytesMax = 512 << 10
+
 // Row is one row of an INSERT, checked, or the command of a CALL.
 type Row[A any] struct {
 	Source, Target string // set for a row of transfers
