@@ -139,6 +139,10 @@ func shellOutcome(out []byte, errs string, succeeded bool) answer {
 		Replayed int
 	}
 	if json.Unmarshal(out, &outcomes) != nil || len(outcomes) == 0 {
+		// A write that is refused before it is sent has no outcome.
+		if strings.HasPrefix(errs, "refused: ") && !succeeded {
+			return written(0, refusalCode.FindString(errs), false)
+		}
 		return shellError(errs)
 	}
 	o := outcomes[0]
