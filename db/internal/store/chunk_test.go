@@ -83,7 +83,8 @@ func writeOldChunks(t *testing.T, s *Store, index juno.Index) {
 	prefix := slices.Clip(juno.AppendBytes(juno.AppendU64([]byte{'V'}, r.Version), r.Key))
 	var chunks []Record
 	for part := range slices.Chunk(r.Value, 1000) {
-		chunks = append(chunks, Record{juno.AppendU32(prefix, uint32(len(chunks))), part, r.Version})
+		key := juno.AppendU32(prefix, uint32(len(chunks)))
+		chunks = append(chunks, Record{key, part, r.Version})
 	}
 	r.Value = juno.AppendUvarint(nil, uint64(len(r.Value)))
 	if err := errors.Join(s.send(chunks, nil), s.send([]Record{r}, []byte{1})); err != nil {
