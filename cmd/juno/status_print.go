@@ -45,9 +45,7 @@ func statusRow(n *diagnosis.Node) []string {
 		state = fmt.Sprintf("%.8s@%d", r.State, r.StateAt)
 	}
 	clock := "ok"
-	if r.Clock == 0 {
-		clock = "-"
-	} else if n.ClockWrong() {
+	if n.ClockWrong() {
 		clock = fmt.Sprintf("%+.1fs", n.ClockOff.Seconds())
 	}
 	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.Behind),

@@ -171,9 +171,7 @@ func (s *Cluster) compare() {
 	var clocks []time.Duration
 	for _, n := range s.answering() {
 		newest = max(newest, n.Report.ExecutedTime)
-		if n.Report.Clock != 0 { // release 5d3b088 reports no times
-			clocks = append(clocks, n.ClockAhead)
-		}
+		clocks = append(clocks, n.ClockAhead)
 	}
 	slices.Sort(clocks)
 	for _, n := range s.answering() {
@@ -187,9 +185,7 @@ func (s *Cluster) compare() {
 				n.BehindBytes = int64(float64(r.LogBytes) / float64(r.Last) * float64(n.Behind))
 			}
 		}
-		if r.Clock != 0 {
-			n.ClockOff = n.ClockAhead - clocks[len(clocks)/2]
-		}
+		n.ClockOff = n.ClockAhead - clocks[len(clocks)/2]
 		for _, p := range r.Peers {
 			if p.Connected {
 				continue
@@ -282,7 +278,7 @@ func (s *Cluster) checkNode(n *Node) {
 		s.add(ExitWarning, n, "its clock is %s off the others'", n.ClockOff.Round(time.Millisecond))
 	}
 	ahead := r.ExecutedTime.Time().Sub(r.Clock.Time())
-	if r.Clock != 0 && ahead > health.ClockOffsetMax && !n.ClockWrong() {
+	if ahead > health.ClockOffsetMax && !n.ClockWrong() {
 		s.add(ExitWarning, n, "the ledger's time is %s ahead of its clock: deadlines wait for it",
 			ahead.Round(time.Second))
 	}
