@@ -121,13 +121,16 @@ func (c *cluster) stop(t *testing.T, nodes ...int) {
 // cluster. It can last for an hour.
 const statusWarning = 15
 
+// statusOldRules is its exit code for a healthy cluster that needs juno upgrade.
+const statusOldRules = 16
+
 // status waits until juno status finds all nodes working, and returns its JSON.
 func (c *cluster) status(t *testing.T, p program) string {
 	t.Helper()
 	var r result
 	check(t, testcluster.Poll(t.Context(), func() error {
 		r = p.try(t, "status", "--connect", c.dir, "--format", "json")
-		if r.code == statusWarning {
+		if r.code == statusWarning || r.code == statusOldRules {
 			return nil
 		}
 		return r.err
