@@ -75,5 +75,5 @@ func (c *Client) LookupPending(
 
 // Funds returns the balances of an account, each with its pending and available amounts.
 func (c *Client) Funds(ctx context.Context, account string) ([]juno.Funds, error) {
-	return c.rules.FundsOf(ctx, c.queryTyped, account)
+	return typed.FundsOf(ctx, c.queryTyped, account)
 }

@@ -152,7 +152,7 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, funds, err := g.rules.Funds(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
+	page, funds, err := typed.Funds(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
 		Account: given.Get("account"), Date: given.Get("date"), After: given.Get("after"), At: at,
 	})
 	if err != nil {

@@ -115,7 +115,7 @@ func (l list) page(
 
 // Balance returns the funds of an account in a currency, both of which must exist.
 func (c Client) Balance(ctx context.Context, account, currency string) (juno.Funds, error) {
-	all, err := c.Rules.FundsOf(ctx, c.Query, account)
+	all, err := typed.FundsOf(ctx, c.Query, account)
 	if err != nil {
 		return juno.Funds{}, err
 	}

@@ -127,7 +127,8 @@ func seesPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (bool, error) {
 	var rules Rules
-	if has, err := rules.hasPending(ctx, query); err != nil || !has {
+	version, err := rules.At(ctx, query, 0)
+	if err != nil || version < juno.RulesAtomic {
 		return false, err
 	}
 	found, _, err := LookupPending(ctx, query, reference, client, at)
@@ -135,31 +136,23 @@ func seesPending(
 }
 
 // FundsOf returns the funds of an account in each currency.
-func (r *Rules) FundsOf(ctx context.Context, query Query, account string) ([]juno.Funds, error) {
+func FundsOf(ctx context.Context, query Query, account string) ([]juno.Funds, error) {
 	if err := juno.CheckName(account); err != nil {
 		return nil, invalid("account", err)
 	}
-	_, funds, err := r.Funds(ctx, query, juno.BalanceQuery{Account: account})
+	_, funds, err := Funds(ctx, query, juno.BalanceQuery{Account: account})
 	return funds, err
 }
 
 // Funds is Balances, and also returns the funds of each balance unless the query has a date.
-func (r *Rules) Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
+func Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
 	page juno.BalancePage, funds []juno.Funds, err error,
 ) {
 	if q.Date != "" {
 		page, err = Balances(ctx, query, q)
 		return page, nil, err
 	}
-	has, err := r.hasPending(ctx, query)
-	if err != nil {
-		return page, nil, err
-	}
-	columns := fundsColumns
-	if !has { // nothing is pending, and some nodes may lack the columns
-		columns = ", 0, 0, balance"
-	}
-	page, rows, err := balances(ctx, query, q, columns)
+	page, rows, err := balances(ctx, query, q, fundsColumns)
 	for i, row := range rows {
 		funds = append(funds, fundsOf(&page.Balances[i], row, &err))
 	}
@@ -176,10 +169,4 @@ func fundsOf(b *juno.Balance, row []juno.Value, err *error) juno.Funds {
 		PendingDebits: AmountOf(row[6], err), PendingCredits: AmountOf(row[7], err),
 		Available: AmountOf(row[8], err),
 	}
-}
-
-// hasPending reports whether the ledger's rules have pending entries.
-func (r *Rules) hasPending(ctx context.Context, query Query) (bool, error) {
-	version, err := r.reach(ctx, query, juno.RulesAtomic)
-	return version >= juno.RulesAtomic, err
 }

@@ -42,19 +42,14 @@ func (r *Rules) Begin(version uint8) { r.version.Store(int64(version)) }
 // Require returns the result of CheckRules for the ledger. Until the ledger has passed, each call
 // is a query, so that an upgrade takes effect at once. After that, no call is.
 func (r *Rules) Require(ctx context.Context, query Query) error {
-	version, err := r.reach(ctx, query, RulesMin)
+	if r.version.Load() >= RulesMin {
+		return nil
+	}
+	version, err := r.ask(ctx, query, 0)
 	if err != nil {
 		return err
 	}
 	return CheckRules(int(version))
-}
-
-// reach returns the ledger's rules version, or else an earlier one that is not below least.
-func (r *Rules) reach(ctx context.Context, query Query, least uint8) (uint8, error) {
-	if known := uint8(r.version.Load()); known >= least {
-		return known, nil
-	}
-	return r.ask(ctx, query, 0)
 }
 
 // At returns the rules version at the entry at, or at the newest entry if at is 0.
