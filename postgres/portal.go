@@ -186,6 +186,9 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 			return err
 		}
 		p.decoded += len(p.args[i].Text) + len(p.args[i].Blob)
+		if p.decoded > portalBytesMax {
+			return fail("53200", "the arguments have more than %d bytes as text", portalBytesMax)
+		}
 	}
 	s.warnOfAmbiguity(&ambiguous)
 	return nil

@@ -41,13 +41,15 @@ func (a *answer) Close() error { a.rows = nil; return nil }
 func (a *answer) fill(ctx context.Context, rows juno.Rows, s *tree.Statement) (err error) {
 	// cellBytes estimates the memory of a cell without its text.
 	const cellBytes = 64
+	// copies counts the engine's text of a cell, and the copy that the answer keeps.
+	const copies = 2
 	bytes := 0
 	for cells, more := rows.Next(); more; cells, more = rows.Next() {
 		coming := 0
 		for i := range cells {
 			coming += len(cells[i].Text) + 2*len(cells[i].Blob) + cellBytes
 		}
-		if err := budget.ReserveResponse(ctx, bytes+coming); err != nil {
+		if err := budget.ReserveResponse(ctx, copies*(bytes+coming)); err != nil {
 			return err
 		}
 		row := make([]juno.Value, len(a.columns))
