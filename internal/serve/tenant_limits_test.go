@@ -108,11 +108,9 @@ func pushes() map[string]push {
 	}
 }
 
-// TestGreedyTenantStopsNoOther lets many sessions of one book push every limit at once, in a
-// process that may have 1 GiB. The process survives, and another book keeps its sessions and pays.
-func TestGreedyTenantStopsNoOther(t *testing.T) {
-	testenv.Long(t)
-	testenv.Need(t, "prlimit")
+// besidePayingBook starts a process that may have 1 GiB, and calls strain, which uses the book
+// north. The process must survive, and the book south must keep its sessions and pay meanwhile.
+func besidePayingBook(t *testing.T, strain func(h *hosted)) {
 	h := newHosted(t, "north", "south").
 		start("env", "-u", "GOGC", "prlimit", "--data=1073741824", "--nofile=2048:2048")
 	h.furnish("north")
@@ -126,23 +124,35 @@ func TestGreedyTenantStopsNoOther(t *testing.T) {
 	t.Cleanup(neighbour.Wait)
 	t.Cleanup(func() { stopped.Store(true) })
 
-	all := pushes()
-	names := slices.Sorted(maps.Keys(all))
-	rounds := map[string][]string{"mixed": slices.Repeat(names, 3)}
-	rand.New(rand.NewPCG(1, 1)).Shuffle(3*len(names), reflect.Swapper(rounds["mixed"]))
-	for _, name := range names {
-		rounds[name] = slices.Repeat([]string{name}, 16)
-	}
-	for _, round := range append(names, "mixed") {
-		if !t.Run(round, func(t *testing.T) { h.pushAtOnce(t, all, rounds[round]) }) {
-			return
-		}
+	strain(h)
+	if t.Failed() {
+		return
 	}
 	stopped.Store(true)
 	neighbour.Wait()
 	h.want(h.sql(open, "COMMIT"), "[]")
 	h.want(h.sql(idle, "SELECT count(*) FROM transfers"), fmt.Sprintf("[[%d]]", paid.Load()+1))
 	h.gateway.Kill()
+}
+
+// TestGreedyTenantStopsNoOther lets many sessions of one book push every limit at once.
+func TestGreedyTenantStopsNoOther(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "prlimit")
+	besidePayingBook(t, func(h *hosted) {
+		all := pushes()
+		names := slices.Sorted(maps.Keys(all))
+		rounds := map[string][]string{"mixed": slices.Repeat(names, 3)}
+		rand.New(rand.NewPCG(1, 1)).Shuffle(3*len(names), reflect.Swapper(rounds["mixed"]))
+		for _, name := range names {
+			rounds[name] = slices.Repeat([]string{name}, 16)
+		}
+		for _, round := range append(names, "mixed") {
+			if !t.Run(round, func(t *testing.T) { h.pushAtOnce(t, all, rounds[round]) }) {
+				return
+			}
+		}
+	})
 }
 
 // pushAtOnce runs the named pushes, each in a session of the book north, and ends the sessions.
@@ -159,6 +169,11 @@ func (h *hosted) pushAtOnce(t *testing.T, all map[string]push, names []string) {
 		tenant.Go(func() { results[i] = fmt.Sprintf("%.40s", all[name](h, conn)) })
 	}
 	tenant.Wait()
+	h.wantAlive(t, results)
+}
+
+// wantAlive ends a test if the gateway has ended, and otherwise logs the results of a round.
+func (h *hosted) wantAlive(t *testing.T, results []string) {
 	if got := h.ask("", "GET /livez"); !strings.HasPrefix(got, "200") {
 		_, crash, _ := strings.Cut(h.logged(), "fatal error")
 		t.Fatalf("the gateway has ended: %s\n%.3000s", got, crash)
