@@ -1,6 +1,8 @@
 package postgres
 
 import (
+	"slices"
+
 	"juno/internal/command/transaction"
 	"juno/postgres/dialect"
 )
@@ -22,6 +24,15 @@ type heldRows struct {
 }
 
 func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
+	// The buffer grows once. Growing row by row would leave several times its size as garbage.
+	const cellBytes = 16 // the length of a cell, and an ordinary number
+	size := 0
+	for i := range h.result.Rows {
+		for _, v := range h.result.Rows[i].Values {
+			size += cellBytes + len(v.Text)
+		}
+	}
+	out = slices.Grow(out, size)
 	for i := 0; i < len(h.result.Rows) && err == nil; i++ {
 		out, err = appendRow(out, h.columns, h.result.Rows[i].Values)
 	}
