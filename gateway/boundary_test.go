@@ -80,3 +80,12 @@ func TestReportTimeBoundary(t *testing.T) {
 		})
 	}
 }
+
+func TestTitleLengthBoundary(t *testing.T) {
+	longest := strings.Repeat("x", 128<<10)
+	for message, want := range map[string]string{longest: longest, longest + "y": longest + "…"} {
+		if got := problemOf(&juno.QueryError{Message: message}).Title; got != want {
+			t.Errorf("a message of %d bytes ends with %q", len(message), got[len(got)-5:])
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"juno"
@@ -131,7 +132,7 @@ func problemOf(err error) *problem {
 			Hint: "Send the same bytes again: they are executed once.",
 		}
 	case errors.As(err, &q):
-		p = bad(q.Message, q.Hint)
+		p = bad(shortened(q.Message), q.Hint)
 		if p.SQLState = q.Code; q.Offset >= 0 {
 			p.Offset = &q.Offset
 		}
@@ -167,6 +168,18 @@ func problemOf(err error) *problem {
 		}
 	}
 	return &problem{Status: http.StatusInternalServerError, Title: err.Error()}
+}
+
+// titleBytesMax limits the message of a refused statement, which can quote a value of megabytes.
+// Encoding it takes several times its length, before the budget counts the response.
+const titleBytesMax = 128 << 10
+
+// shortened cuts a message at titleBytesMax.
+func shortened(message string) string {
+	if len(message) <= titleBytesMax {
+		return message
+	}
+	return strings.ToValidUTF8(message[:titleBytesMax], "") + "…"
 }
 
 // problemOfLimit returns a refusal because of a limit that books and tokens share.
