@@ -38,7 +38,9 @@ type Callers struct {
 	net.Listener
 	// max bounds the claimed connections, and max+spare bounds all open ones.
 	max, spare int
-	own        *budget.Book // counts the evictions of unauthenticated connections; may be nil
+	// own counts the evictions of unauthenticated connections, and the memory of unfinished
+	// headers. It may be nil.
+	own *budget.Book
 
 	// mu guards the fields below, and the mutable fields of each connection that are not atomic.
 	mu       sync.Mutex
@@ -80,6 +82,8 @@ type connection struct {
 
 	protected  atomic.Bool // see Protect in caller.Slot
 	unfinished atomic.Bool // an HTTP/1.0 response is under way
+
+	header headerMemory // has a mutex of its own
 }
 
 var _ caller.Slot = (*connection)(nil)
@@ -263,8 +267,12 @@ func (c *connection) Close() error {
 	return c.Conn.Close()
 }
 
-// Note records whether a connection is idle. It serves as http.Server.ConnState.
+// Note records whether a connection is idle, and whether it awaits a header. It serves as
+// http.Server.ConnState.
 func (l *Callers) Note(conn net.Conn, state http.ConnState) {
+	if c, ok := withoutTLS(conn).(*connection); ok {
+		c.header.reset(state == http.StateNew || state == http.StateIdle)
+	}
 	noteIdle(conn, state == http.StateIdle)
 }
 
