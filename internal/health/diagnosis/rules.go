@@ -23,11 +23,14 @@ func OldRules(version int, members *juno.EpochConfig, dir string) string {
 
 // checkRules asks for an upgrade unless some node has executed one. The others may only be behind.
 func (s *Cluster) checkRules() {
-	nodes, version := s.answering(), 0
-	for _, n := range nodes {
-		version = max(version, n.Report.Rules)
+	version := -1
+	for _, n := range s.answering() {
+		// A stalled node may be unable to read its state, and then reports the version 0.
+		if n.Report.Stalled == "" {
+			version = max(version, n.Report.Rules)
+		}
 	}
-	if text := OldRules(version, s.Config, "DIR"); text != "" && len(nodes) > 0 {
+	if text := OldRules(version, s.Config, "DIR"); text != "" && version >= 0 {
 		s.add(ExitOldRules, nil, "%s", text)
 	}
 }
