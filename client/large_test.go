@@ -57,6 +57,10 @@ func TestALargeBatchIsSentOnceOverASlowLink(t *testing.T) {
 		w.commit = 20 * time.Second
 		var sent atomic.Int64
 		c := w.open(tap(func(_ Node, frame []byte) { sent.Add(int64(len(frame))) }, nil))
+		// A leader that has never answered counts as down, so its first answer must have arrived.
+		if err := c.await(t.Context(), func() bool { return c.links[1].info != nil }); err != nil {
+			t.Fatal(err)
+		}
 		texts := longAdds()
 		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
 		wantSums(t, outcomes, err, len(texts))

@@ -16,6 +16,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/health/diagnosis"
 	"juno/internal/test/testenv"
 )
 
@@ -242,7 +243,7 @@ func TestOldDirectories(t *testing.T) {
 				t.Errorf("shell: exit code %d, %s\ngot:\n%s\nwant:\n%s", code, says, out, want)
 			}
 			code, out, says = runOld("status", dir)
-			if code != cli.ExitOK {
+			if code != diagnosis.ExitOldRules || !strings.Contains(says, "juno upgrade") {
 				t.Errorf("status: exit code %d, %s", code, says)
 			}
 			for _, name := range oldStatus {

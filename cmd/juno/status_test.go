@@ -182,13 +182,11 @@ func TestStatusOfReports(t *testing.T) {
 		code     cli.ExitCode
 		says     string
 	}{
-		{"nodes of release 5d3b088", func(all []client.NodeStatus) {
-			for i := range all[:2] {
-				r := &all[i].Report
-				r.Clock, r.ExecutedTime, r.Executed = 0, 0, 8
-				all[i].ClockAhead = -499490 * time.Hour
+		{"old rules", func(all []client.NodeStatus) {
+			for i := range all {
+				all[i].Report.Rules = 5
 			}
-		}, diagnosis.AlarmAgeMax, cli.ExitOK, ""},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitOldRules, "juno upgrade"},
 		{"an alarm", alarm, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, "H3"},
 		{"an alarm before the wait", alarm, time.Second, cli.ExitOK, "node1: earlier alarm"},
 		{"an alarm during the wait", alarm, 2 * time.Minute, diagnosis.ExitWarning, "H3"},
@@ -212,7 +210,7 @@ func TestStatusOfReports(t *testing.T) {
 			all[i].Node.ID, all[i].Voter = juno.NodeID(i+1), true
 			all[i].Report = juno.NodeReport{
 				Role: "follower", Reachable: true, Clock: now, ExecutedTime: now, Committed: 9,
-				Executed: 9, DiskFreeBytes: -1,
+				Executed: 9, DiskFreeBytes: -1, Rules: int(juno.RulesVersion()),
 			}
 		}
 		c.change(all)
