@@ -9,8 +9,8 @@ import (
 //
 // A blocking call of fdatasync makes the scheduler's monitor check every 20 µs whether the call has
 // ended, until the process is idle. For a node that gets only occasional commands, those checks
-// cause most wake-ups; see docs/adr/0021-waking-up-is-what-a-lone-command-costs.md. So the kernel
-// syncs in the background, and Go's poller waits for the end as it waits for sockets.
+// cause most wake-ups. So the kernel syncs in the background, and Go's poller waits for the end as
+// it waits for sockets.
 //
 // If the kernel refuses to start an asynchronous sync, fdatasync is used. A sync that has started
 // is never repeated: the kernel reports an error only once, so a second sync would report the lost

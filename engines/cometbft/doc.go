@@ -34,8 +34,7 @@
 // After each block that adds entries, every voter signs the end of its log, and sends that vote to
 // the others over Juno's own transport. The *notary* combines a quorum of these votes into a
 // certificate like one of package cluster, and the entries up to it are then *proven*. So receipts,
-// exports, quorum reads and the proofs of memberships work as on any ledger
-// (docs/adr/0020-validators-of-cometbft-sign-for-juno.md).
+// exports, quorum reads and the proofs of memberships work as on any ledger.
 //
 // A *checkpoint* is a state that a quorum of voters has signed, as in package cluster. A node
 // without blocks can install one by CometBFT's state sync, together with a *bootstrap*, which

@@ -2,7 +2,8 @@
 // badger, a key-value store, and it exposes none of badger's types.
 //
 // Read store.go first, then keys.go, write.go, read.go and elements.go. The other files extend the
-// format, guard against badger's faults (ADR 0043), or let another process read a store.
+// format, guard against badger's faults, or let another process read a store. docs/DECISIONS.md
+// gives the reasons for both.
 //
 // # Concepts
 //

@@ -17,7 +17,7 @@ import (
 )
 
 // A package continues an earlier one by proving the chain hash at that package's position, and by
-// listing all entries after it that are dated before its own period (ADR 0060).
+// listing all entries after it that are dated before its own period.
 
 // hashStatement reads the chain hash of entry :after. If the log begins right after that entry,
 // :entry is the next one, whose prev_hash has it.

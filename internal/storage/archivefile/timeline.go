@@ -14,7 +14,7 @@ import (
 	"juno/snapshot"
 )
 
-// This file chooses the winning timeline. docs/adr/0133-timelines.md gives the rules and their
+// This file chooses the winning timeline. docs/SPECIFICATION.md §6 gives the rules and their
 // reasons.
 
 const (

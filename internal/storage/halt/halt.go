@@ -12,7 +12,7 @@
 // in the archive whose name records an event. Anybody who can write to the archive can forge one,
 // so a name only claims a halt.
 //
-// Read halt.go first. See docs/adr/0104-halts-and-refusals.md and docs/adr/0122-signed-halts.md.
+// Read halt.go first. docs/DECISIONS.md#halts gives the reasons for this design.
 package halt
 
 import (

@@ -62,8 +62,8 @@
 // entry 4. The standby archives its entry 5 in its own folder. If the old primary's upload of
 // another entry 5 arrives after that, it is abandoned.
 //
-// Package archivefile has the details. See also docs/adr/0099-one-writer.md,
-// docs/adr/0120-one-takeover.md and docs/adr/0133-timelines.md.
+// Package archivefile has the details. docs/SPECIFICATION.md §6 states the protocol, and
+// docs/DECISIONS.md#failover gives the reasons for it.
 package takeover
 
 import (

@@ -18,7 +18,7 @@ import (
 // This file decides who the primary is in an archive with timelines. The writer of the winning
 // timeline is the primary, unless an operator has resumed another writer in that timeline since. A
 // directory that does not know the primary is normally fenced. A directory with an order may have
-// to sign a record of its own to become the primary. See docs/adr/0133-timelines.md.
+// to sign a record of its own to become the primary. See docs/SPECIFICATION.md §6.
 
 // storedTimeline is the control file with the newest promotion record that a directory has seen.
 // With it, the directory still uses the right timeline if the archive loses the record. Name is the

@@ -76,7 +76,7 @@ func (s *scenario) wantPrimary(dir, entries int) {
 	}
 }
 
-// outcomes are the rows of the table in docs/adr/0133-timelines.md.
+// outcomes are the rows of the table in docs/SPECIFICATION.md §6.4.
 var outcomes = map[string]func(s *scenario){
 	"a clean stop, a promotion, and the same back": func(s *scenario) {
 		s.do(east, actPay, actRound)

@@ -1,6 +1,6 @@
 package failover
 
-// rule is one rule of the protocol. The ADR explains each under the same name.
+// rule is one rule of the protocol. docs/SPECIFICATION.md §6 explains each under the same name.
 type rule string
 
 const (
