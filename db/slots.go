@@ -15,7 +15,7 @@ import (
 // class is everything that a payment needs to know of an account: its owner, guard, status and
 // limits. Most accounts share a few classes, which are decoded once. A posting therefore costs one
 // lookup, and the element of its account need not be in memory. The class numbers are local to the
-// process (ADR 0088).
+// process.
 const (
 	// classUnknown marks a balance whose account has not been read since the account last changed.
 	classUnknown = 0

@@ -11,9 +11,9 @@ import (
 )
 
 // This file decodes the entries of a batch with a tokenizer, because package json takes longer to
-// decode an entry than the ledger takes to execute it (ADR 0147). It produces no error messages. An
-// entry that it does not accept is decoded again by decodeEntry, so a batch has the same messages
-// as the routes for single writes.
+// decode an entry than the ledger takes to execute it. It produces no error messages. An entry that
+// it does not accept is decoded again by decodeEntry, so a batch has the same messages as the
+// routes for single writes.
 
 // entryDecoder is a faster decodeEntry for valid entries. It reuses its buffers, and its zero value
 // is ready for use. The tokenizer itself refuses repeated keys and text that is not Unicode.

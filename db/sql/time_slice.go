@@ -9,7 +9,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Statements share the slots of a lane in time slices; see docs/adr/0128-time-slices.md.
+// Statements share the slots of a lane in time slices. Equal reports therefore end together, and
+// not one after another. docs/DECISIONS.md gives the reasons.
 
 const (
 	// timeSlice is how long a statement computes before it offers its slot to others.

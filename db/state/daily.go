@@ -16,7 +16,7 @@ import (
 // Since juno.RulesAtomic, an account has daily sums if it is an asset, and keeps them if its kind
 // changes. Any other account has them from its first Assert, or from its first journal entry that
 // is not dated by its commit day. Payments between the remaining accounts neither read nor write
-// any (ADR 0056).
+// any.
 //
 // The postings from before an account had daily sums are called undated. The state keeps only their
 // total, and the first and the last date that they can have. The balance on a day from the first of

@@ -14,7 +14,7 @@ import (
 // book balance by the payments that only the books have so far, such as an uncashed cheque. The
 // state has no list of postings, so it cannot compute that difference. Instead an import of a bank
 // statement records the cleared balance beside the book balance. The cleared balance stays valid
-// only as long as the book balance of that day is unchanged (ADR 0090).
+// only as long as the book balance of that day is unchanged.
 
 // Reading the record of an import costs importRecordCost gas, and one more for every
 // importBytesPerGas bytes.

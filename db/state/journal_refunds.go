@@ -13,7 +13,7 @@ import (
 // Since juno.RulesHold, reversing a refund makes its amount refundable again. The amount that is
 // left to refund of a journal entry is its postings, less what is left of its refunds. A change of
 // what is left of one entry therefore changes the entry that it refunds in the opposite direction,
-// and so on up to the first payment (ADR 0082).
+// and so on up to the first payment.
 //
 // For example, a payment of 100 with a refund of 30 has 70 left. If that refund is reversed, the
 // payment has 100 left again.

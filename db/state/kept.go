@@ -10,7 +10,7 @@ import (
 
 // The ledger keeps results and the old versions of elements, so overwriting an element takes as
 // much storage as creating it. These constants set the price of the bytes that a command keeps in
-// storage. They are part of juno.RulesAtomic (ADR 0027).
+// storage. They are part of juno.RulesAtomic.
 //
 // The price is a minimum for the command's gas, and is not added to it. Ordinary commands already
 // use more gas than that.

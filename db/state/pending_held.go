@@ -15,7 +15,7 @@ import (
 // entries. They count against the account's limits in other payments. So when a pending entry is
 // captured, the payer still has the money, and the payee is still below its ceiling, unless the
 // debit is unfunded (see reserve), a forced payment has ignored the floor, or the limits were
-// changed (ADR 0049).
+// changed.
 
 // heldOf returns the pending sums of an account in a currency, or nil if it never had any.
 func (r *run) heldOf(a *Account, name, currency string) (*journal.Held, error) {

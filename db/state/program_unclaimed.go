@@ -15,7 +15,7 @@ import (
 // ~unclaimed, and list it in their table unclaimed. The types of their functions cannot change, so
 // it is the state machine that reports such a payment, in a notice. That also works for a module
 // that was deployed under earlier rules, or copied under another name. The wording of the notice is
-// part of juno.RulesAtomic (ADR 0050).
+// part of juno.RulesAtomic.
 
 const (
 	unclaimedTable, unclaimedVault = "unclaimed", "/~unclaimed"

@@ -1,6 +1,6 @@
 // Package execute plans and runs the queries that package resolve has turned into typed trees. Read
 // host.go first for the interface to the database, then query.go, which compiles a SELECT.
-// docs/adr/0107-one-query-executor.md gives the reasons for the design.
+// docs/DECISIONS.md gives the reasons for the design.
 //
 // [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one
 // execution, into closures that push one row at a time from the scans to the [Result]. Apart from

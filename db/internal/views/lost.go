@@ -14,9 +14,9 @@ import (
 
 // A ledger whose log lacks early entries can report on the commit day of the last lost entry, and
 // on later days. Lost entries that are dated after their commit day still count at their dates,
-// because the state has the sums of their postings (ADR 0050). Rules before juno.RulesAtomic kept
-// no such sums, so reports can begin only at the latest date that a lost entry named under those
-// rules, if that is later.
+// because the state has the sums of their postings. Rules before juno.RulesAtomic kept no such
+// sums, so reports can begin only at the latest date that a lost entry named under those rules, if
+// that is later.
 
 // unindexed finds the log entries that are neither held nor indexed. The entries up to the base are
 // always among them. There can be a second range, from indexed+1 to lost, if the log begins within

@@ -20,7 +20,7 @@ import (
 // kinds: a new price (exchange rate) for such a day, a new kind for an account with postings on
 // such days, and a change of the tag closing on an entry of such a day. They are found from the
 // versions of prices and accounts in the store, and from the index of tags, so the log need not be
-// searched for them (ADR 0092).
+// searched for them.
 
 // restatementBytes is about what a restatement takes in memory.
 const restatementBytes = 512

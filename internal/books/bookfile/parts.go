@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// Several files form one import so that they are checked, applied and undone together (ADR 0091).
-// Each file is read as if it were alone, and becomes a part of one File that lists the entries of
-// all. Only the files of one chained bank format are read together, as a single part.
+// Several files form one import so that they are checked, applied and undone together. Each file is
+// read as if it were alone, and becomes a part of one File that lists the entries of all. Only the
+// files of one chained bank format are read together, as a single part.
 
 // part is one of several files that are read as one.
 type part struct {

@@ -8,7 +8,7 @@ import (
 
 // A column with the role reverses has the payment id of the payment that a row refunds. Only
 // --columns gives that role. A column that merely has that name can hold anything: in an export of
-// the table journal it holds log indexes (ADR 0144).
+// the table journal it holds log indexes.
 
 // HasRefunds reports whether entries can have a value in Reverses.
 func (f *File) HasRefunds() bool { return f.has(roleReverses) }

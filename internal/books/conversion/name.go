@@ -12,7 +12,7 @@ var conversionNames = []string{
 // IsName reports whether an equity account of that name balances exchanges of currencies, as
 // equity:conversion and equity:currency-trading do. The name must decide, because the postings
 // cannot: an opening entry in two currencies has the same postings as an exchange. A name also
-// never changes (ADR 0092).
+// never changes.
 func IsName(account string) bool {
 	for segment := range strings.SplitSeq(strings.ToLower(account), ":") {
 		name := strings.TrimLeft(strings.TrimPrefix(segment, "currency"), " -_")

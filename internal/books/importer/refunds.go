@@ -13,11 +13,16 @@ import (
 )
 
 // The ledger refuses a refund that exceeds its payment. That alone would stop a large file after
-// its first atomic batches, so the check adds up the refunds of each payment beforehand (ADR 0144).
-// It compares the sum with the payment's row if the file posts that. Otherwise it asks the ledger
-// in a trial, which also finds a payment before the snapshot.
+// its first atomic batches, so the check adds up the refunds of each payment beforehand. It
+// compares the sum with the payment's row if the file posts that. Otherwise it asks the ledger in a
+// trial, which also finds a payment before the snapshot.
 //
 // A refund can itself be refunded. It has then come back, and its amount can be refunded again.
+// The check has two gaps, both for a file that returns a refund which the ledger already has, and
+// then refunds the payment again. If the first refund precedes the snapshot, the check cannot tell
+// whose refund came back, and may refuse a right file. Importing the return first avoids that. If
+// the two refunds are split differently among several accounts, only the ledger checks the second
+// one, when it applies the row.
 
 // refunded is a payment that missing rows refund, such as "pay-2", which has paid 40 USD and of
 // which the rows so far take back 30 USD.

@@ -15,7 +15,7 @@ import (
 
 // The flag --unit scales the amounts of a table, for example from cents. A row's content, and so
 // its derived reference, has the amounts after that conversion. So every import records its unit,
-// and later ones look for their rows in the other units too (ADR 0123).
+// and later ones look for their rows in the other units too.
 
 // A record has no field for the unit, so these marks append it to the selection, which is otherwise
 // in lower case. Only a unit other than 1 is appended, with the digest of the table's header, as in

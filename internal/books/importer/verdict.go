@@ -6,7 +6,7 @@ import (
 
 // Detectors are the searches that return evidence that the ledger has a row. Only the table
 // verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
-// are frozen (ADR 0103).
+// are frozen, because each guess that helps a rare case harms an ordinary one (docs/DECISIONS.md).
 
 // evidence says that some rows may be some entries. Either list can have several, but normally not
 // both. entries is empty if the detector cannot name them.

@@ -1,6 +1,6 @@
 // Package imports defines the records that juno import leaves in a ledger, and derives from them
-// which postings the bank has cleared. The tables imports and import_links show the records (ADR
-// 0057). Read record.go first, then item.go and book.go.
+// which postings the bank has cleared. The tables imports and import_links show the records. Read
+// record.go first, then item.go and book.go.
 //
 // A statement is a bank statement, and a row is one of its lines. The books are the journal entries
 // of the ledger, and a balance is one account in one currency. An import either posts a new row as

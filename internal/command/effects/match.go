@@ -17,9 +17,9 @@ type share struct {
 }
 
 // match replaces the payments to and from journal.Transit at some places by payments between the
-// accounts (ADR 0044). In each currency the debits pay the credits, both in their order. For
-// example, debits of 3 and 2 against credits of 1 and 4 give payments of 1, 2 and 2. A payment has
-// the number of the posting that it uses up, so no two payments have the same number.
+// accounts. In each currency the debits pay the credits, both in their order. For example, debits
+// of 3 and 2 against credits of 1 and 4 give payments of 1, 2 and 2. A payment has the number of
+// the posting that it uses up, so no two payments have the same number.
 func (m *Movements) match(places []int) {
 	var debits, credits []int
 	for _, at := range places {

@@ -10,7 +10,7 @@ import (
 // The subcommand juno import posts the rows of a bank's file. It also writes records about each of
 // its runs into the ledger, each under a reference of its own. A record is the string that such a
 // command returns, and package imports defines it. The state machine needs only the bank statements
-// in a record, and finds them by these names (ADR 0057, ADR 0090).
+// in a record, and finds them by these names.
 const (
 	// ImportPrefix begins the reference of a record. The import's id, a colon and a part follow.
 	ImportPrefix = "import:run:"

@@ -10,7 +10,7 @@ import (
 
 // Since juno.RulesAtomic the state keeps daily sums for some accounts. A daily sum is the net
 // change of one balance on one accounting date. With them, an Assert can determine the balance at
-// the end of a past day without reading the log (ADR 0056).
+// the end of a past day without reading the log.
 const (
 	// DailyPrefix begins the keys of those daily sums. The account, a zero byte, the currency, a
 	// zero byte and YYYY-MM-DD follow. The key without a date holds the balance's Undated.

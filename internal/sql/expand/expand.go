@@ -2,8 +2,7 @@
 //
 // It runs in the client, and its result is an ordinary statement. So nodes keep no views and open
 // no files, they sign a file's rows as a part of the query, and verifiers point out the tables that
-// the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md). Read expand.go
-// first.
+// the statement defines itself. Read expand.go first.
 package expand
 
 import (

@@ -1,5 +1,5 @@
-// Package spelling checks that the spelling of a payment never changes its outcome
-// (docs/adr/0046-one-rule-for-every-spelling.md). It has only tests.
+// Package spelling checks that the spelling of a payment never changes its outcome. It has only
+// tests.
 //
 // One node runs in the process of the test, with a client, a shell, the HTTP and PostgreSQL ports
 // and the importer. A lane is one of these front ends with accounts of its own. Every lane sends
