@@ -96,7 +96,7 @@ func (s *voteSchedule) noteVote(vote *juno.Vote, first int) {
 	}
 }
 
-// noteDecision records the time from accept to commit.
+// noteDecision notes the time from accept to commit.
 func (s *voteSchedule) noteDecision(ticks uint64) { s.latency = max(ticks, s.latency-s.latency/4) }
 
 // timeout returns the number of heartbeats after which a vote is repeated while a commit may depend

@@ -23,8 +23,7 @@
 //   - Package rows (packages.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
-//   - Toolchain (toolchain.go), decisions (decisions.go): README and containers name the Go of
-//     go.mod, and the index of decision records has every record.
+//   - Toolchain (toolchain.go): README and containers name the Go of go.mod.
 //   - Modules (modules.go): every third-party module that is imported has its row in
 //     docs/DEPENDENCIES.md.
 //

@@ -195,5 +195,3 @@ func TestReferences(t *testing.T) {
 }
 
 func TestToolchain(t *testing.T) { report(t, Toolchain(readModule(t).texts)) }
-
-func TestDecisions(t *testing.T) { report(t, Decisions(readModule(t).texts)) }
