@@ -63,7 +63,7 @@ const (
 	RulesHold = 5
 	// RulesParties is the rules version for parties who hold their own keys, such as the cosigners
 	// of a deal. It differs from RulesHold by accepting more commands and by corrections;
-	// docs/releases/0.6.md lists them.
+	// docs/RULES.md lists them.
 	RulesParties = 6
 )
 

@@ -162,12 +162,8 @@ func TestPackageRPM(t *testing.T) {
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("no pages in docs: %v", err)
 	}
-	notes, err := filepath.Glob(filepath.Join(checkout(t), "docs", "releases", "*.md"))
-	if err != nil || len(notes) == 0 {
-		t.Fatalf("no pages in docs/releases: %v", err)
-	}
-	names := []string{"/usr/share/doc/juno/docs/", "/usr/share/doc/juno/docs/releases/"}
-	for _, page := range slices.Concat(pages, notes, []string{"THIRD_PARTY_NOTICES"}) {
+	names := []string{"/usr/share/doc/juno/docs/"}
+	for _, page := range append(pages, "CHANGELOG.md", "THIRD_PARTY_NOTICES") {
 		names = append(names, filepath.Base(page))
 	}
 	for _, want := range names {

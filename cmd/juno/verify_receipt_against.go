@@ -50,7 +50,7 @@ func (o *otherLedger) compareReceipt(
 		var verdict ties.Verdict
 		verdict, err = o.compareRows(ctx, c, r.query)
 		what, same = "rows", verdict != ties.Different
-		hint = "; if an earlier release signed them, see the release notes for corrected queries"
+		hint = "; if an earlier release signed them, see \"Recheck receipts\" in docs/RECEIPTS.md"
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}

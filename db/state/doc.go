@@ -114,7 +114,7 @@
 // never changes, so that old logs replay to the same hashes. The code therefore keeps the behaviour
 // of every version, and branches on [juno.RulesJournal] (3), [juno.RulesAtomic] (4),
 // [juno.RulesHold] (5) and [juno.RulesParties] (6). A constant that is "part of" a rules version
-// must never be changed. docs/UPGRADING.md lists what each version adds.
+// must never be changed. docs/RULES.md lists what each version adds.
 //
 // # Elements
 //

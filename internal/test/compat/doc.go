@@ -15,5 +15,5 @@
 // the last release.
 //
 // internal/test/compat/testdata/README.md says how to record a corrected result, and
-// docs/releases/README.md how to record a release.
+// docs/RELEASING.md how to record a release.
 package compat
