@@ -85,6 +85,30 @@ func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
 	return rest
 }
 
+// skipReceivedGap returns the parts from which the receiver gets its new entries. It needs no part
+// with entries that it has already, so placeholders lead across any gap among those. A standby thus
+// goes on following an archive that has lost an old file.
+func (r *reader) skipReceivedGap(all []Part) []Part {
+	has := r.after.Index
+	continues := func(p Part) bool { return p.From > 1 && p.From <= has+1 && p.To > has }
+	// A chain that begins with a later snapshot has no entries that continue the receiver's.
+	whole := chain(all)
+	reaches := len(whole) > 0 && endOf(whole) > has && (!whole[0].State || whole[0].To <= has+1)
+	if reaches || !slices.ContainsFunc(all, continues) {
+		return all
+	}
+	var rest []Part
+	for _, p := range all {
+		if continues(p) {
+			rest = append(rest, Part{From: 1, To: p.From})
+		}
+		if p.From > 1 && p.To > has {
+			rest = append(rest, p)
+		}
+	}
+	return rest
+}
+
 // track tells the tracker, if there is one, that the archive has the entries (after, last].
 func (o *Options) track(after, last juno.Index) error {
 	if o.tracker == nil {

@@ -97,6 +97,7 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	for _, p := range found.Parts {
 		l.all = append(l.all, Part(p))
 	}
+	l.all = r.skipReceivedGap(l.all)
 	if r.skipsAcceptedGap {
 		l.all = r.skipAcceptedGap(l.all, found)
 	}

@@ -187,8 +187,10 @@ type reader struct {
 }
 
 // skips reports whether a part ends before the last entry that the receiver already has, so that it
-// need not be read.
-func (r *reader) skips(p Part) bool { return p.To <= r.after.Index }
+// need not be read. A placeholder may end with that entry, and has no file to read.
+func (r *reader) skips(p Part) bool {
+	return p.To <= r.after.Index || p.Name == "" && p.To == r.after.Index+1
+}
 
 func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *reader {
 	return &reader{
