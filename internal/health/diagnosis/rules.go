@@ -13,7 +13,8 @@ func OldRules(version int, members *juno.EpochConfig, dir string) string {
 	if typed.CheckRules(version) == nil {
 		return ""
 	}
-	remedy := "an administrator runs juno upgrade --connect with the clients' directory"
+	remedy := "run juno upgrade --connect DIR, where DIR is the client directory that has an " +
+		"administrator's key"
 	if members.AdminThreshold == 0 {
 		remedy = "stop the process that serves it, and run: juno upgrade " + dir
 	}
