@@ -45,7 +45,7 @@ var arguments = map[string]string{
 	"closing_postings":    "'2020-01-01', '2020-12-31'",
 	"conversions":         "'2020-01-07', '2020-12-31', 'USD'",
 	"open_items":          "'idle', '2020-12-31'",
-	"generate_series":     "1, 2", "json_each": "'[1]'", "json_tree": "'[1]'",
+	"generate_series":     "1, 2", "json_each": `'{"a":1}'`, "json_tree": "'[1]'",
 }
 
 // notOfHistory describe a directory or a process, or the dry run of EXPLAIN CALL.
