@@ -179,6 +179,10 @@ func (h *hosted) wantAlive(t *testing.T, results []string) {
 		t.Fatalf("the gateway has ended: %s\n%.3000s", got, crash)
 	}
 	_, data := h.usage("VmData")
+	// The heap's limit is 512 MiB. A process near its cap would survive only by luck.
+	if data > 850 {
+		t.Errorf("%.0f MiB of 1 GiB are mapped", data)
+	}
 	slices.Sort(results)
 	t.Logf("%.0f MiB are mapped; the results are %q", data, slices.Compact(results))
 }

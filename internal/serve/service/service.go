@@ -24,6 +24,10 @@ import (
 
 // Main runs a program with the arguments of the process, and exits.
 func Main(p *cli.Program) {
+	if err := fitDataLimit(); err != nil {
+		fmt.Fprintln(os.Stderr, "cannot start under ulimit -d:", err)
+		os.Exit(int(cli.ExitFailed))
+	}
 	crashBySignal()
 	limitGarbage()
 	datadir.SetPassphrasePrompt(askPassphrase)
