@@ -41,9 +41,11 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 	}
 	last, err := h.last()
 	// The archive may begin with a snapshot inside the log, so that no part has the log's first
-	// entries. The signs are a gap at entry 1, and that no entry of the log could be read back
-	// (last == after), although no part was cold and Update has archived later entries.
-	if err == nil && o.listing.gap == 1 && h.cold == nil && last == after && last < o.updated {
+	// entries. The sign is that no entry of the log could be read back (last == after), although no
+	// part was cold and Update has archived later entries. If the log has dropped entries, the
+	// listing also shows a gap at entry 1.
+	lacksStart := o.listing.gap == 1 || after == 0
+	if err == nil && lacksStart && h.cold == nil && last == after && last < o.updated {
 		last, err = h.fillBeforeSnapshot(ctx)
 	}
 	// A cold part has ended the chain early.

@@ -2,6 +2,7 @@ package archive
 
 import (
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -118,5 +119,31 @@ func TestRepairIgnoresJunkAfterAGap(t *testing.T) {
 	last := b.update(to)
 	if end, err := b.restorable(to); err != nil || end != last || last != ends[6] {
 		t.Errorf("archived up to %d, and restored up to %d, %v; want %d", last, end, err, ends[6])
+	}
+}
+
+// A promoted standby has its whole log, and may inherit an archive that has lost its first part and
+// begins with a snapshot instead. Its rounds could never read that log back.
+func TestWholeLogIsArchivedBeforeASnapshot(t *testing.T) {
+	b, to := openBooks(t), storeOf(t, vfs.NewMem())
+	b.payCertified(4)
+	shortened := filepath.Join(t.TempDir(), "shortened")
+	if err := b.ImportState(t.Context(), shortened); err != nil {
+		t.Fatal(err)
+	}
+	openAt(t, shortened, true).update(to)
+	if parts := b.parts(to); !parts[0].State {
+		t.Fatalf("the archive does not begin with a snapshot: %v", parts)
+	}
+	o := b.options(to)
+	for round := range 2 {
+		last := b.payCertified(1)[1]
+		if _, err := Update(t.Context(), o); err != nil {
+			t.Fatal(err)
+		}
+		if after, held, err := Held(t.Context(), o); err != nil || after != 0 || held.Index != last {
+			t.Fatalf("round %d: the archive gives back (%d, %d], %v; want (0, %d]", round, after,
+				held.Index, err, last)
+		}
 	}
 }
