@@ -141,7 +141,8 @@ func TestWholeLogIsArchivedBeforeASnapshot(t *testing.T) {
 		if _, err := Update(t.Context(), o); err != nil {
 			t.Fatal(err)
 		}
-		if after, held, err := Held(t.Context(), o); err != nil || after != 0 || held.Index != last {
+		after, held, err := Held(t.Context(), o)
+		if err != nil || after != 0 || held.Index != last {
 			t.Fatalf("round %d: the archive gives back (%d, %d], %v; want (0, %d]", round, after,
 				held.Index, err, last)
 		}
