@@ -81,6 +81,7 @@ func (s site) references(name string) map[string]bool {
 type served struct {
 	*launch.Process
 	url, token string
+	log        string // the file that has its whole output
 }
 
 var servedAt = regexp.MustCompile(`is served at (http://[0-9.:]+)`)
@@ -93,14 +94,26 @@ func (s site) serve(verb string, words ...string) served {
 	if verb == "server" {
 		words = append(words, "--listen", "127.0.0.1:0")
 	}
-	p, err := launch.Start(s.command(words...), "")
+	p := served{log: filepath.Join(s.t.TempDir(), "log")}
+	var err error
+	p.Process, err = launch.Start(s.command(words...), p.log)
 	s.must(err)
 	s.t.Cleanup(p.Kill)
-	s.until("the port", func() bool { return servedAt.MatchString(p.Tail()) || !p.Running() })
+	s.until("the port", func() bool { return servedAt.MatchString(s.output(p)) || !p.Running() })
 	if !p.Running() {
 		s.t.Fatal(p.Failure())
 	}
-	return served{Process: p, url: servedAt.FindStringSubmatch(p.Tail())[1]}
+	p.url = servedAt.FindStringSubmatch(s.output(p))[1]
+	return p
+}
+
+// output returns all that a process has written. Its Tail would not do for a test that waits for a
+// message, because frequent warnings push earlier ones out within milliseconds.
+func (s site) output(p served) string {
+	s.t.Helper()
+	text, err := os.ReadFile(p.log)
+	s.must(err)
+	return string(text)
 }
 
 func (s site) until(what string, done func() bool) {
@@ -340,7 +353,9 @@ func TestEveryBookIsArchived(t *testing.T) {
 		tokens[book] = words[len(words)-1]
 	}
 	p := s.serve("gateway", "--books", "tenants", "--archive", "vault", "--archive-every", "1h")
-	book := func(name string) served { return served{p.Process, p.url + "/" + name, tokens[name]} }
+	book := func(name string) served {
+		return served{p.Process, p.url + "/" + name, tokens[name], p.log}
+	}
 	s.until("the books", func() bool {
 		return book("north").pay("north")/100 == 2 && book("south").pay("south")/100 == 2
 	})

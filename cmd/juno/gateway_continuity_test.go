@@ -27,7 +27,7 @@ func (s site) fails(code int, pattern string, words ...string) string {
 
 func (s site) awaitMessage(p served, text string) {
 	s.t.Helper()
-	s.until(text, func() bool { return strings.Contains(p.Tail(), text) })
+	s.until(text, func() bool { return strings.Contains(s.output(p), text) })
 }
 
 // reached returns the entry with which the newest round of a directory has ended.
