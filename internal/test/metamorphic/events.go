@@ -46,6 +46,8 @@ var events = []event{
 
 // happen lets an event happen to a random node, and requires that nothing has changed.
 func (w *world) happen(e *event) {
+	// Otherwise a process that ends overdue entries would do so only on a slow machine.
+	w.awaitRealDeadline()
 	n := oneOf(w.rand, w.nodes...)
 	same := w.remember(n)
 	if w.isCluster() {
@@ -72,6 +74,7 @@ func restart(w *world, n *node) { w.whileStopped(n, func() {}) }
 // promote begins a timeline, through which all later copies and reads of the archive go. A node
 // without an archive only restarts.
 func promote(w *world, n *node) {
+	w.passTime()
 	w.archiveAll()
 	w.whileStopped(n, func() {
 		if n.retention == "archived" {
