@@ -81,9 +81,12 @@ func TestReadersFindALongFile(t *testing.T) {
 
 func TestAnAbandonedLongFileCanBeRestored(t *testing.T) {
 	testenv.Slow(t)
-	s := newOverlappingSite(t, 17) // more than a search for abandoned files lists in any case
+	s := newOverlappingSite(t, 17) // so that the long file is far from the archive's end
 	if text := s.must("promote", s.west, "--abandon"); !strings.Contains(text, "--writer first") {
 		t.Errorf("the promotion does not name the abandoned entries: %s", text)
+	}
+	if text := s.must("status", s.west); !strings.Contains(text, "--writer first") {
+		t.Errorf("the status does not name the abandoned entries: %s", text)
 	}
 	s.must("restore", s.vault, s.west+"-abandoned", "--writer", "first")
 	s.wantHidden(s.west + "-abandoned")

@@ -180,7 +180,7 @@ func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.In
 	if err != nil {
 		return false, unread(err)
 	}
-	all, err := winner.Abandoned(ctx, s.Store, true)
+	all, err := winner.Abandoned(ctx, s.Store)
 	if err != nil {
 		return false, unread(err)
 	}

@@ -48,11 +48,8 @@ func NewLateError(err error, parts ...Part) error { return &LateError{err, parts
 func (e *LateError) Unwrap() error { return e.error }
 
 // Abandoned returns the files that t, the winning timeline, hides. Timelines of higher rank come
-// first. Within a folder, the run that reaches furthest comes first. Unless whole is set, it
-// lists only the end of each folder, and can miss a long file that begins much earlier.
-func (t *Timeline) Abandoned(
-	ctx context.Context, at objects.Store, whole bool,
-) (found []Abandoned, _ error) {
+// first. Within a folder, the run that reaches furthest comes first.
+func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {
 	// Timelines are found by their records, so an archive without any is not searched.
 	if len(claims(t.ledger, t.shared)) == 0 {
 		return nil, nil
@@ -63,7 +60,7 @@ func (t *Timeline) Abandoned(
 	}
 	// all[0] is t itself.
 	for _, other := range all[1:] {
-		hidden, err := t.hiddenOf(ctx, at, other, whole)
+		hidden, err := t.hiddenOf(ctx, at, other)
 		if err != nil {
 			return nil, err
 		}
@@ -76,14 +73,11 @@ func (t *Timeline) Abandoned(
 	return found, nil
 }
 
-// hiddenOf returns the files in the folder of another timeline that t does not show. Unless whole
-// is set, it lists only the end of that folder.
+// hiddenOf returns the files in the folder of another timeline that t does not show. It lists the
+// whole folder, because a long file can begin far before the entries that are abandoned.
 func (t *Timeline) hiddenOf(
-	ctx context.Context, at objects.Store, other *Timeline, whole bool,
+	ctx context.Context, at objects.Store, other *Timeline,
 ) ([]Part, error) {
-	// A late file can also lie before the branch point. It is then expected among the last files
-	// there, so the listing goes back only until it has more than this many earlier parts.
-	const earlierParts = 16
 	// last is where t leaves the other timeline. It stays zero if that is not an ancestor of t.
 	var last juno.Pos
 	for _, f := range t.folders() {
@@ -91,19 +85,8 @@ func (t *Timeline) hiddenOf(
 			last = f.Last
 		}
 	}
-	// The hidden files begin near the entry from: where t leaves the other timeline, or else where
-	// that timeline itself begins.
-	from := last.Index
-	if other.Record != nil {
-		from = max(from, other.Record.BranchPoint())
-	}
 	folder := folderOf(t.ledger, other.Writer())
-	if whole {
-		from = 0
-	}
-	l, err := ListBack(ctx, Pin(at, other), t.ledger, from, 0, func(l *Listing) bool {
-		return len(l.Parts) > earlierParts && l.Parts[earlierParts].From <= from
-	})
+	l, err := List(ctx, Pin(at, other), t.ledger, 0)
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func (g *Guard) Reclaim(ctx context.Context, r Round) (proceed bool, _ error) {
 	if err != nil {
 		return false, err
 	}
-	abandoned, err := t.Abandoned(ctx, r.Store, false)
+	abandoned, err := t.Abandoned(ctx, r.Store)
 	proceed = slices.ContainsFunc(abandoned, func(a archivefile.Abandoned) bool {
 		return a.First > c.timeline.Record.BranchPoint()
 	})

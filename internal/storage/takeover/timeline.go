@@ -232,7 +232,7 @@ func (g *Guard) Abandoned(ctx context.Context) (notes []string, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := c.timeline.Abandoned(ctx, store, g.Intent.Has(Abandon))
+	all, err := c.timeline.Abandoned(ctx, store)
 	// named has the writers that an earlier note names. --writer alone selects a writer's first run
 	// of files, so the notes for its further runs add --to.
 	named := map[string]bool{}
