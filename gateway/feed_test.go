@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 )
 
@@ -90,6 +91,28 @@ func TestTailReadsNoMoreThanItKeeps(t *testing.T) {
 	lines, err := s.tail.from(t.Context(), 1)
 	if err != nil || len(lines) == 0 || !strings.HasPrefix(string(lines[0]), `{"index":1,`) {
 		t.Errorf("the lines from entry 1 are %q, %v", lines, err)
+	}
+}
+
+// TestTailGivesUpItsMemory matters for a gateway of many books, each of which has its own lines. The
+// limit is the process's, so this test is not parallel.
+func TestTailGivesUpItsMemory(t *testing.T) {
+	s := newSite(t, Options{})
+	s.pay()
+	isKept := func() bool {
+		_, known := s.tail.kept(1)
+		return known
+	}
+	if _, err := s.tail.from(t.Context(), 1); err != nil || !isKept() {
+		t.Fatalf("the lines are not kept: %v", err)
+	}
+	budget.SetTotal(0)
+	budget.SetTotal(budget.TotalBytesDefault)
+	if isKept() {
+		t.Error("the lines are kept although the statements had no memory to spare")
+	}
+	if lines, err := s.tail.from(t.Context(), 1); err != nil || len(lines) == 0 {
+		t.Errorf("after the eviction: %q, %v", lines, err)
 	}
 }
 

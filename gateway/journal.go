@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/typed"
+	"juno/internal/query"
 )
 
 // headerJSON has the fields that journal entries and reversals have in common. ID is the payment
@@ -162,14 +163,17 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 }
 
 // queryOf returns the function through which a typed read queries the ledger. That function uses
-// the read consistency of the request, and describes the read in the response's headers.
+// the read consistency of the request, describes the read in the response's headers, and reserves
+// the memory of the response as the rows arrive.
 func (g *Gateway) queryOf(w http.ResponseWriter, r *http.Request) typed.Query {
+	bytes := 0
 	return func(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		rows, err := g.query(ctx, g.read(r), q)
-		if err == nil {
-			describeRead(w, rows)
+		if err != nil {
+			return nil, err
 		}
-		return rows, err
+		describeRead(w, rows)
+		return &pageRows{Rows: query.Wrap(rows), ctx: ctx, bytes: &bytes}, nil
 	}
 }
 

@@ -30,6 +30,9 @@ const (
 	// outputCopies is the memory for each byte of a response that is being encoded. There is more
 	// than one because the buffer grows, and a text is escaped in a buffer of its own.
 	outputCopies = 3
+	// pageCopies is the memory for each byte of a row that becomes part of a page, such as a page
+	// of balances. It adds the row's typed values and its JSON object to outputCopies.
+	pageCopies = outputCopies + 2
 )
 
 // UseBudget makes the requests take their memory from the budget of a book. It must be
@@ -217,3 +220,25 @@ func (r *reservingRows) Next() ([]juno.Value, bool) {
 
 // Err implements juno.Rows.
 func (r *reservingRows) Err() error { return cmp.Or(r.refusal, r.Rows.Err()) }
+
+// pageRows reserves the memory of each row before it returns that row. It is for a response that
+// keeps all its rows until it is encoded. If there is no memory, the rows end with that error.
+type pageRows struct {
+	query.Rows
+	ctx     context.Context
+	bytes   *int // of the rows so far, over all queries of the response
+	refusal error
+}
+
+// Next implements juno.Rows.
+func (r *pageRows) Next() ([]juno.Value, bool) {
+	row, more := r.Rows.Next()
+	if more && r.refusal == nil {
+		*r.bytes += reading.JSONBytes(row)
+		r.refusal = budget.ReserveResponse(r.ctx, pageCopies**r.bytes)
+	}
+	return row, more && r.refusal == nil
+}
+
+// Err implements juno.Rows.
+func (r *pageRows) Err() error { return cmp.Or(r.refusal, r.Rows.Err()) }

@@ -8,10 +8,12 @@ import (
 
 	"juno"
 	"juno/internal/health"
+	"juno/internal/sys/budget"
 )
 
-// tailBytesMax limits the cached lines. It holds some seconds of the log at the highest load.
-const tailBytesMax = 16 << 20
+// tailBytesMax limits the lines of one cache. It holds about a second of the log at a high load, and
+// leaves most of the memory of all caches to others.
+const tailBytesMax = 8 << 20
 
 // takenBytes is the size from which a follower gets no further lines at once. A follower that has
 // stopped reading keeps its lines in memory after the cache has dropped them.
@@ -29,7 +31,13 @@ type tail struct {
 	// turn is a lock, of capacity 1, for the follower that reads the ledger.
 	turn chan struct{}
 
-	mu    sync.Mutex
+	// cached counts against the memory of the process, which all books share. mu guards its value.
+	mu     sync.Mutex
+	cached budget.Cache[tailLines]
+}
+
+// tailLines are the lines of consecutive entries.
+type tailLines struct {
 	first juno.Index // the entry of the first line
 	// The bytes of a line are never modified, so followers use them without the lock.
 	lines [][]byte
@@ -40,12 +48,15 @@ type tail struct {
 	generation uint64
 }
 
+// end returns the entry after the last line.
+func (l *tailLines) end() juno.Index { return l.first + juno.Index(len(l.lines)) }
+
 func newTail(l Ledger, form lineForm) *tail {
 	return &tail{ledger: l, form: form, bytesMax: tailBytesMax, turn: make(chan struct{}, 1)}
 }
 
 // from returns some consecutive lines that begin at the entry next, which must be in the log. It
-// returns none if that entry is older than the cache.
+// returns none if that entry is older than the cache, or if there is no memory for a cache.
 func (t *tail) from(ctx context.Context, next juno.Index) ([][]byte, error) {
 	if lines, known := t.kept(next); known {
 		return lines, nil
@@ -72,16 +83,17 @@ func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 	generation := health.Of(t.ledger).Generation
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	c := t.cached.Load()
 	switch {
-	case generation != t.generation:
+	case c == nil || len(c.lines) == 0 || next >= c.end():
+		return nil, false
+	case generation != c.generation:
 		// The lines may have the results of a state that the other nodes have contradicted since.
 		return nil, false
-	case len(t.lines) == 0 || next >= t.first+juno.Index(len(t.lines)):
-		return nil, false
-	case next < t.first:
+	case next < c.first:
 		return nil, true
 	}
-	lines = t.lines[next-t.first:]
+	lines = c.lines[next-c.first:]
 	count := 0
 	for size := 0; count < len(lines) && size < takenBytes; count++ {
 		size += len(lines[count])
@@ -110,17 +122,19 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	defer t.mu.Unlock()
 	// The old lines are dropped if the new ones do not continue them, as when nobody has followed
 	// for a while, or if they may be wrong.
-	if next != t.first+juno.Index(len(t.lines)) || generation != t.generation {
-		t.first, t.lines, t.bytes, t.generation = next, nil, 0, generation
+	c := t.cached.Load()
+	if c == nil || next != c.end() || generation != c.generation {
+		c = &tailLines{first: next, generation: generation}
 	}
-	t.lines, t.bytes = append(t.lines, lines...), t.bytes+size
+	c.lines, c.bytes = append(c.lines, lines...), c.bytes+size
 	// Drop the oldest lines beyond the limit, but keep the newest one even if it is larger.
 	drop := 0
-	for t.bytes > t.bytesMax && drop < len(t.lines)-1 {
-		t.bytes -= len(t.lines[drop])
+	for c.bytes > t.bytesMax && drop < len(c.lines)-1 {
+		c.bytes -= len(c.lines[drop])
 		drop++
 	}
-	clear(t.lines[:drop]) // or the slice's array would keep them in memory
-	t.first, t.lines = t.first+juno.Index(drop), t.lines[drop:]
+	clear(c.lines[:drop]) // or the slice's array would keep them in memory
+	c.first, c.lines = c.first+juno.Index(drop), c.lines[drop:]
+	t.cached.Store(c, int64(c.bytes))
 	return err
 }

@@ -185,6 +185,29 @@ func TestAnswersReserveMemory(t *testing.T) {
 	}
 }
 
+// TestPagesReserveMemory asks for a page of balances whose JSON would fit into the budget, but not
+// together with the rows from which it is made.
+func TestPagesReserveMemory(t *testing.T) {
+	t.Parallel()
+	w := smallWorld(t)
+	conn := w.session("loader")
+	for i := range 20 {
+		names := fmt.Sprintf("repeat('x', 240) || ':%d:' || i FROM generate_series(1, 50) i", i)
+		w.wantSQL(conn, "INSERT INTO accounts (name) SELECT "+names, "")
+		w.wantSQL(conn, "INSERT INTO transfers (source, amount, currency, target) "+
+			"SELECT 'shop', 1, 'USD', "+names, "")
+	}
+	for path, want := range map[string]int{
+		"/v1/balances": http.StatusTooManyRequests, "/v1/balances?account=shop": http.StatusOK,
+	} {
+		answer := w.request("loader", path, nil)
+		if body, _ := io.ReadAll(answer.Body); answer.StatusCode != want {
+			t.Errorf("%s: status %d, %.200s", path, answer.StatusCode, body)
+		}
+	}
+	w.awaitReleased()
+}
+
 // TestUnreadAnswerGivesWay has a receipt that nobody reads, and that holds the memory which another
 // token needs.
 func TestUnreadAnswerGivesWay(t *testing.T) {

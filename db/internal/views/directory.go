@@ -13,6 +13,7 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/state"
 	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 )
 
 // Nearly every report asks for the kinds of many accounts, and no payment changes them. So the
@@ -35,6 +36,11 @@ type directory struct {
 	accounts    []listedAccount
 }
 
+// bytes estimates the memory of the directory.
+func (d *directory) bytes() int64 {
+	return int64(d.names.Bytes() + d.tags.Bytes() + 8*cap(d.accounts))
+}
+
 type listedAccount struct {
 	kind journal.Kind
 	tags uint32 // the code of its tags' JSON in directory.tags
@@ -45,7 +51,7 @@ type listedAccount struct {
 // again.
 type directoryKeeper struct {
 	mu       sync.Mutex
-	newest   *directory
+	newest   budget.Cache[directory]
 	since    juno.Index
 	changes  []accountChange
 	tooLarge atomic.Bool
@@ -86,8 +92,10 @@ type directoryUse struct {
 func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *directory) (keeps bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.newest = cmp.Or(offered, k.newest)
-	if d := k.newest; d != nil && min(d.at, at) >= k.since {
+	if offered != nil {
+		k.newest.Store(offered, offered.bytes())
+	}
+	if d := cmp.Or(offered, k.newest.Load()); d != nil && min(d.at, at) >= k.since {
 		u.directory, u.changed = d, map[string]bool{}
 		for _, c := range k.changes {
 			if min(d.at, at) < c.index && c.index <= max(d.at, at) {
@@ -189,7 +197,7 @@ func (v *View) readDirectory(limit int) (*directory, error) {
 		d.names.Add(string(w.rest()))
 		tags := d.tags.Add(string(journal.AppendTagsJSON(nil, terms.Tags)))
 		d.accounts = append(d.accounts, listedAccount{terms.Kind, tags})
-		bytes := int64(d.names.Bytes() + d.tags.Bytes() + 8*cap(d.accounts))
+		bytes := d.bytes()
 		if bytes > directoryBytesMax {
 			v.l.directory.tooLarge.Store(true)
 			break

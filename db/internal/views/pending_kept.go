@@ -14,7 +14,7 @@ import (
 // execute all earlier commands again. This is a cache: after a miss the caller sends all commands.
 
 const (
-	// keptBytesMax bounds the memory of the whole cache.
+	// keptBytesMax bounds the memory of the whole cache, for all ledgers of the process together.
 	keptBytesMax = 128 << 20
 	// keptEntryBytes is the memory counted for a cache entry besides its writes and its modules.
 	keptEntryBytes = 1 << 20
@@ -23,9 +23,13 @@ const (
 	keptFor = time.Minute
 )
 
-// keptName identifies kept writes by the hash of the trials that made them, and by the reader's
-// scope.
+// kept is the cache of the process.
+var kept keptCache
+
+// keptName identifies kept writes by their ledger, by the hash of the trials that made them, and by
+// the reader's scope.
 type keptName struct {
+	ledger *Ledger
 	trials juno.Hash
 	reader scope.Scope
 }

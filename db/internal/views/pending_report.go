@@ -27,7 +27,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	}
 	earlier := &keptWrites{}
 	if r.After != (juno.Hash{}) {
-		earlier = v.l.kept.take(keptName{r.After, scope.From(v.ctx)})
+		earlier = kept.take(keptName{v.l, r.After, scope.From(v.ctx)})
 		if earlier == nil {
 			return sqlquery.ErrNotKept
 		}
@@ -50,10 +50,10 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	})
 	// More steps than fit an atomic batch could not be committed, and are not kept.
 	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
-		next.name = keptName{w.Kept(r, v.at), scope.From(v.ctx)}
+		next.name = keptName{v.l, w.Kept(r, v.at), scope.From(v.ctx)}
 		// The cache entry takes over the state machine, so that modules are not checked again.
 		next.machine, next.loaded, v.machine, v.loaded = v.machine, v.loaded, nil, nil
-		v.l.kept.put(next)
+		kept.put(next)
 	}
 	return err
 }
