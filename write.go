@@ -46,6 +46,9 @@ type Write struct {
 	// SkipConflicts is ON CONFLICT DO NOTHING: a row whose reference, payment_id or name is taken
 	// is left out.
 	SkipConflicts bool
+	// AcceptsWarnings is SET STATEMENT warnings = 'accept': the rows are written even if a warning
+	// casts doubt on them.
+	AcceptsWarnings bool
 
 	given       [][]Value // the inserted rows, kept only if Returning is not empty
 	writtenRows           //lint:ignore U1000 Package written calls its methods.

@@ -210,10 +210,7 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 	defer rows.Close()
 	size := 0
 	var growing transaction.Growing
-	for row, more := rows.Next(); more; row, more = rows.Next() {
-		if err := write.Add(row); err != nil {
-			return bad(fmt.Sprintf("Row %d: %v", len(write.Texts)+1, err), nothingWritten)
-		}
+	notes, err := transaction.Fill(write, rows, func() error {
 		// The limits and the memory are checked after each row, so that a huge result is refused
 		// early.
 		size += len(write.Texts[len(write.Texts)-1])
@@ -223,14 +220,15 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 		if err := s.place.grow(size); err != nil {
 			return err
 		}
-		if err := s.place.reserve(growing.WholeMemory(write)); err != nil {
-			return err
-		}
+		return s.place.reserve(growing.WholeMemory(write))
+	})
+	if refused, ok := errors.AsType[*transaction.Error](err); ok {
+		p := bad(shortened(refused.Message), refused.Hint)
+		p.SQLState = refused.State
+		return p
 	}
-	for _, note := range query.Wrap(rows).Notes() {
-		s.notes = append(s.notes, note.Text)
-	}
-	return rows.Err()
+	s.notes = append(s.notes, query.Texts(notes)...)
+	return err
 }
 
 // byQuorum returns the ledger, read by quorum if it is a cluster.

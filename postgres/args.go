@@ -120,13 +120,6 @@ func readValue(t types.Type, text string, d *types.Warnings) (juno.Value, error)
 	return juno.Value{Kind: schema.KindOf(t), Integer: v.Int, Float: v.Float, Text: v.Text}, err
 }
 
-// warnOfAmbiguity sends the warnings about ambiguous values that parameter.read has collected.
-func (s *session) warnOfAmbiguity(d *types.Warnings) {
-	for _, text := range d.All() {
-		s.notice("WARNING", "01000", text, "")
-	}
-}
-
 // readAmount reads a number in the forms of PostgreSQL's numeric, or a ratio such as 1%3.
 func readAmount(text string) (juno.Value, error) {
 	plain, err := syntax.PlainNumber(text)

@@ -78,7 +78,7 @@ func (s *session) copyIn(p *portal) error {
 		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
 	}
 	s.memory.message.Set(0) // the data is garbage now
-	r, err := s.submit(w, false, false)
+	r, err := s.submit(w, nil, false, false)
 	if err != nil {
 		return err
 	}

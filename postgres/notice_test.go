@@ -94,21 +94,36 @@ func TestNumberEndsWithAFailedWrite(t *testing.T) {
 	wantAnswer(t, conn, "SET juno.request = 900; PAY <1> RETURNING replayed", "SET\nt\n…")
 }
 
-func TestWrittenDateWithTwoReadingsWarns(t *testing.T) {
+func TestDateWithTwoReadingsIsNotWritten(t *testing.T) {
 	conn, warnings := warned(t)
 	const insert = "INSERT INTO transfers (source, target, amount, currency, date) " +
 		"VALUES ('alice', 'bob', 1, 'USD', $1)"
 	for date, want := range map[string]string{
 		"01.03.2020": "read month first, as 2020-01-03", "01/31/2020": "", "2020-03-01": "",
 	} {
-		inserted := conn.PgConn().ExecParams(t.Context(), insert, [][]byte{[]byte(date)},
-			[]uint32{pgtype.DateOID}, nil, nil).Read()
-		if inserted.Err != nil {
-			t.Fatal(date, inserted.Err)
+		for _, prefix := range []string{"", "SET STATEMENT warnings = 'accept' FOR "} {
+			err := conn.PgConn().ExecParams(t.Context(), prefix+insert, [][]byte{[]byte(date)},
+				[]uint32{pgtype.DateOID}, nil, nil).Read().Err
+			refused := err != nil && strings.Contains(err.Error(), "SQLSTATE 22000")
+			if refused != (want != "" && prefix == "") || err != nil && !refused {
+				t.Errorf("%s%s: %v", prefix, date, err)
+			}
+			if got := warnings(); !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("%s: warnings %q, want %q", date, got, want)
+			}
 		}
-		if got := warnings(); !strings.Contains(got, want) || want == "" && got != "" {
-			t.Errorf("%s: warnings %q, want %q", date, got, want)
-		}
+	}
+	wantAnswer(t, conn,
+		"SELECT count(*) FROM transfers WHERE date BETWEEN '2020-01-01' AND '2020-12-31'",
+		"5\n…")
+}
+
+func TestUnlockedRowsAreWritten(t *testing.T) {
+	conn, warnings := warned(t)
+	wantAnswer(t, conn, "INSERT INTO transfers (source, target, amount, currency) "+
+		"SELECT 'alice', 'bob', 1, 'USD' FROM log LIMIT 1 FOR UPDATE", "INSERT 0 1\n")
+	if got := warnings(); !fits(got, "not every row of this query can be locked…") {
+		t.Errorf("warnings %q", got)
 	}
 }
 

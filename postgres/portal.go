@@ -33,6 +33,8 @@ type rows interface {
 type portal struct {
 	of   *prepared
 	args []juno.Value
+	// notes are the warnings about args, such as an ambiguous date.
+	notes []query.Note
 	// columns are the result columns, each in the format (text or binary) that the client wants.
 	columns []column
 	wrote   bool // an INSERT or a CALL was executed, which happens once
@@ -190,7 +192,8 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 			return fail("53200", "the arguments have more than %d bytes as text", portalBytesMax)
 		}
 	}
-	s.warnOfAmbiguity(&ambiguous)
+	p.notes = query.Warnings(ambiguous.All()...)
+	s.sendNotes(p.notes)
 	return nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/command/transaction"
+	"juno/internal/query"
 	"juno/postgres/dialect"
 )
 
@@ -100,7 +101,7 @@ func (s *session) write(p *portal) error {
 	if w.Rows != nil {
 		s.caller.LogRead("", p.of.text, juno.Args(p.args...))
 	}
-	r, err := s.submit(w, c.Locking, true)
+	r, err := s.submit(w, p.notes, c.Locking, true)
 	if err != nil {
 		return p.of.place(ofInsertedRows(p.of, w, err))
 	}
@@ -114,13 +115,14 @@ func (s *session) write(p *portal) error {
 }
 
 // submit executes or buffers an INSERT, a CALL or a COPY, under the request number in juno.request
-// if that is set. locking says that its query has FOR UPDATE or FOR SHARE. deferrable lets its
-// validation wait for the later statements of a pipeline; see pipeline.go.
+// if that is set. notes are the warnings about its arguments. locking says that its query has FOR
+// UPDATE or FOR SHARE. deferrable lets its validation wait for the later statements of a pipeline;
+// see pipeline.go.
 func (s *session) submit(
-	w *juno.Write, locking, deferrable bool,
+	w *juno.Write, notes []query.Note, locking, deferrable bool,
 ) (r *transaction.Result, err error) {
 	st := transaction.Statement{
-		Write: w, Mode: s.mode(),
+		Write: w, Notes: notes, Mode: s.mode(),
 		Request: s.settings.request, Numbers: s.settings.rows, Isolation: s.isolation(),
 		Locking: locking, Deferred: deferrable && s.implicit.pipelined,
 		Resent: s.implicit.resent, Brief: true,
@@ -150,9 +152,10 @@ func (s *session) submit(
 		return err
 	})
 	// The write has used up juno.request, even if it failed. The exceptions are a statement without
-	// rows and an invalid one (SQLSTATE 22023): their number lasts until the transaction ends.
+	// rows, an invalid one (SQLSTATE 22023) and one that a warning has stopped: their number lasts
+	// until the transaction ends.
 	if e, ok := errors.AsType[*transaction.Error](err); st.Request != 0 && len(w.Texts) > 0 &&
-		(!ok || e.State != "22023") {
+		(!ok || e.State != "22023" && e.State != transaction.StateDoubtful) {
 		s.settings = s.settings.with(settingRequest, "")
 	}
 	if err != nil {

@@ -35,7 +35,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 		return s.evaluate(ctx, u.text)
 	}
 	started := s.now()
-	r, err := s.submit(ctx, w)
+	r, err := s.submit(ctx, w, nil)
 	if err != nil {
 		return err
 	}

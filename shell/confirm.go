@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query"
 )
 
 // confirm warns of a valid command that probably does not mean what was intended. At a prompt it
@@ -28,22 +27,6 @@ func (s *session) confirm(ctx context.Context, text string) error {
 		"such as 1.005; write CreateCurrency %[1]s 2 for cents, or CreateCurrency %[1]s any", rest))
 	return s.askToGoOn(ctx, "Create it with any number of decimal places?",
 		"the currency was not created")
-}
-
-// confirmRows prints the notes that the query of an INSERT … SELECT has produced. rows is how many
-// rows that query returned. If a note is a warning, it asks at a prompt before the rows are
-// written, because a payment cannot be deleted.
-func (s *session) confirmRows(ctx context.Context, notes []query.Note, rows int) error {
-	warned := false
-	for _, note := range notes {
-		s.note(note.String())
-		warned = warned || note.Warning
-	}
-	if !warned || rows == 0 {
-		return nil
-	}
-	return s.askToGoOn(ctx, "Write "+count(int64(rows), "row", "rows")+" despite the warning?",
-		"nothing of the statement was written")
 }
 
 // askToGoOn asks the person at the prompt a question, and returns the refusal as an error unless

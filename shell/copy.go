@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
 )
 
@@ -28,7 +29,8 @@ func (s *session) copyTo(ctx context.Context, text string) error {
 		return &failedStatement{text, err}
 	}
 	s.lastQuery = c.query
-	return s.expanded(ctx, c.query, func(text string) error {
+	return s.expanded(ctx, c.query, func(e *expand.Statement) error {
+		text := e.Text
 		folded, err := s.withSettings(text)
 		if err != nil {
 			return err

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/expand"
 )
 
 // flushPeriod is how long printed rows may wait in a buffer while an answer goes on.
@@ -39,16 +40,16 @@ func (s *session) query(ctx context.Context, u unit) error {
 	if err != nil {
 		return err
 	}
-	return s.expanded(ctx, written, func(text string) error {
-		u.text = text
-		return s.execute(ctx, u, written)
+	return s.expanded(ctx, written, func(e *expand.Statement) error {
+		u.text = e.Text
+		return s.execute(ctx, u, written, e.Warnings)
 	})
 }
 
 // execute runs a query or a write whose views and files have been expanded. written is the
-// statement before that expansion. A dry run (EXPLAIN CALL) is made for the shell's own client,
-// unless the statement names others.
-func (s *session) execute(ctx context.Context, u unit, written string) error {
+// statement before that expansion, and notes are the warnings of its files. A dry run (EXPLAIN
+// CALL) is made for the shell's own client, unless the statement names others.
+func (s *session) execute(ctx context.Context, u unit, written string, notes []query.Note) error {
 	args := s.arguments(u.text)
 	folded, err := s.withSettings(u.text)
 	if err != nil {
@@ -58,7 +59,7 @@ func (s *session) execute(ctx context.Context, u unit, written string) error {
 	case err != nil:
 		return unfolded(&failedStatement{folded.Text, err}, u.text, folded)
 	case w != nil:
-		return unfolded(s.insert(ctx, u, w), u.text, folded)
+		return unfolded(s.insert(ctx, u, w, notes), u.text, folded)
 	}
 	if command, clients, ok := juno.CutTrial(u.text); ok {
 		w, err := s.ledger.ParseWrite("CALL "+command, args)

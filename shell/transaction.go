@@ -99,17 +99,17 @@ func (s *session) cosigned() bool {
 }
 
 // submit runs a statement that writes. Depending on the transaction and on the setting
-// juno.transactions (s.mode), its commands are sent now or buffered until COMMIT.
-func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
+// juno.transactions (s.mode), its commands are sent now or buffered until COMMIT. notes are the
+// warnings of the files that it reads.
+func (s *session) submit(
+	ctx context.Context, w *juno.Write, notes []query.Note,
+) (*transaction.Result, error) {
 	if err := s.checkPresent(); err != nil {
 		return nil, err
 	}
-	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
+	st := transaction.Statement{Write: w, Notes: notes, Mode: s.mode, Request: s.nextRequest()}
 	// Untried skips the dry run; see signingLedger.Cosigned.
 	st.Untried = s.cosigned()
-	st.Review = func(ctx context.Context, notes []query.Note) error {
-		return s.confirmRows(ctx, notes, len(w.Texts))
-	}
 	if s.ledger.Identity().Client == "" {
 		st.Mode = transaction.Immediate // Submit then reports that there is no key
 	}

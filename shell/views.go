@@ -17,7 +17,9 @@ import (
 
 // expanded calls run with a statement into which its temporary views and files have been expanded.
 // It makes an error of run refer to the text that the user wrote.
-func (s *session) expanded(ctx context.Context, text string, run func(text string) error) error {
+func (s *session) expanded(
+	ctx context.Context, text string, run func(*expand.Statement) error,
+) error {
 	scope := expand.Scope{
 		Views: s.views, Dialect: s.sql.Dialect, Args: s.arguments(text),
 		Remote: s.ledger.Identity().Remote,
@@ -28,12 +30,12 @@ func (s *session) expanded(ctx context.Context, text string, run func(text strin
 		return &failedStatement{text, err}
 	}
 	for _, warning := range statement.Warnings {
-		s.note("warning: " + warning)
+		s.note(warning.String())
 	}
 	if statement.Locking {
 		s.warnOfLocking()
 	}
-	err = run(statement.Text)
+	err = run(statement)
 	refusal, refused := errors.AsType[*juno.QueryError](err)
 	if !refused || statement.Text == text {
 		return err
@@ -72,7 +74,8 @@ func (s *session) changeViews(ctx context.Context, c *expand.Change) error {
 // probe runs a query on a new view that returns no rows. The ledger thereby checks the view's
 // definition, and probe records the columns in v.
 func (s *session) probe(ctx context.Context, v *expand.View) error {
-	return s.expanded(ctx, v.Probe(), func(text string) error {
+	return s.expanded(ctx, v.Probe(), func(e *expand.Statement) error {
+		text := e.Text
 		folded, err := s.withSettings(text)
 		if err != nil {
 			return err

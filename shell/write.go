@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/query"
 )
 
 // refusalsShown is how many refused rows of one statement are explained.
@@ -16,13 +17,13 @@ const refusalsShown = 10
 
 // insert runs an INSERT or a CALL, which has been translated into w. An INSERT has a command for
 // each row in w.Texts, unless the query w.Rows must compute the rows first. A CALL has one command,
-// and its w.Into is empty.
-func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
+// and its w.Into is empty. notes are the warnings of the files that the statement reads.
+func (s *session) insert(ctx context.Context, u unit, w *juno.Write, notes []query.Note) error {
 	if w.Into == "" {
 		u.text = w.Texts[0]
 		return s.call(ctx, u, w)
 	}
-	r, err := s.submit(ctx, w)
+	r, err := s.submit(ctx, w, notes)
 	e, ok := errors.AsType[*transaction.Error](err)
 	// A refusal without an index is not in the log: it was found before the command was sent, or it
 	// reports a replay as a duplicate.
@@ -42,6 +43,9 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 // inserted prints the outcomes of the rows of an INSERT. It returns an error unless all are
 // applied, buffered or skipped by ON CONFLICT, so a script ends at any refused row.
 func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Result) error {
+	for _, note := range r.Notes {
+		s.note(note.String())
+	}
 	for _, warning := range r.Warnings {
 		s.say(s.screen.errStyle.bad("warning:"), warning)
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden bytes anew")
@@ -208,7 +209,8 @@ func laterSamples(h Header) []sample {
 		{"request Query for notes", request(&Query{Text: "SELECT 1", Noted: true}), requestAgain},
 		{
 			"response End with notes",
-			AppendResponse(nil, h, &End{Reading: testReading(), Notes: &Notes{7, []string{"why"}}}),
+			AppendResponse(nil, h,
+				&End{Reading: testReading(), Notes: &Notes{7, query.Warnings("why")}}),
 			responseAgain,
 		},
 	}

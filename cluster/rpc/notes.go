@@ -5,7 +5,7 @@ import (
 	"juno/internal/query"
 )
 
-// warningsMax bounds the warnings of an answer.
+// warningsMax bounds the texts of warnings in an answer.
 const warningsMax = 16
 
 // Notes say why a query result may be misleading. For example, a node whose log begins at a
@@ -13,25 +13,44 @@ const warningsMax = 16
 // claim of one node. They are not signed, because releases that agree on the rows may differ in
 // their notes.
 //
-// Body: Lacks (uvarint), warnings (count, then a text each).
+// Body: Lacks (uvarint), texts (count, then a text each). A warning that casts doubt on the rows is
+// one text. A harmless warning is the same text twice in a row. A node that does not tell the two
+// apart sends each text once, so none of its warnings is taken for harmless.
 type Notes struct {
 	Lacks    juno.Index // the result omits the entries up to this index; 0 if it is complete
-	Warnings []string
+	Warnings []query.Note
 }
 
 // notesOf returns the notes of a result that has been read to its end, or nil if it has none.
 func notesOf(answer juno.Rows) *Notes {
 	rows := query.Wrap(answer)
-	warnings := rows.Warnings()
+	warnings := rows.WarningNotes()
 	if rows.Lacks() == 0 && len(warnings) == 0 {
 		return nil
 	}
-	return &Notes{rows.Lacks(), warnings[:min(len(warnings), warningsMax)]}
+	// The harmless warnings come last, so that they are the ones left out if there are too many.
+	var doubts, harmless []query.Note
+	for _, w := range warnings {
+		if w.Harmless {
+			harmless = append(harmless, w)
+		} else {
+			doubts = append(doubts, w)
+		}
+	}
+	doubts = doubts[:min(len(doubts), warningsMax)]
+	harmless = harmless[:min(len(harmless), (warningsMax-len(doubts))/2)]
+	return &Notes{rows.Lacks(), append(doubts, harmless...)}
 }
 
 func (n *Notes) appendTo(b []byte) []byte {
-	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(n.Lacks)), uint64(len(n.Warnings)))
-	for _, text := range n.Warnings {
+	var texts []string
+	for _, w := range n.Warnings {
+		if texts = append(texts, w.Text); w.Harmless {
+			texts = append(texts, w.Text)
+		}
+	}
+	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(n.Lacks)), uint64(len(texts)))
+	for _, text := range texts {
 		b = juno.AppendText(b, clip(text))
 	}
 	return b
@@ -42,7 +61,12 @@ func decodeNotedEnd(d *juno.Decoder) *End {
 	e := decodeEnd(d)
 	e.Notes = &Notes{Lacks: juno.Index(d.Uvarint())}
 	for range d.Count(warningsMax) {
-		e.Notes.Warnings = append(e.Notes.Warnings, d.Text(textBytesMax))
+		w := query.Note{Text: d.Text(textBytesMax), Warning: true}
+		if last := len(e.Notes.Warnings) - 1; last >= 0 && e.Notes.Warnings[last] == w {
+			e.Notes.Warnings[last].Harmless = true
+		} else {
+			e.Notes.Warnings = append(e.Notes.Warnings, w)
+		}
 	}
 	return e
 }

@@ -11,6 +11,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
+	"juno/internal/query"
 	"juno/internal/serve/backend"
 	"juno/internal/sql/expand"
 	"juno/internal/sql/restate"
@@ -90,7 +91,7 @@ func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool
 	if err != nil || s.Text == q.Text {
 		return err
 	}
-	printWarnings(c, s.Warnings)
+	printWarnings(c, query.Texts(s.Warnings))
 	// A malformed query is reported by the ledger, so the errors are ignored here.
 	before, _, _ := sql.Parameters(q.Text)
 	after, _, _ := sql.Parameters(s.Text)

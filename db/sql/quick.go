@@ -143,6 +143,9 @@ func (k *keptRows) Err() error {
 // Warnings implements query.Warned.
 func (k *keptRows) Warnings() []string { return query.Wrap(k.Partial).Warnings() }
 
+// WarningNotes implements query.Warned.
+func (k *keptRows) WarningNotes() []query.Note { return query.Wrap(k.Partial).WarningNotes() }
+
 // Close implements juno.Rows.
 func (k *keptRows) Close() error {
 	k.rows = nil

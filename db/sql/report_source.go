@@ -122,5 +122,8 @@ func (h reportHost) Lack() error { return h.run.lack() }
 // Warn implements books.Host.
 func (h reportHost) Warn(text string) { h.run.warnings.Warn(text) }
 
+// Inform implements books.Host.
+func (h reportHost) Inform(text string) { h.run.harmless.Warn(text) }
+
 // IsPending implements books.Host.
 func (h reportHost) IsPending(index juno.Index) bool { return h.run.isPending(int64(index)) }

@@ -71,7 +71,8 @@ type run struct {
 	accounts accountReads
 
 	env       types.Env
-	warnings  types.Warnings     // collects the warnings
+	warnings  types.Warnings     // collects the warnings that cast doubt on the rows
+	harmless  types.Warnings     // collects the others, which thus cannot crowd those out
 	indexHint string             // see tree.Statement
 	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }

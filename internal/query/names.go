@@ -11,13 +11,13 @@ func (s Settings) Map() map[string]string {
 	return named
 }
 
-// FromMap is the inverse of Map. It refuses an unknown name, an empty value, and a clock, which a
-// receipt never has.
+// FromMap is the inverse of Map. It refuses an unknown name, an empty value, and a clock or
+// Warnings, which a receipt never has.
 func FromMap(named map[string]string) (s Settings, err error) {
 	for _, f := range s.fields() {
 		*f.value = named[f.name]
 	}
-	if len(s.Map()) != len(named) || s.HasClock() {
+	if len(s.Map()) != len(named) || s.HasClock() || s.Warnings != "" {
 		return s, invalid(-1, "a setting is unknown or empty")
 	}
 	return s, nil

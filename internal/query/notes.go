@@ -10,6 +10,33 @@ type Note struct {
 	// Warning is set if the result may not mean what it seems to. Otherwise the note says that the
 	// result lacks entries.
 	Warning bool
+	// Harmless is set if the note casts no doubt on the rows, like the warning that a report was
+	// restated. Any other note keeps the rows from being written; see transaction.Fill.
+	Harmless bool
+}
+
+// Warnings makes a note of each text. The notes cast doubt on the rows.
+func Warnings(texts ...string) (all []Note) {
+	for _, text := range texts {
+		all = append(all, Note{Text: text, Warning: true})
+	}
+	return all
+}
+
+// HarmlessWarnings makes a note of each text. The notes cast no doubt on the rows.
+func HarmlessWarnings(texts ...string) (all []Note) {
+	for _, text := range texts {
+		all = append(all, Note{Text: text, Warning: true, Harmless: true})
+	}
+	return all
+}
+
+// Texts returns the text of each note.
+func Texts(notes []Note) (all []string) {
+	for _, n := range notes {
+		all = append(all, n.Text)
+	}
+	return all
 }
 
 // String returns the note as a line for a terminal.
@@ -31,10 +58,7 @@ func (r Rows) Notes() (all []Note) {
 	if last := r.Lacks(); last > 0 {
 		all = append(all, LacksNote(last))
 	}
-	for _, text := range r.Warnings() {
-		all = append(all, Note{Text: text, Warning: true})
-	}
-	return all
+	return append(all, r.WarningNotes()...)
 }
 
 // BareDateWarning returns the warning for a date that follows AS OF without DATE or TIMESTAMP.

@@ -62,5 +62,6 @@ func (r *reader) setting(s *Settings) error {
 		}
 		return invalid(r.at, "SET STATEMENT: unterminated quoted string")
 	}
-	return invalid(r.at, "SET STATEMENT: unknown setting, want dialect, timezone or quotients")
+	return invalid(r.at,
+		"SET STATEMENT: unknown setting, want dialect, timezone, quotients or warnings")
 }

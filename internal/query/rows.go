@@ -16,6 +16,8 @@ type Warned interface {
 	// Warnings returns one sentence for each reason why the result may not mean what it seems
 	// to. The list is complete only after the last row has been read.
 	Warnings() []string
+	// WarningNotes returns the same warnings, and says of each whether it is harmless.
+	WarningNotes() []Note
 }
 
 // Vouched is a query result that names the nodes that vouch for it.
@@ -41,11 +43,14 @@ func (r Rows) Lacks() juno.Index {
 }
 
 // Warnings implements Warned.
-func (r Rows) Warnings() []string {
-	var clean []string
+func (r Rows) Warnings() []string { return Texts(r.WarningNotes()) }
+
+// WarningNotes implements Warned.
+func (r Rows) WarningNotes() (clean []Note) {
 	if w, ok := r.Rows.(Warned); ok {
-		for _, text := range w.Warnings() {
-			clean = append(clean, juno.Clean(text))
+		for _, n := range w.WarningNotes() {
+			n.Text = juno.Clean(n.Text)
+			clean = append(clean, n)
 		}
 	}
 	return clean

@@ -22,10 +22,17 @@ type Settings struct {
 	Scope string
 	// StatementTime and TransactionTime are the fields of a Clock, in RFC 3339.
 	StatementTime, TransactionTime string
+	// Warnings is Accept if a write goes ahead although its query has warnings. It has no effect on
+	// a statement that only reads.
+	Warnings string
 }
 
-// Exact is the one value of Settings.Quotients.
-const Exact = "exact"
+const (
+	// Exact is the one value of Settings.Quotients.
+	Exact = "exact"
+	// Accept is the one value of Settings.Warnings.
+	Accept = "accept"
+)
 
 // field is a setting's name in the prefix, with the field of Settings that holds its value.
 type field struct {
@@ -45,6 +52,7 @@ func (s *Settings) fields() []field {
 		{"scope", &s.Scope},
 		{"statement_time", &s.StatementTime},
 		{"transaction_time", &s.TransactionTime},
+		{"warnings", &s.Warnings},
 	}
 }
 
@@ -73,8 +81,8 @@ func (s Settings) Over(defaults Settings) Settings {
 	return s
 }
 
-// Check refuses an unknown value of Dialect or Quotients. The other fields are checked where
-// they are used.
+// Check refuses an unknown value of Dialect, Quotients or Warnings. The other fields are checked
+// where they are used.
 func (s Settings) Check() error {
 	switch {
 	case s.Dialect != "" && s.Dialect != juno.DialectJuno && s.Dialect != juno.DialectPostgres:
@@ -82,6 +90,8 @@ func (s Settings) Check() error {
 			juno.DialectPostgres)
 	case s.Quotients != "" && s.Quotients != Exact:
 		return invalid(-1, "unknown value %.40q of quotients: want %s", s.Quotients, Exact)
+	case s.Warnings != "" && s.Warnings != Accept:
+		return invalid(-1, "unknown value %.40q of warnings: want %s", s.Warnings, Accept)
 	}
 	return nil
 }

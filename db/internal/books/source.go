@@ -61,8 +61,10 @@ type Host interface {
 	Err() error
 	// Lack notes that the result depends on entries that are not held, or fails if it must not.
 	Lack() error
-	// Warn adds a warning to the result.
+	// Warn adds a warning that casts doubt on the result, so that nothing is paid from it.
 	Warn(text string)
+	// Inform adds a warning that states a fact about a result that is certainly right.
+	Inform(text string)
 	// IsPending reports whether an entry belongs to the query's uncommitted transaction.
 	IsPending(index juno.Index) bool
 }

@@ -23,6 +23,10 @@ func (r *Reader) warnf(format string, args ...any) {
 	r.Host.Warn(fmt.Sprintf(format, args...))
 }
 
+func (r *Reader) informf(format string, args ...any) {
+	r.Host.Inform(fmt.Sprintf(format, args...))
+}
+
 // warnOfRestatements warns if the inputs of a report were changed after one of its periods was
 // closed. The inputs are the values that a report depends on and that later commands can change:
 // the kinds of accounts, the prices, and which entries are closing entries. The function inputs
@@ -65,7 +69,7 @@ func (r *Reader) warnOfRestatements(
 		}
 	}
 	if len(named) > namedMax {
-		r.warnf("the table restatements lists further changes of the closed period")
+		r.informf("the table restatements lists further changes of the closed period")
 	}
 	return err
 }
@@ -84,8 +88,8 @@ func (r *Reader) warnOfRestatement(change *Restatement, c Close) {
 	if c.Index != 0 && !r.Host.IsPending(c.Index) {
 		remedy = fmt.Sprintf("; AS OF %d gives the figures as closed", c.Index)
 	}
-	r.warnf("restated: %s changed %s after the books were closed through %s%s", by, change.Subject,
-		c.Through, remedy)
+	r.informf("restated: %s changed %s after the books were closed through %s%s", by,
+		change.Subject, c.Through, remedy)
 }
 
 // warnOfInputs is warnOfRestatements for one period. It does nothing if the inputs cover no days.
@@ -202,7 +206,7 @@ func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error 
 	// The error of Margin is ignored: it needs the balances of the closing day, which the report
 	// itself does not need, so the report must not fail without them.
 	if gain, err := reporter.Margin(p); err == nil && gain.Sign() != 0 {
-		r.warnf("the result from %s to %s includes %s %s from conversion accounts; these days "+
+		r.informf("the result from %s to %s includes %s %s from conversion accounts; these days "+
 			"were closed under rules version %d, and Juno 0.4.0 reported that amount as equity",
 			p.From, p.To, gain, l.currency, last.Rules)
 	}

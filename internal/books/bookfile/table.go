@@ -21,6 +21,9 @@ type Table struct {
 	// Warnings name the lines that are left out, and the cells that made a column text or may be
 	// misread.
 	Warnings []string
+	// Harmless has those of Warnings that only describe the file, and cast no doubt on how it is
+	// read.
+	Harmless map[string]bool
 	// Digest is the SHA-256 of the file's bytes, hexadecimal.
 	Digest string
 }
@@ -50,7 +53,7 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 	f := &File{options: o.shared, rows: spool{ctx: ctx}, headWidths: map[int]int{}}
 	f.options.inSQL, f.workbook = true, bytes.HasPrefix(content, []byte("PK\x03\x04"))
 	defer func() { err = errors.Join(err, f.Close()) }()
-	t := &tableReader{File: f, given: o}
+	t := &tableReader{File: f, given: o, table: Table{Harmless: map[string]bool{}}}
 	data := io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content)))
 	for _, step := range []func() error{
 		func() error { return t.readRows(data) },
@@ -142,7 +145,7 @@ func (t *tableReader) cutTitle() error {
 	usual, times := mostCommon(wide)
 	n := slices.IndexFunc(widths, func(width int) bool { return width >= usual })
 	if n > 0 && (times > 1 || n == len(widths)-1 && t.headerScore(t.data[n].cells) > 0) {
-		t.note("the lines before the header in line %d are left out", t.data[n].line)
+		t.inform("the lines before the header in line %d are left out", t.data[n].line)
 		t.data = t.data[n:]
 	}
 	return nil
@@ -212,7 +215,7 @@ func (t *tableReader) cutFooter() error {
 	case t.given.footer != nil:
 		t.data = t.data[:max(0, len(t.data)-*t.given.footer)]
 	case last > 0 && isTotal(t.data[last].cells):
-		t.note("line %d is left out as a total; footer => 0 keeps it", t.data[last].line)
+		t.inform("line %d is left out as a total; footer => 0 keeps it", t.data[last].line)
 		t.data, t.total = t.data[:last], &t.data[last]
 	// A last row that is shorter than the row before it may be a footer, but is kept.
 	case last > 0 && int(t.widths[t.data[last].index]) < len(t.columns) &&

@@ -93,7 +93,8 @@ func (t *tableReader) convertDates(i int) error {
 	}
 	timed := t.table.Columns[i].Type != typeDate
 	if timed && t.columns[i].role == roleDate {
-		t.note("column %s has times of day: append ::date to compare whole days", t.columnName(i))
+		t.inform("column %s has times of day: append ::date to compare whole days",
+			t.columnName(i))
 	}
 	for k, cells := range t.table.Rows {
 		switch day := t.date(&t.data[k]); {

@@ -131,8 +131,8 @@ func (t *tableReader) noteCurrencies(i int) {
 		first = cmp.Or(first, other)
 		return other != first
 	}) {
-		t.note("column %s has several currencies, such as %.20s and %.20s: group sums by it, and "+
-			"compare it in joins", t.columnName(i), first, other)
+		t.inform("column %s has several currencies, such as %.20s and %.20s: group sums by it, "+
+			"and compare it in joins", t.columnName(i), first, other)
 	}
 }
 

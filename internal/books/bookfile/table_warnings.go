@@ -28,6 +28,12 @@ var (
 	}
 )
 
+// inform adds a harmless warning; see Table.Harmless.
+func (t *tableReader) inform(format string, args ...any) {
+	t.note(format, args...)
+	t.table.Harmless[t.Notes[len(t.Notes)-1]] = true
+}
+
 func (t *tableReader) noteWarnings() error {
 	t.noteBrokenRows()
 	for i, c := range t.table.Columns {
@@ -99,6 +105,6 @@ func (t *tableReader) noteSuspectText(i int) {
 	case t.hasCell(i, eastAsianDate.MatchString):
 		t.note("column %s has dates in an unknown form, and compares as text", name)
 	case slices.ContainsFunc(sideMarks, marksSides):
-		t.note("column %s seems to mark debits and credits: group sums by it", name)
+		t.inform("column %s seems to mark debits and credits: group sums by it", name)
 	}
 }

@@ -44,9 +44,9 @@ type Statement struct {
 	// Query reads the rows of INSERT … SELECT, at quorum consistency or better. If it is nil,
 	// Ledger.Query is used.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
-	// Review, if it is set, gets the notes of that query before any row is written. Its error ends
-	// the statement.
-	Review func(context.Context, []query.Note) error
+	// Notes are the front end's own notes on the statement, such as the warnings of a file that it
+	// reads. Like the notes of the query, they can stop the write.
+	Notes []query.Note
 
 	returnsStatus bool // the application asks for the status of each row, so a refusal is no error
 }
@@ -88,9 +88,6 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	}
 	if err == nil && (buffered || s.repeated.inBlock) { // these cases below build all items
 		err = s.memory.Grow(ctx, s.memoryBytes()+s.growing.WholeMemory(st.Write))
-	}
-	if err == nil && st.Review != nil {
-		err = st.Review(ctx, notes)
 	}
 	if err != nil {
 		return nil, err
@@ -194,8 +191,8 @@ func (s *Session) CheckRows(ctx context.Context, w *juno.Write, mode Mode) error
 
 // fill computes the rows of INSERT … SELECT, and returns the notes of its query.
 func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error) {
-	if st.Rows == nil {
-		return nil, nil
+	if err := checkNotes(st.Write, st.Notes); err != nil || st.Rows == nil {
+		return nil, err
 	}
 	ctx = s.Timed(ctx, *st.Rows, false)
 	q, err := s.Read(ctx, *st.Rows)
@@ -210,20 +207,12 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 		return nil, err
 	}
 	defer rows.Close()
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		if err := st.Add(row); err != nil {
-			return nil, fail("22023", "row %d: column %v", len(st.Texts)+1, err).
-				advise("Nothing of the statement was written.")
-		}
-		if err := s.CheckRows(ctx, st.Write, st.Mode); err != nil {
-			return nil, err
-		}
-	}
-	notes := query.Wrap(rows).Notes()
+	notes, err := Fill(st.Write, rows, func() error { return s.CheckRows(ctx, st.Write, st.Mode) })
+	// Unlocked rows are right all the same, and COMMIT checks that they have not changed.
 	if s.leftUnlocked {
-		notes = append(notes, query.Note{Text: RowsNotLocked, Warning: true})
+		notes = append(notes, query.HarmlessWarnings(RowsNotLocked)...)
 	}
-	return notes, rows.Err()
+	return notes, err
 }
 
 // writeBuffered adds a statement to the block.

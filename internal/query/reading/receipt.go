@@ -67,6 +67,7 @@ func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
 	if !utf8.ValidString(r.Text) {
 		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
+	s.Warnings = "" // it changes no row, and verifiers refuse a setting that they do not know
 	r.Set(s)
 	receipt := &juno.QueryReceipt{SQL: r.Statement(), Settings: s.Map(), Args: slices.Clone(r.Args)}
 	run := juno.Query{Text: r.Text, Args: r.Args, At: r.At, Whole: true, Shared: true}

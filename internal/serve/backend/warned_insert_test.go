@@ -3,38 +3,58 @@
 package backend
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
 
-// warnedInsert pays once. Its alias has the name of a newer column, so its query warns.
-const warnedInsert = "INSERT INTO transfers (source, target, amount, currency, memo) " +
-	"SELECT 'cash', 'shop', 1 AS available, 'USD', 'warned' FROM accounts " +
-	"WHERE available > 0 LIMIT 1;"
+const (
+	acceptWarnings = "SET STATEMENT warnings = 'accept' FOR "
+	payShop        = "INSERT INTO transfers (source, target, amount, currency, memo) " +
+		"SELECT 'cash', 'shop', amount, 'USD', 'warned' FROM "
+	// warnedRows is one row. Its condition compares with NULL, which gives a warning.
+	warnedRows = "(SELECT 1 AS amount FROM currencies WHERE name = 'USD' OR name = NULL) x"
+)
 
-func TestPromptAsksBeforeWarnedInsert(t *testing.T) {
+func TestPromptRefusesWarnedInsert(t *testing.T) {
 	b := newQuotedBooks(t)
+	const insert = payShop + warnedRows + ";"
 	for _, step := range []struct {
 		typed string
 		want  int64
 	}{
-		{warnedInsert + "\n", 0},
-		{warnedInsert + "\nno", 0},
-		{"BEGIN;\n" + warnedInsert + "\nn\nCOMMIT;", 0},
-		{warnedInsert + "\ny", 1},
-		{strings.Replace(warnedInsert, "available > 0", "true", 1), 2},
+		{insert + "\ny", 0},
+		{"BEGIN;\n" + insert + "\nCOMMIT;", 0},
+		{"CREATE TEMP VIEW due AS SELECT * FROM " + warnedRows + ";\n" + payShop + "due;", 0},
+		{acceptWarnings + "\n" + insert + "\n" + insert, 1},
+		{"BEGIN;\n" + acceptWarnings + insert + "\nCOMMIT;", 2},
 	} {
 		b.typeLines(step.typed)
 		if got := b.count(countWithMemo, "warned"); got != step.want {
 			t.Fatalf("after %q: %d payments, want %d", step.typed, got, step.want)
 		}
 	}
-	got := b.run(warnedInsert, "")
-	if strings.Count(got, "newer column") != 1 || b.count(countWithMemo, "warned") != 3 {
-		t.Errorf("a script must warn once, and write: %s", got)
-	}
-	refused := strings.Replace(warnedInsert, "'cash', 'shop', 1", "'shop', 'cash', 1000000", 1)
-	if got := b.run(refused, ""); !strings.Contains(got, "newer column") {
-		t.Errorf("a refused statement lacks the warning: %s", got)
+}
+
+func TestWarningOfAFileStopsItsPayments(t *testing.T) {
+	b, path := newQuotedBooks(t), filepath.Join(t.TempDir(), "due.csv")
+	for _, c := range []struct {
+		file, prefix, shown string
+		payments            int64
+	}{
+		{"name,amount\nAnn,40.00\nBob,25.00\n,65.00\n", "", "nothing was written", 0},
+		{"name,amount\nAnn,40.00\nBob,25.00\nTotal,61.30\n", "", "nothing was written", 0},
+		{"name,amount\nAnn,40.00\nBob,25.00\n,65.00\n", acceptWarnings, "count as data", 3},
+		{"name,amount\nAnn,40.00\nBob,25.00\nTotal,65.00\n", "", "left out as a total", 2},
+		{"Payouts\n\nside,amount\nD,40.00\nC,25.00\n", "", "debits and credits", 2},
+	} {
+		mustSucceed(t, os.WriteFile(path, []byte(c.file), 0o600))
+		before := b.count(countWithMemo, "warned")
+		shown := b.run(c.prefix+payShop+"read_csv('"+path+"')", "")
+		got := b.count(countWithMemo, "warned") - before
+		if got != c.payments || !strings.Contains(shown, c.shown) {
+			t.Errorf("%q: %d payments, want %d and %q in %s", c.file, got, c.payments, c.shown, shown)
+		}
 	}
 }

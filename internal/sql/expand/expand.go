@@ -31,7 +31,7 @@ type Scope struct {
 type Statement struct {
 	Text string
 	// Warnings are about the files. Text has them as comments, so that a receipt shows them.
-	Warnings []string
+	Warnings []query.Note
 	// Locking says that the statement, or one of its views, has FOR UPDATE or FOR SHARE.
 	Locking bool
 

@@ -13,6 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sys/home"
 )
@@ -63,7 +64,8 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 		table.Digest + "\n"
 	for _, text := range table.Warnings {
 		warning := base + ": " + juno.Clean(text)
-		e.out.Warnings = append(e.out.Warnings, warning)
+		e.out.Warnings = append(e.out.Warnings,
+			query.Note{Text: warning, Warning: true, Harmless: table.Harmless[text]})
 		comments += "-- warning: " + warning + "\n"
 	}
 	rows := encode(table)

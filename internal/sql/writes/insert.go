@@ -237,6 +237,7 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 // the settings are longer than the text before the query.
 func (s *statement) queryText() string {
 	q, with := s.query, s.Settings
+	with.Warnings = "" // it concerns the front end, and the nodes need not know it
 	if !s.Profile.ExactNumbers {
 		with.Quotients = query.Exact
 	}

@@ -35,6 +35,7 @@ import (
 
 	"juno"
 	"juno/internal/command"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
 )
@@ -99,6 +100,7 @@ type statement struct {
 func (s *statement) newWrite() *juno.Write {
 	w := s.write
 	w.Columns, w.Returning = slices.Clone(w.Columns), slices.Clone(w.Returning)
+	w.AcceptsWarnings = s.Settings.Warnings == query.Accept
 	return &w
 }
 

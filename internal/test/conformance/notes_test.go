@@ -64,7 +64,8 @@ func TestLackingCellsReachEveryFrontEndOfCluster(t *testing.T) {
 func wantNote(t *testing.T, fronts map[string]front, text, want string, payments bool) {
 	asked := []string{text}
 	if payments {
-		asked = append(asked, "INSERT INTO transfers (source, target, amount, currency) "+text)
+		asked = append(asked,
+			acceptWarnings+"INSERT INTO transfers (source, target, amount, currency) "+text)
 	}
 	for name, f := range fronts {
 		for _, text := range asked {
@@ -84,7 +85,7 @@ type teller interface {
 	tell(t *testing.T, text string, prove bool) map[string]string
 }
 
-func isInsert(text string) bool { return strings.HasPrefix(text, "INSERT") }
+func isInsert(text string) bool { return strings.Contains(text, "INSERT") }
 
 func (f goFront) tell(t *testing.T, text string, _ bool) map[string]string {
 	if isInsert(text) {
