@@ -312,8 +312,8 @@ func (s *session) travel(to settings, value string) (settings, error) {
 }
 
 // show runs SHOW. juno.head is computed: it is the log index at which statements read. In a session
-// that may write, juno.transactions is the mode that the ledger can actually provide, and showing a
-// juno.request that is not set reserves new request numbers for the client.
+// that may write, showing a juno.request that is not set reserves new request numbers for the
+// client.
 func (s *session) show(p *portal) error {
 	name := strings.ToLower(p.of.statement.Name)
 	if name == "all" {

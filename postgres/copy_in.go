@@ -84,8 +84,8 @@ func (s *session) copyIn(p *portal) error {
 	}
 	if applied := r.Applied(); applied < r.Len() {
 		s.notice("WARNING", "23000", fmt.Sprintf("COPY is incomplete: %d of %d rows were refused",
-			r.Len()-applied, r.Len()), "The other rows stay in the ledger. After BEGIN, "+
-			"or with juno.transactions = strict, COPY applies all rows or none.")
+			r.Len()-applied, r.Len()), "The other rows stay in the ledger. "+
+			"With juno.transactions = strict, COPY applies all rows or none.")
 	}
 	s.complete("COPY", int64(r.Applied()))
 	return nil

@@ -190,7 +190,7 @@ func (s *session) backward(
 		if s.out.out, err = write(s.out.out, cursor.columns, row); err != nil {
 			return 0, err
 		}
-		if err := s.out.spill(); err != nil {
+		if err := s.makeSpace(); err != nil {
 			return 0, err
 		}
 	}

@@ -15,11 +15,9 @@
 //   - A command is a signed text that asks the ledger for a change. Once it is accepted, it becomes
 //     an entry of the ledger's log. The number of that entry, its index, is also called a position
 //     here.
-//   - The mode is the setting juno.transactions. In the mode strict, a transaction's writes are
-//     buffered and applied atomically. The mode atomic, the default, is the same, with the
-//     exceptions that transaction.Mode lists. For example, some writes with RETURNING are sent at
-//     once or row by row, and outside a block a statement that is too large for one atomic batch is
-//     committed in parts. The mode immediate sends every write at once.
+//   - The mode is the setting juno.transactions. In the mode strict, the default, a
+//     transaction's writes are buffered and applied atomically. The mode immediate sends each row
+//     at once, and refuses writes in a block.
 //   - A request number identifies a command, which is executed at most once under it. A client
 //     chooses one with SET juno.request, so that it can retry a write safely. A repeated command is
 //     replayed: it gets its first result again.
@@ -70,8 +68,7 @@
 // # What is written
 //
 // INSERT, CALL and COPY FROM become commands that the server signs, if it has a key and the user
-// may submit. The writes of a transaction are normally buffered, and submitted at COMMIT
-// (transaction.go). The type transaction.Mode states the exceptions.
+// may submit. The writes of a transaction are buffered, and submitted at COMMIT (transaction.go).
 //
 // # What is exact
 //

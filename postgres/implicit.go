@@ -1,16 +1,13 @@
 package postgres
 
 import (
-	"context"
-	"fmt"
-
 	"juno"
 	"juno/internal/command/transaction"
 )
 
 // implicit is the state of an implicit transaction: the statements of one simple query, or before
-// one Sync, outside a block. PostgreSQL runs them as one transaction, and so does Juno as far as
-// the mode allows. If some writes had to commit early, a later error names them.
+// one Sync, outside a block. PostgreSQL runs them as one transaction, and so does Juno, except in
+// the mode immediate. There each write commits by itself, and a later error names it.
 type implicit struct {
 	// started is true once s.tx has been started as read-only or read-write.
 	started bool
@@ -26,7 +23,8 @@ type implicit struct {
 	last bool
 	// open is true if s.tx is a transaction block that the server, and not the client, has begun.
 	open bool
-	// committed describes the writes that have committed early, for the message of a later error.
+	// committed describes the writes that have committed by themselves, for the message of a later
+	// error.
 	committed []string
 	// resent is set if an earlier transaction of the same message ended with COMMIT and was a
 	// retry: its request number was in the log already, at this index. The later writes of the
@@ -34,7 +32,7 @@ type implicit struct {
 	resent juno.Index
 }
 
-// committedShown is how many early commits an error names.
+// committedShown is how many of those writes an error names.
 const committedShown = 10
 
 // startImplicit begins a transaction for a statement that is in none.
@@ -61,36 +59,22 @@ func (s *session) openImplicit() {
 	}
 }
 
-// joinImplicit puts a write outside a block into the implicit transaction. In the mode atomic, some
-// writes cannot join the buffered ones (see transaction.Session.Joins). The buffered writes are
-// then committed first, and the write either begins a new transaction or commits by itself.
-func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) error {
-	if s.inBlock() {
+// joinImplicit puts a write outside a block into the implicit transaction, unless it is known to be
+// the only write and the last statement.
+func (s *session) joinImplicit(st *transaction.Statement) error {
+	if s.tx.State() != transaction.Idle || st.Mode == transaction.Immediate {
 		return nil
 	}
-	joins := func() bool { return st.Mode == transaction.Strict || s.tx.Joins(st) }
-	if !joins() && s.implicit.open && s.tx.Writes() > 0 {
-		if err := s.commitEarly(ctx); err != nil {
+	// In a pipeline, only the next message shows whether more follows. It is worth waiting for if
+	// the write is different outside a transaction: there it needs no trial for its RETURNING, and
+	// each of its rows has a request number of its own.
+	numbersRows := st.Request != 0 && (len(st.Texts) != 1 || st.Rows != nil)
+	if s.implicit.pipelined && (numbersRows || transaction.ReturnsOutcome(st.Write)) {
+		if last, err := s.in.onlySyncFollows(); last || err != nil {
 			return err
 		}
 	}
-	if joins() {
-		s.openImplicit()
-	}
-	return nil
-}
-
-// commitEarly commits the writes of an implicit transaction before its last statement.
-func (s *session) commitEarly(ctx context.Context) error {
-	s.implicit.open = false
-	o, err := s.tx.Commit(ctx)
-	if err != nil {
-		return unknownOutcome(err, "transaction")
-	}
-	s.confirmAnswers()
-	if o.Index != 0 && !o.Replayed {
-		s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
-	}
+	s.openImplicit()
 	return nil
 }
 

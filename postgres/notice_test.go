@@ -42,21 +42,19 @@ func TestRepeatedPostingsWarn(t *testing.T) {
 	conn, warnings := warned(t)
 	const debit, credit = "('alice', 'D', 1, 'USD', 'e')", "('bob', 'C', 1, 'USD', 'e')"
 	const pair, warning = debit + ", " + credit, `the postings of reference "e" repeat…`
-	for _, mode := range []string{"atomic", "strict"} {
-		for statements, want := range map[string]string{
-			pair + "; POST " + pair:                                 warning,
-			pair + "; POST " + credit + ", " + debit:                warning,
-			pair + "; POST " + debit + "; POST " + credit:           warning,
-			pair + ", " + pair:                                      "",
-			pair + "; POST " + strings.ReplaceAll(pair, "1", "1.0"): warning,
-			pair + "; POST " + strings.ReplaceAll(pair, "bob", "alice") +
-				"; POST " + pair: "",
-		} {
-			wantAnswer(t, conn, "SET juno.transactions = "+mode+"; BEGIN; POST "+statements+
-				"; BALANCE; ROLLBACK", "…\n85.5\nSELECT 1\nROLLBACK\n")
-			if got := warnings(); !fits(got, want) {
-				t.Errorf("%s, %s: got %q, want %q", mode, statements, got, want)
-			}
+	for statements, want := range map[string]string{
+		pair + "; POST " + pair:                                 warning,
+		pair + "; POST " + credit + ", " + debit:                warning,
+		pair + "; POST " + debit + "; POST " + credit:           warning,
+		pair + ", " + pair:                                      "",
+		pair + "; POST " + strings.ReplaceAll(pair, "1", "1.0"): warning,
+		pair + "; POST " + strings.ReplaceAll(pair, "bob", "alice") +
+			"; POST " + pair: "",
+	} {
+		wantAnswer(t, conn, "BEGIN; POST "+statements+"; BALANCE; ROLLBACK",
+			"…\n85.5\nSELECT 1\nROLLBACK\n")
+		if got := warnings(); !fits(got, want) {
+			t.Errorf("%s: got %q, want %q", statements, got, want)
 		}
 	}
 }

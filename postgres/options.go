@@ -16,8 +16,8 @@ type Options struct {
 	Logins map[string]Login
 	// Sign, if not nil, signs the writes of all users who may write. They all act as this client.
 	Sign Signer
-	// Transactions is the setting juno.transactions that sessions begin with: "atomic" (default),
-	// "strict" or "immediate". With any other value every connection is refused.
+	// Transactions is the setting juno.transactions that sessions begin with: "strict" (default)
+	// or "immediate". With any other value every connection is refused.
 	Transactions string
 	// TLS, if not nil, encrypts the connections of clients that request encryption.
 	TLS *tls.Config

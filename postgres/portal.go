@@ -401,7 +401,7 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 			if s.out.out, err = write(s.out.out, p.columns, row); err != nil {
 				return err
 			}
-			if err := s.out.spill(); err != nil {
+			if err := s.makeSpace(); err != nil {
 				return err
 			}
 			count++

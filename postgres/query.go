@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
 	"juno/postgres/dialect"
@@ -55,9 +56,14 @@ func (s *session) query(body []byte) {
 	}
 }
 
-// makeSpace keeps the responses to the earlier statements of a long text from piling up. They are
-// sent, unless they must wait for a commit (see returning.go). Then their memory is reserved.
+// makeSpace keeps the responses to a long text, or the rows of a long result, from piling up. They
+// are sent, unless they must wait for a commit (see returning.go). Then their memory is reserved.
 func (s *session) makeSpace() error {
+	if len(s.out.out) >= heldBytesMax {
+		if err := s.releaseRows(); err != nil {
+			return err
+		}
+	}
 	if len(s.held) > 0 || len(s.deferred) > 0 {
 		return s.reserveOutput(0)
 	}
@@ -98,9 +104,6 @@ func (s *session) once(one juno.Statement) error {
 	p := &portal{of: of}
 	defer p.close()
 	if err := s.allowed(statement); err != nil {
-		return err
-	}
-	if err := s.releaseBefore(statement); err != nil {
 		return err
 	}
 	switch statement.Verb {
@@ -182,6 +185,10 @@ func (s *session) parse(m *pgproto3.Parse) error {
 		return fail("22021", "the text of the statement is not UTF-8")
 	}
 	if m.Name != "" && s.statements[m.Name] != nil {
+		// pgx prepares its statements again after an error, and expects PostgreSQL's answer.
+		if s.tx.State() == transaction.Failed {
+			return transaction.ErrAborted
+		}
 		return fail("42P05", "prepared statement %q already exists", m.Name)
 	}
 	s.forget(m.Name)

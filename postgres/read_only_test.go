@@ -47,7 +47,7 @@ func TestReadOnlyRefusesEveryWrite(t *testing.T) {
 	testenv.Slow(t)
 	ledger, alice := shop(t)
 	head := ledger.Head().Index
-	for _, mode := range []string{"atomic", "strict", "immediate"} {
+	for _, mode := range []string{"strict", "immediate"} {
 		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: mode}))
 		simple(t, conn, "PREPARE pay AS "+everyWrite[0])
 		for _, way := range readOnlyWays {

@@ -7,10 +7,9 @@ import (
 	"juno/postgres/dialect"
 )
 
-// Drivers add RETURNING * to the statements of a batch by themselves. Those rows include log
-// positions, which are known only after the commit, and the batch must still apply atomically. So
-// the rows are held: they stay in the output buffer with NULL positions, and are rewritten there
-// after the commit.
+// The rows of RETURNING may include log positions, which are known only after the commit. The
+// statements of a query or a batch must still apply atomically. So the rows are held: they stay in
+// the output buffer with NULL positions, and are rewritten there after the commit.
 
 // heldBytesMax is how much output may wait for a commit. The largest transaction needs less.
 const heldBytesMax = 128 << 20
@@ -37,25 +36,6 @@ func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
 		out, err = appendRow(out, h.columns, h.result.Rows[i].Values)
 	}
 	return out, err
-}
-
-// awaitsCommit reports whether the rows of a write's RETURNING * are to be held until its implicit
-// transaction commits. Nothing is held in a client's block, or in the mode immediate. Otherwise
-// they are held if the transaction has earlier buffered writes, or if further statements follow. A
-// write that is alone in its transaction commits at once instead. In the mode atomic, so does a
-// write if it or its transaction has a request number, because the retry must be the same command.
-func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
-	switch {
-	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,
-		st.Mode == transaction.Atomic && (st.Request != 0 || s.tx.Request() != 0):
-		return false, nil
-	case s.tx.Buffered() > 0:
-		return true, nil
-	case s.implicit.pipelined:
-		last, err := s.in.onlySyncFollows()
-		return !last, err
-	}
-	return !s.implicit.last, nil
 }
 
 // sendReturned adds the rows of RETURNING to the output.
@@ -87,23 +67,26 @@ func (s *session) confirmAnswers() {
 	s.out.out = append(out, s.out.out[copied:]...)
 }
 
-// releaseRows lets held rows be sent before their transaction ends. The mode atomic promises their
-// positions, so it commits. The mode strict promises atomicity, so the positions stay NULL.
+// releaseRows lets held rows be sent before their transaction ends, with NULL positions. If a
+// statement has asked for a position by name, it returns an error instead. It then removes the
+// held rows from the output, because the client would take their NULL for a position.
 func (s *session) releaseRows() error {
-	if len(s.held) > 0 && s.mode() == transaction.Atomic {
-		return s.cancelable(s.commitEarly)
-	}
-	s.held = nil
-	return nil
-}
-
-// releaseBefore releases held rows before a statement that could read their positions, or send
-// output.
-func (s *session) releaseBefore(c *dialect.Statement) error {
-	switch c.Verb {
-	case dialect.Insert, dialect.Call, dialect.Execute, dialect.Empty, dialect.Commit,
-		dialect.Rollback:
+	if len(s.held) == 0 {
 		return nil
 	}
-	return s.releaseRows()
+	err := s.tx.StopAwaiting()
+	if err != nil {
+		s.out.out = s.out.out[:s.held[0].start]
+	}
+	s.held = nil
+	return err
+}
+
+// releaseBefore releases held rows before a statement after which the client must get its responses
+// without a commit: BEGIN takes the writes into its block, and COPY FROM waits for the client.
+func (s *session) releaseBefore(c *dialect.Statement) error {
+	if c.Verb == dialect.Begin && c.Name == "" || c.Verb == dialect.Copy && c.Copy.From {
+		return s.releaseRows()
+	}
+	return nil
 }

@@ -164,7 +164,7 @@ func (s *session) end() {
 		s.catalogs.close()
 	}
 	if s.process != 0 {
-		_ = s.rollback("connection ended in a transaction") // nobody is left to tell
+		s.rollback()
 		s.server.leave(s)
 	}
 }

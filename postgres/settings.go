@@ -62,7 +62,7 @@ var known = map[string]setting{
 	"juno.exact":                  {value: exactNumeric, read: readExact},
 	"juno.head":                   {fixed: true},
 	settingPartial:                {value: "off", read: readSwitch},
-	transaction.ModeSetting:       {value: string(transaction.Atomic), read: readMode},
+	transaction.ModeSetting:       {value: string(transaction.Strict), read: readMode},
 	settingRequest:                {read: readRequest},
 	settingRows:                   {value: "1", read: readRows},
 	settingRead:                   {read: readReading},

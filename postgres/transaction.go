@@ -3,8 +3,6 @@ package postgres
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"strings"
 
 	"juno"
@@ -64,13 +62,19 @@ func (s *session) startTransaction(c *dialect.Statement) error {
 		}
 		s.implicit.open = false
 		s.block = block{before: s.implicit.before}
-	// This is SET TRANSACTION outside a block. Only its access mode applies.
+	// This is SET TRANSACTION outside a block. As in PostgreSQL, it applies to the rest of the
+	// implicit transaction, and warns unless that is a query of several statements.
 	case !s.inBlock():
-		if !s.implicit.script || c.Isolation != "" {
+		if c.Isolation != "" {
+			s.openImplicit()
+		}
+		if !s.implicit.script || c.Isolation != "" && !s.implicit.open {
 			s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks",
 				"")
 		}
-		return s.setAccess(c)
+		if !s.implicit.open {
+			return s.setAccess(c)
+		}
 	case c.Name == "":
 		s.notice("WARNING", "25001", "there is already a transaction in progress", "")
 	}
@@ -102,9 +106,10 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 			s.settings.request = number
 			s.numbering.tried = 0
 		}
-		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
-		// Outside a block, earlier statements of the same message may have committed already. The
-		// client must not be told that they were rolled back.
+		tag = "ROLLBACK"
+		s.rollback()
+		// In the mode immediate, earlier statements of the same message may have committed already.
+		// The client must not be told that they were rolled back.
 		if !explicit && len(s.implicit.committed) > 0 {
 			err = fail("25000", "cannot roll back outside a transaction block").
 				advise("Send BEGIN first.")
@@ -131,17 +136,11 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	return err
 }
 
-// rollback discards a transaction. It returns an error if some writes were committed already and
-// cannot be undone. The operator is warned of that too, because the client may have gone, or may
-// discard the error, as Django does. cause begins the warning.
-func (s *session) rollback(cause string) error {
+// rollback discards a transaction.
+func (s *session) rollback() {
 	s.closeDiscarded(0)
 	s.held = nil
-	err := s.tx.Rollback()
-	if err != nil {
-		s.server.options.Warn(fmt.Sprintf("%s: %v", cause, err))
-	}
-	return err
+	s.tx.Rollback()
 }
 
 // commit submits the buffered writes of the transaction.
@@ -151,7 +150,8 @@ func (s *session) commit() error {
 		// after the writes were buffered.
 		if s.settings.committed().request == 0 && s.tx.Buffered() > 0 {
 			if err := s.tx.Number(ctx, s.settings.request); err != nil {
-				return errors.Join(err, s.tx.Rollback())
+				s.tx.Rollback()
+				return err
 			}
 		}
 		_, err := s.tx.Commit(ctx)
@@ -172,18 +172,11 @@ func (s *session) commit() error {
 // abort fails the transaction that a statement is in, and returns its error as the client gets it.
 func (s *session) abort(err error) error {
 	if s.tx.Fail(); s.implicit.open {
-		s.closeDiscarded(0)
-		// The field implicit.committed lists the writes that the rollback cannot undo.
-		_ = s.tx.Rollback()
+		s.rollback()
 		s.implicit.open = false
 	}
 	if s.implicit.started && !s.inBlock() {
 		s.putBack(s.implicit.before)
-	}
-	// Add to the error which writes stay committed. A transaction.Error with SQLSTATE 25000
-	// (invalid transaction state) already names the ones of its own transaction.
-	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" {
-		err = transaction.WithCommitted(err, s.tx.Committed())
 	}
 	return transaction.WithCommitted(err, strings.Join(s.implicit.committed, ", "))
 }

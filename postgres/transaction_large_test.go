@@ -78,25 +78,32 @@ func TestLargeTransaction(t *testing.T) {
 func TestPastTheLimit(t *testing.T) {
 	testenv.Long(t)
 	const n = juno.AtomicCommandsMax + 5000
-	ledger, conn := payer(t, n-1)
+	ledger, conn := payer(t, n)
 	lines, before := payroll("a", n), ledger.Head()
-	for _, begin := range []string{"BEGIN", "ROLLBACK; SET juno.transactions = strict"} {
+	for _, begin := range []string{"BEGIN", "ROLLBACK"} {
 		simple(t, conn, begin)
 		if got := copyPayments(t, conn, lines); !fits(got, "54000 …") {
 			t.Errorf("%s: got %s", begin, got)
 		}
 	}
-	simple(t, conn, "RESET juno.transactions")
-	if got := copyPayments(t, conn, lines); !fits(got, fmt.Sprintf("23514 …row %d was…", n)) {
-		t.Errorf("got %s", got)
-	}
 	if ledger.Head() != before {
 		t.Error("a statement that was refused as a whole is in the log")
 	}
-	ledger.send(t, "AdjustAccount payer 1 USD")
+	simple(t, conn, "SET juno.transactions = immediate")
 	if got := copyPayments(t, conn, lines); got != fmt.Sprint("COPY ", n) {
 		t.Errorf("got %s", got)
 	}
+}
+
+// These rows fit into the bytes of a transaction, but need more than its gas.
+func TestPastTheGas(t *testing.T) {
+	testenv.Long(t)
+	ledger, alice := shop(t)
+	ledger.send(t, `Open "cash" floor none`, `SetQuota "alice" 1000000000`)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	wantAnswer(t, conn, "INSERT INTO transfers (source, target, amount, currency, memo) SELECT "+
+		"'cash', 'bob', 1, 'USD', repeat('x', 9000) FROM generate_series(1, 1500)", "54000 …gas…")
+	wantAnswer(t, conn, "SELECT count(*) FROM transfers WHERE source = 'cash'", "0\nSELECT 1\n")
 }
 
 // metered is a ledger that counts the bytes of the uncommitted writes in its queries.

@@ -170,9 +170,9 @@ func TestCopyInTransaction(t *testing.T) {
 		{"BEGIN", transfers, good + good, "COPY 2", "ROLLBACK", "87.5"},
 		{"BEGIN", transfers, good + bad, "23514", "COMMIT", "87.5"},
 		{"BEGIN", transfers, good + good, "COPY 2", "COMMIT", "85.5"},
-		{"SET juno.transactions = strict", transfers, good + bad, "23514", "", "85.5"},
+		{"", transfers, good + bad, "23514", "", "85.5"},
 		{
-			"RESET juno.transactions", "postings (reference, account, side, amount, currency)",
+			"", "postings (reference, account, side, amount, currency)",
 			"a,alice,D,1,USD\nb,alice,D,2,USD\na,bob,C,1,USD\nb,bob,C,2,USD\n",
 			"COPY 4", "", "82.5",
 		},
@@ -188,14 +188,12 @@ func TestCopyInTransaction(t *testing.T) {
 // Several Executes before one Sync, as in a JDBC batch.
 func TestPipeline(t *testing.T) {
 	testenv.Slow(t)
-	for _, c := range []struct{ mode, second, message, balance string }{
-		{"atomic", "99", "too little", "87.5"},
-		{"atomic", "2", "", "84.5"},
-		{"strict", "99", "too little", "87.5"},
-		{"strict", "2", "", "84.5"},
+	for _, c := range []struct{ second, message, balance string }{
+		{"99", "too little", "87.5"},
+		{"2", "", "84.5"},
 	} {
 		ledger, alice := shop(t)
-		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: c.mode}))
+		conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 		var batch pgconn.Batch
 		for _, amount := range []string{"1", c.second} {
 			batch.ExecParams(shorthands.Replace("PAY <$1>"), [][]byte{[]byte(amount)},

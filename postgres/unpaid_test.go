@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -22,6 +23,7 @@ func TestReturningAllInBatch(t *testing.T) {
 	testenv.Slow(t)
 	const (
 		pay, refused = "PAY <1> RETURNING *", "PAY <99>"
+		position     = "PAY <1> RETURNING log_index"
 		named        = "INSERT INTO transfers (source, target, amount, currency, reference) " +
 			"VALUES ('alice', 'bob', 1, 'USD', 'r') RETURNING *"
 		lines = "INSERT INTO postings (account, side, amount, currency, reference) " +
@@ -29,37 +31,40 @@ func TestReturningAllInBatch(t *testing.T) {
 		newest = "SELECT max(log_index) FROM transfers"
 	)
 	for _, c := range []struct {
-		modes, script  string
+		script         string
 		state, balance string
 		indexes        string // the first column of all rows, if nothing fails
 	}{
-		{"atomic strict", pay + ";" + refused, "23514", unpaid, ""},
-		{"atomic strict", pay + ";" + refused + " RETURNING *", "23514", unpaid, ""},
-		{"atomic strict", "PAY <1>;" + refused + " RETURNING *", "23514", unpaid, ""},
-		{"atomic strict", pay + ";ROLLBACK", "", unpaid, ""},
-		{"atomic strict", pay + ";COMMIT", "", "86.5\n…", "10"},
-		{"atomic strict", pay, "", "86.5\n…", "10"},
-		{"strict", pay + ";SELECT missing", "42703", unpaid, ""},
-		{"strict", pay + ";" + pay, "", "85.5\n…", "10 10"},
-		{"strict", pay + ";SELECT 7", "", "86.5\n…", " 7"},
-		{"atomic", pay + ";PAY <1>;PAY <1>, <1> RETURNING *", "", "83.5\n…", "11 13 14"},
-		{"atomic", pay + ";" + newest, "", "86.5\n…", "10 10"},
-		{"atomic", pay + ";BEGIN;PAY <1>;ROLLBACK", "", "86.5\n…", "10"},
-		{"atomic", named + ";" + named, "", "86.5\n…", "10 10"},
-		{"atomic", named + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 11 11 10"},
-		{"atomic", lines + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 10 10 10 11"},
+		{pay + ";" + refused, "23514", unpaid, ""},
+		{pay + ";" + refused + " RETURNING *", "23514", unpaid, ""},
+		{"PAY <1>;" + refused + " RETURNING *", "23514", unpaid, ""},
+		{pay + ";ROLLBACK", "", unpaid, ""},
+		{pay + ";COMMIT", "", "86.5\n…", "10"},
+		{pay, "", "86.5\n…", "10"},
+		{pay + ";SELECT missing", "42703", unpaid, ""},
+		{pay + ";" + pay, "", "85.5\n…", "11 12"},
+		{pay + ";SELECT 7", "", "86.5\n…", "10 7"},
+		{pay + ";PAY <1>;PAY <1>, <1> RETURNING *", "", "83.5\n…", "11 13 14"},
+		{pay + ";" + newest, "", "86.5\n…", "10 "},
+		{pay + ";BEGIN;PAY <1>;ROLLBACK", "", unpaid, ""},
+		{pay + ";BEGIN;COMMIT", "", "86.5\n…", ""},
+		{position + ";" + position, "", "85.5\n…", "11 12"},
+		{position + ";SELECT 1 / 0", "22012", unpaid, ""},
+		{position + ";BEGIN;COMMIT", "0A000", unpaid, ""},
+		{lines + ";" + lines, "23505", unpaid, ""},
+		{named + ";" + named, "", "86.5\n…", "10 10"},
+		{named + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 11 11 10"},
+		{lines + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 10 10 10 11"},
 	} {
-		for mode := range strings.FieldsSeq(c.modes) {
-			for _, simple := range []bool{false, true} {
-				ledger, alice := shop(t)
-				conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: mode}))
-				indexes, err := firstCells(t, conn.PgConn(), shorthands.Replace(c.script), simple)
-				if err != nil && stateOf(err) != c.state ||
-					err == nil && (c.state != "" || indexes != c.indexes) {
-					t.Errorf("%s, simple %t: %+v: got %q, %v", mode, simple, c, indexes, err)
-				}
-				wantAnswer(t, conn, "BALANCE", c.balance)
+		for _, simple := range []bool{false, true} {
+			ledger, alice := shop(t)
+			conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+			indexes, err := firstCells(t, conn.PgConn(), shorthands.Replace(c.script), simple)
+			if err != nil && stateOf(err) != c.state ||
+				err == nil && (c.state != "" || indexes != c.indexes) {
+				t.Errorf("simple %t: %+v: got %q, %v", simple, c, indexes, err)
 			}
+			wantAnswer(t, conn, "BALANCE", c.balance)
 		}
 	}
 }
@@ -98,22 +103,35 @@ func TestReturningAllInLongBatch(t *testing.T) {
 	wantAnswer(t, conn, "BALANCE", unpaid)
 }
 
-// A client that waits for its row before it sends Sync gets the position.
-func TestReturningAllBeforeFlush(t *testing.T) {
-	ledger, alice := shop(t)
-	r := newRaw(t, listen(t, ledger, Options{Sign: alice}))
-	r.ask('2', &pgproto3.Parse{Query: shorthands.Replace("PAY <1> RETURNING *")}, &pgproto3.Bind{},
-		&pgproto3.Execute{}, &pgproto3.Flush{})
-	m, err := r.Receive()
-	if row, ok := m.(*pgproto3.DataRow); !ok || string(row.Values[0]) != "10" {
-		t.Errorf("got %v, %v; want log_index 10", m, err)
+// Nothing commits before Sync, so a client that waits for its row before then gets no position.
+func TestReturningBeforeFlush(t *testing.T) {
+	messages := map[string]string{"*": "12DC", "replayed": "12DC", "log_index": "12E"}
+	for columns, want := range messages {
+		ledger, alice := shop(t)
+		url := listen(t, ledger, Options{Sign: alice})
+		got := newRaw(t, url).ask(want[len(want)-1],
+			&pgproto3.Parse{Query: shorthands.Replace("PAY <1> RETURNING " + columns)},
+			&pgproto3.Bind{}, &pgproto3.Execute{}, &pgproto3.Flush{})
+		if got != want {
+			t.Errorf("RETURNING %s: got the messages %s, want %s", columns, got, want)
+		}
+		wantAnswer(t, connect(t, url), "BALANCE", unpaid)
 	}
+}
+
+// The rows wait for their positions even if a long result follows.
+func TestReturningBeforeLongResult(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	wantAnswer(t, conn, fmt.Sprintf("PAY <1> RETURNING log_index; "+
+		"SELECT repeat('x', 256) FROM generate_series(1, %d)", flushBytes/128),
+		"10\nINSERT 0 1\nx…")
 }
 
 // Some drivers close their portal or send Flush between a statement and its Sync.
 func TestReturningAllAloneHasItsPosition(t *testing.T) {
 	ledger, alice := shop(t)
-	r := newRaw(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
+	r := newRaw(t, listen(t, ledger, Options{Sign: alice}))
 	r.ask('2', &pgproto3.Parse{Query: shorthands.Replace("PAY <1> RETURNING *")}, &pgproto3.Bind{},
 		&pgproto3.Execute{}, &pgproto3.Close{ObjectType: 'P'}, &pgproto3.Flush{}, &pgproto3.Sync{})
 	m, err := r.Receive()

@@ -133,9 +133,10 @@ func (s *session) submit(
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
-	if st.Awaited, err = s.awaitsCommit(&st); err != nil {
+	if err := s.joinImplicit(&st); err != nil {
 		return nil, err
 	}
+	st.Implicit = s.implicit.open
 	err = s.cancelable(func(ctx context.Context) (err error) {
 		if w.Rows != nil {
 			s.watchClient()
@@ -144,10 +145,6 @@ func (s *session) submit(
 		if err := s.checkLost(ctx); err != nil {
 			return err
 		}
-		if err := s.joinImplicit(ctx, &st); err != nil {
-			return err
-		}
-		st.Implicit = s.implicit.open
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})

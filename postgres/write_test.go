@@ -32,9 +32,10 @@ func TestWrite(t *testing.T) {
 			"13.75\nSELECT 1\n",
 		},
 		{
-			pay + "('alice', 'bob', 1, 'USD'), ('alice', 'bob', 1000, 'USD') " +
-				"RETURNING status, amount",
-			"applied|1\nrefused|1000\nINSERT 0 1\n",
+			"SET juno.transactions = immediate; " + pay +
+				"('alice', 'bob', 1, 'USD'), ('alice', 'bob', 1000, 'USD') " +
+				"RETURNING status, amount; RESET juno.transactions",
+			"SET\napplied|1\nrefused|1000\nINSERT 0 1\nRESET\n",
 		},
 		{pay + "('alice', 'nobody', 1, 'USD')", "23503 no account nobody; create it with " +
 			"Open \"nobody\"\n"},

@@ -24,7 +24,7 @@ type Options struct {
 	Args []string
 	// Format is how answers are printed; empty stands for FormatTable.
 	Format string
-	// Transactions is the setting juno.transactions: "atomic" (default), "strict" or "immediate".
+	// Transactions is the setting juno.transactions: "strict" (default) or "immediate".
 	Transactions string
 	// HistoryFile keeps what was entered for the next session; empty: nothing is kept.
 	HistoryFile string

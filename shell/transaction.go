@@ -98,9 +98,8 @@ func (s *session) cosigned() bool {
 	return ok && ledger.Cosigned()
 }
 
-// submit runs a statement that writes. Depending on the transaction and on the setting
-// juno.transactions (s.mode), its commands are sent now or buffered until COMMIT. notes are the
-// warnings of the files that it reads.
+// submit runs a statement that writes. In a transaction, its commands are buffered until COMMIT.
+// notes are the warnings of the files that it reads.
 func (s *session) submit(
 	ctx context.Context, w *juno.Write, notes []query.Note,
 ) (*transaction.Result, error) {
@@ -110,8 +109,10 @@ func (s *session) submit(
 	st := transaction.Statement{Write: w, Notes: notes, Mode: s.mode, Request: s.nextRequest()}
 	// Untried skips the dry run; see signingLedger.Cosigned.
 	st.Untried = s.cosigned()
+	// A trial needs a client. If there is none, only Submit can tell why.
 	if s.ledger.Identity().Client == "" {
-		st.Mode = transaction.Immediate // Submit then reports that there is no key
+		_, err := s.ledger.Submit(ctx, nil, juno.Batch, nil)
+		return nil, cmp.Or(err, errors.New("no client signs in this shell"))
 	}
 	// Outside a block, the statement is a transaction of its own. The argument of Start is
 	// readOnly, which is never the default in the shell.
@@ -290,9 +291,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	settings.mode, s.block = ended.lastingMode, block{}
 	s.restore(ended.saved[0])
 	if c.Verb == dialect.Rollback || state == transaction.Failed {
-		if err := s.txn.Rollback(); err != nil {
-			return err
-		}
+		s.txn.Rollback()
 		return s.tag("ROLLBACK")
 	}
 	started := s.now()
@@ -311,7 +310,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	return s.committed(ctx, &o, s.now().Sub(started))
 }
 
-// setMode runs SET and RESET of juno.transactions, which says when writes are sent to the ledger.
+// setMode runs SET and RESET of juno.transactions, which says whether rows apply one by one.
 func (s *session) setMode(c *dialect.Statement) error {
 	mode, err := s.initialMode, error(nil)
 	if c.Verb == dialect.Set && !c.Default {
@@ -350,21 +349,16 @@ func (s *session) tag(text string) error {
 }
 
 // abandon rolls back a block that is open when the shell ends, and returns the exit code. If that
-// discards writes or fails, a code of success becomes ExitFailed.
+// discards writes, a code of success becomes ExitFailed.
 func (s *session) abandon(code int) int {
 	buffered := s.txn.Buffered()
-	err := s.txn.Rollback()
-	if buffered > 0 {
-		s.say(s.screen.errStyle.bad("error:"), "the transaction was not committed: "+
-			count(int64(buffered), "write is", "writes are")+" discarded")
+	s.txn.Rollback()
+	if buffered == 0 {
+		return code
 	}
-	if err != nil {
-		s.problem(unit{}, err)
-	}
-	if buffered > 0 || err != nil {
-		return cmp.Or(code, ExitFailed)
-	}
-	return code
+	s.say(s.screen.errStyle.bad("error:"), "the transaction was not committed: "+
+		count(int64(buffered), "write is", "writes are")+" discarded")
+	return cmp.Or(code, ExitFailed)
 }
 
 // resendHint adds advice to an error that leaves the outcome of a write unknown, and returns any

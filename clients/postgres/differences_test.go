@@ -37,42 +37,19 @@ func expect(client, check, answer string) (expected, marks string) {
 // letter is the footnote mark of a difference.
 func letter(i int) string { return string(rune('a' + i)) }
 
-// deviation is how the programs of a scenario end on Juno in one mode, and not on PostgreSQL.
+// deviation is how the programs of a scenario end on Juno, and not on PostgreSQL.
 type deviation struct {
-	mode      string
-	scenarios []string
-	reason    string // for the page
-	balances  string
-	message   string            // a part of the exception's
-	printed   map[string]string // by library; the others are not affected
+	scenario string
+	reason   string // for the page
+	balances string
+	message  string            // a part of the exception's
+	printed  map[string]string // by library; the others are not affected
 }
 
 var deviations = []deviation{{
-	mode: "atomic", scenarios: []string{"log_index second", "log_index rollback"},
-	balances: "90 10 0",
-	reason:   "the first payment stays, and the rollback raises `25000`",
-	message:  "cannot roll back what is already committed: entry ",
-	printed: map[string]string{
-		"SQLAlchemy ORM": `"InternalError 25000"`, "SQLAlchemy Core": `"InternalError 25000"`,
-		"knex": `"DatabaseError 25000"`, "Drizzle": `"DrizzleQueryError 25000"`,
-		"JDBC": `"PSQLException 25000"`,
-	},
-}, {
-	mode: "atomic", scenarios: []string{"log_index second"}, balances: "90 10 0",
-	reason:  "the first payment stays, and the error of the second names its entry",
-	message: "earlier statements stay committed: entry ",
-	printed: map[string]string{"Django": `"IntegrityError 23514"`},
-}, {
-	mode: "atomic", scenarios: []string{"log_index rollback"}, balances: "90 10 0",
-	reason: "the payment stays. Django discards the error of the rollback, so only the " +
-		"server's log shows it",
-	printed: map[string]string{"Django": `"Cancelled"`},
-}, {
-	mode: "strict", balances: "100 0 0",
-	scenarios: []string{
-		"log_index key", "log_index refusal", "log_index second", "log_index rollback",
-	},
-	reason: "the `INSERT` is refused with `0A000`", message: "is not known before COMMIT",
+	scenario: "log_index key", balances: "100 0 0",
+	reason:  "the `INSERT` is refused with `0A000`, and nothing is written",
+	message: "is not known before COMMIT",
 	printed: map[string]string{
 		"Django": `"NotSupportedError 0A000"`, "SQLAlchemy ORM": `"NotSupportedError 0A000"`,
 		"SQLAlchemy Core": `"NotSupportedError 0A000"`, "knex": `"DatabaseError 0A000"`,
@@ -82,9 +59,9 @@ var deviations = []deviation{{
 
 // expectOutcome returns how a scenario has to end on Juno if it ends so on PostgreSQL, and the
 // footnote mark of the reason if that differs.
-func expectOutcome(library, mode, scenario string, o outcome) (outcome, string) {
+func expectOutcome(library, scenario string, o outcome) (outcome, string) {
 	for i, d := range deviations {
-		if d.mode == mode && slices.Contains(d.scenarios, scenario) && d.printed[library] != "" {
+		if d.scenario == scenario && d.printed[library] != "" {
 			return outcome{d.printed[library], d.balances, d.message}, letter(i)
 		}
 	}

@@ -41,11 +41,11 @@ var scenarios = []scenario{
 	{"on conflict", "`ON CONFLICT DO NOTHING`", "70 10 20", ""},
 	{"get or create", "get or create", "90 10 0", ""},
 	{"generated key", "generated key", "90 10 0", ""},
+	{"key refusal", "the same, refused", "100 0 0", "23514"},
+	{"key second", "the same, second payment refused", "100 0 0", "23514"},
+	{"key rollback", "the same, exception in the block", "100 0 0", ""},
 	{"returning all", "`RETURNING *`", "90 10 0", ""},
 	{"log_index key", "`log_index` as key", "70 10 20", ""},
-	{"log_index refusal", "the same, refused", "100 0 0", "23514"},
-	{"log_index second", "the same, second payment refused", "100 0 0", "23514"},
-	{"log_index rollback", "the same, exception in the block", "100 0 0", ""},
 	{"postings", "balanced and unbalanced `postings`", "70 10 20", "23514"},
 	{"serializable", "`SERIALIZABLE` conflict", "90 10 0", "40001"},
 	{"lost connection", "connection lost before `COMMIT`", "100 0 0", ""}, // the last
@@ -66,8 +66,8 @@ var (
 	lacksAll  = map[string]string{"returning all": namesColumns}
 	lacksKeys = map[string]string{
 		"get or create": returnsNone, "generated key": returnsNone, "returning all": returnsNone,
-		"log_index key": returnsNone, "log_index refusal": returnsNone,
-		"log_index second": returnsNone, "log_index rollback": returnsNone,
+		"log_index key": returnsNone, "key refusal": returnsNone, "key second": returnsNone,
+		"key rollback": returnsNone,
 	}
 )
 
@@ -113,13 +113,11 @@ func TestClientsTransactions(t *testing.T) {
 				want := c.outcomes(t, postgres, createShop(t, postgres, i))
 				checkBaseline(t, want)
 				marks[i] = make(map[string]string)
-				for _, mode := range []string{"atomic", "strict"} {
-					for name, got := range c.outcomes(t, startShop(t, juno, ledger, mode), "shop") {
-						expected, mark := expectOutcome(c.name, mode, name, want[name])
-						if marks[i][name] += mark; !got.fits(expected) {
-							t.Errorf("%s, %s\nPostgreSQL %v\nexpected   %v\nJuno       %v", name,
-								mode, want[name], expected, got)
-						}
+				for name, got := range c.outcomes(t, startShop(t, juno, ledger), "shop") {
+					expected, mark := expectOutcome(c.name, name, want[name])
+					if marks[i][name] = mark; !got.fits(expected) {
+						t.Errorf("%s\nPostgreSQL %v\nexpected   %v\nJuno       %v", name,
+							want[name], expected, got)
 					}
 				}
 			})
@@ -162,18 +160,14 @@ func makeShop(t *testing.T, program string) string {
 	return dir
 }
 
-// startShop serves a copy of a ledger. The mode atomic is left to the default.
-func startShop(t *testing.T, program, ledger, mode string) *server {
+// startShop serves a copy of a ledger.
+func startShop(t *testing.T, program, ledger string) *server {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "shop")
 	if err := os.CopyFS(dir, os.DirFS(ledger)); err != nil {
 		t.Fatal(err)
 	}
-	flags := []string{"--sign-as", "alice"}
-	if mode != "atomic" {
-		flags = append(flags, "--transactions", mode)
-	}
-	return startJuno(t, program, dir, flags...)
+	return startJuno(t, program, dir, "--sign-as", "alice")
 }
 
 // outcomes runs the scenarios of a program. Another connection reads the balances after each, and
@@ -257,7 +251,7 @@ func transactionsTable(marks []map[string]string) string {
 	}
 	text.WriteString("\n")
 	for i, d := range deviations {
-		fmt.Fprintf(&text, "- %s: `%s` only: %s.\n", letter(i), d.mode, d.reason)
+		fmt.Fprintf(&text, "- %s: %s.\n", letter(i), d.reason)
 	}
 	for i, reason := range lacks {
 		fmt.Fprintf(&text, "- %d: %s.\n", i+1, reason)

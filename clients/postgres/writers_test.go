@@ -17,24 +17,22 @@ func TestClientsNamingAllColumns(t *testing.T) {
 	}
 	program := testenv.Juno(t)
 	ledger, postgres := makeShop(t, program), startPostgres(t)
-	for _, mode := range []string{"atomic", "strict"} {
-		t.Run("ActiveRecord "+mode, func(t *testing.T) {
-			if exec.CommandContext(t.Context(), ruby, "-e", rubyGems).Run() != nil {
-				testenv.Missing(t, "ActiveRecord")
-			}
-			shop := startShop(t, program, ledger, mode)
-			if got := shop.output(t, "alice", "", ruby, "check_activerecord.rb"); got != railsWant {
-				t.Errorf("got\n%s\nwant\n%s", got, railsWant)
-			}
-		})
-		t.Run("postgres_fdw "+mode, func(t *testing.T) {
-			shop := startShop(t, program, ledger, mode)
-			script := fmt.Sprintf(foreignScript, shop.host, shop.port)
-			if got := postgres.output(t, "owner", script, "psql", "-XAtq"); got != foreignWant {
-				t.Errorf("got\n%s\nwant\n%s", got, foreignWant)
-			}
-		})
-	}
+	t.Run("ActiveRecord", func(t *testing.T) {
+		if exec.CommandContext(t.Context(), ruby, "-e", rubyGems).Run() != nil {
+			testenv.Missing(t, "ActiveRecord")
+		}
+		shop := startShop(t, program, ledger)
+		if got := shop.output(t, "alice", "", ruby, "check_activerecord.rb"); got != railsWant {
+			t.Errorf("got\n%s\nwant\n%s", got, railsWant)
+		}
+	})
+	t.Run("postgres_fdw", func(t *testing.T) {
+		shop := startShop(t, program, ledger)
+		script := fmt.Sprintf(foreignScript, shop.host, shop.port)
+		if got := postgres.output(t, "owner", script, "psql", "-XAtq"); got != foreignWant {
+			t.Errorf("got\n%s\nwant\n%s", got, foreignWant)
+		}
+	})
 }
 
 // ruby is Debian's, which knows Debian's packages.

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"juno/internal/cli"
-	"juno/internal/command/transaction"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/shell"
@@ -163,7 +162,7 @@ func (s *stage) backendOptions() backend.Options {
 // open hands the shell to the person at the terminal, and serves the ledger meanwhile.
 func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Backend) error {
 	ports, err := serve.Start(served, serve.Options{
-		Flags: serve.Flags{Postgres: serve.PostgresAddress, Transactions: transaction.Strict},
+		Flags: serve.Flags{Postgres: serve.PostgresAddress},
 		HTTP:  serve.HTTPAddress, AnyPort: true, Version: s.tools.Version, Err: s.Err,
 	})
 	if err != nil {
@@ -174,7 +173,6 @@ func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Ba
 	fmt.Fprintf(s.Out, "The shell is yours; \\? helps, \\q ends.\n")
 	code := shell.Run(ctx, shell.Options{
 		Ledger: ledger, HistoryFile: s.tools.HistoryFile, Stdin: s.In, Stdout: s.Out, Stderr: s.Err,
-		Transactions: string(transaction.Strict),
 	})
 	return errors.Join(cli.Exit(code), ports.Close())
 }

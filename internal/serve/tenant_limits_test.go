@@ -240,9 +240,11 @@ func TestLargestTransactionFitsTheBudget(t *testing.T) {
 func TestLoadsOfRelease8Complete(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "prlimit")
+	const immediate = "SET juno.transactions = immediate"
 	payments := func(memo string, rows int) string {
-		return fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency, memo) "+
-			"SELECT 'shop', 'till', 1, 'USD', %s FROM generate_series(1, %d)", memo, rows)
+		return fmt.Sprintf("%s; INSERT INTO transfers (source, target, amount, currency, memo) "+
+			"SELECT 'shop', 'till', 1, 'USD', %s FROM generate_series(1, %d)",
+			immediate, memo, rows)
 	}
 	const postings = "INSERT INTO postings (account, side, amount, currency, reference) " +
 		"SELECT CASE i % 2 WHEN 0 THEN 'shop' ELSE 'till' END, " +
@@ -253,8 +255,7 @@ func TestLoadsOfRelease8Complete(t *testing.T) {
 		push     push
 		postings int
 	}{
-		{"COPY", copying("", 500_000, 0), 1_000_000},
-		{"row by row", copying("SET juno.transactions = immediate", 600_000, 0), 1_200_000},
+		{"row by row", copying(immediate, 600_000, 0), 1_200_000},
 		{"long memos", sending(payments("repeat('x', 900)", 250_000), 0, ""), 500_000},
 		{"RETURNING", sending(payments("'m'", 360_000)+" RETURNING log_index", 0, ""), 720_000},
 		{"transaction", sending("BEGIN; "+postings+"; COMMIT", 0, ""), 480_000},

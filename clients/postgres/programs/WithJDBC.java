@@ -216,13 +216,13 @@ public class WithJDBC {
                 payReturning(c, "log_index", "bob", 10);
                 return payReturning(c, "log_index", "carol", 20);
             }));
-            case "log_index refusal" -> transaction(c -> payReturning(c, "log_index", "bob", 500));
-            case "log_index second" -> transaction(c -> {
-                payReturning(c, "log_index", "bob", 10);
-                return payReturning(c, "log_index", "bob", 500);
+            case "key refusal" -> transaction(c -> payReturning(c, "payment_id", "bob", 500));
+            case "key second" -> transaction(c -> {
+                payReturning(c, "payment_id", "bob", 10);
+                return payReturning(c, "payment_id", "bob", 500);
             });
-            case "log_index rollback" -> transaction(c -> {
-                payReturning(c, "log_index", "bob", 10);
+            case "key rollback" -> transaction(c -> {
+                payReturning(c, "payment_id", "bob", 10);
                 throw new Cancelled();
             });
             case "postings" -> attempts(debit -> transaction(c -> post(c, debit)), 30, 31);

@@ -173,19 +173,19 @@ def log_index_key() -> object:
 
 
 @transaction.atomic
-def log_index_refusal() -> None:
-    IndexedTransfer.objects.create(target="bob", amount=500)
+def key_refusal() -> None:
+    Transfer.objects.create(source="alice", target="bob", amount=500)
 
 
 @transaction.atomic
-def log_index_second() -> None:
-    IndexedTransfer.objects.create(target="bob", amount=10)
-    IndexedTransfer.objects.create(target="bob", amount=500)
+def key_second() -> None:
+    Transfer.objects.create(source="alice", target="bob", amount=10)
+    Transfer.objects.create(source="alice", target="bob", amount=500)
 
 
 @transaction.atomic
-def log_index_rollback() -> None:
-    IndexedTransfer.objects.create(target="bob", amount=10)
+def key_rollback() -> None:
+    Transfer.objects.create(source="alice", target="bob", amount=10)
     raise Cancelled
 
 

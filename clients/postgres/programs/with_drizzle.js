@@ -136,15 +136,15 @@ await run({
     return amountOf(indexedTransfers, eq(indexedTransfers.logIndex, saved.logIndex));
   },
 
-  "log_index refusal": () => db.transaction((tx) => payReturning(tx, indexedTransfers, "bob", 500)),
+  "key refusal": () => db.transaction((tx) => payReturning(tx, transfers, "bob", 500)),
 
-  "log_index second": () => db.transaction(async (tx) => {
-    await payReturning(tx, indexedTransfers, "bob", 10);
-    await payReturning(tx, indexedTransfers, "bob", 500);
+  "key second": () => db.transaction(async (tx) => {
+    await payReturning(tx, transfers, "bob", 10);
+    await payReturning(tx, transfers, "bob", 500);
   }),
 
-  "log_index rollback": () => db.transaction(async (tx) => {
-    await payReturning(tx, indexedTransfers, "bob", 10);
+  "key rollback": () => db.transaction(async (tx) => {
+    await payReturning(tx, transfers, "bob", 10);
     throw new Cancelled();
   }),
 

@@ -103,15 +103,15 @@ await run({
     return payReturning(trx, "log_index", "carol", 20);
   })),
 
-  "log_index refusal": () => knex.transaction((trx) => payReturning(trx, "log_index", "bob", 500)),
+  "key refusal": () => knex.transaction((trx) => payReturning(trx, "payment_id", "bob", 500)),
 
-  "log_index second": () => knex.transaction(async (trx) => {
-    await payReturning(trx, "log_index", "bob", 10);
-    await payReturning(trx, "log_index", "bob", 500);
+  "key second": () => knex.transaction(async (trx) => {
+    await payReturning(trx, "payment_id", "bob", 10);
+    await payReturning(trx, "payment_id", "bob", 500);
   }),
 
-  "log_index rollback": () => knex.transaction(async (trx) => {
-    await payReturning(trx, "log_index", "bob", 10);
+  "key rollback": () => knex.transaction(async (trx) => {
+    await payReturning(trx, "payment_id", "bob", 10);
     throw new Cancelled();
   }),
 

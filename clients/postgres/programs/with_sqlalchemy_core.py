@@ -141,20 +141,20 @@ def log_index_key() -> object:
     return amount_of(log_index=key)
 
 
-def log_index_refusal() -> None:
+def key_refusal() -> None:
     with engine.begin() as connection:
-        pay_returning(connection, "log_index", "bob", 500)
+        pay_returning(connection, "payment_id", "bob", 500)
 
 
-def log_index_second() -> None:
+def key_second() -> None:
     with engine.begin() as connection:
-        pay_returning(connection, "log_index", "bob", 10)
-        pay_returning(connection, "log_index", "bob", 500)
+        pay_returning(connection, "payment_id", "bob", 10)
+        pay_returning(connection, "payment_id", "bob", 500)
 
 
-def log_index_rollback() -> None:
+def key_rollback() -> None:
     with engine.begin() as connection:
-        pay_returning(connection, "log_index", "bob", 10)
+        pay_returning(connection, "payment_id", "bob", 10)
         raise Cancelled
 
 

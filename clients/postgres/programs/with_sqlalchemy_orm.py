@@ -173,17 +173,17 @@ def log_index_key() -> object:
         return int(transfer.amount)
 
 
-def log_index_refusal() -> None:
-    save(IndexedTransfer(target="bob", amount=500))
+def key_refusal() -> None:
+    save(payment("bob", 500))
 
 
-def log_index_second() -> None:
-    save(IndexedTransfer(target="bob", amount=10), IndexedTransfer(target="bob", amount=500))
+def key_second() -> None:
+    save(payment("bob", 10), payment("bob", 500))
 
 
-def log_index_rollback() -> None:
+def key_rollback() -> None:
     with Session.begin() as session:
-        session.add(IndexedTransfer(target="bob", amount=10))
+        session.add(payment("bob", 10))
         session.flush()
         raise Cancelled
 

@@ -1,13 +1,28 @@
 package transaction
 
-// awaited is a buffered statement whose RETURNING rows the caller holds back until the commit has
-// supplied their positions in the log; see Statement.Awaited. items are the commands that the
-// statement added to the buffer, and replays are its rows that repeat an earlier write, and so
-// needed no command.
+import "slices"
+
+// awaited is a statement of an implicit block whose RETURNING rows the caller holds back until the
+// commit has supplied their positions in the log; see Result.Awaited.
 type awaited struct {
-	result  *Result
+	result *Result
+	named  string // see namedBeforeCommit
+	// items are the commands that the statement added to the buffer. replays are its rows that
+	// repeat an earlier write, and so needed no command.
 	items   []*item
 	replays []finding
+}
+
+// StopAwaiting lets the caller show the awaited rows before the commit, without their positions. It
+// returns an error if a statement has named such a column, and the block must then fail.
+func (s *Session) StopAwaiting() error {
+	for _, a := range s.awaited {
+		if a.named != "" {
+			return notKnownBeforeCommit(a.named)
+		}
+	}
+	s.awaited = nil
+	return nil
 }
 
 // completeAwaited replaces the trial outcomes in the awaited results by the outcomes of the commit.
@@ -21,16 +36,21 @@ func (s *Session) completeAwaited(v *verdict) {
 	}
 	for _, a := range s.awaited {
 		r := a.result
-		r.Rows, r.Buffered = nil, false
+		// Only the replays of earlier entries have their positions already.
+		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Index == 0 })
+		r.Buffered = false
 		for _, it := range a.items {
-			r.add(it, places[it].Outcome, places[it].op, s.ledger.Client())
+			// A resend is the same command as the first attempt, so its rows have the same places.
+			p := places[it]
+			p.Replayed = p.Replayed && !r.resent
+			r.add(it, p.Outcome, p.op, s.ledger.Client())
 		}
 		for _, f := range a.replays {
 			if f.Index == 0 { // it repeats an earlier statement of the transaction
 				f.Outcome = places[byText[f.item.Text]].Outcome
 				f.Replayed = true
+				r.add(f.item, f.Outcome, 0, s.ledger.Client())
 			}
-			r.add(f.item, f.Outcome, 0, s.ledger.Client())
 		}
 		r.sorted()
 	}

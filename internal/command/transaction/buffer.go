@@ -46,6 +46,7 @@ type mark struct {
 	statements int  // how many statements have been added
 	generated  int  // how many references have been generated
 	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
+	shownAsNew bool // RETURNING has told the application that a row is no replay
 }
 
 // restore discards what was added after a mark.
@@ -106,7 +107,7 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 			return err
 		}
 		if it == nil { // the row has joined an item
-			b.memory += postingBytes + len(w.Texts[row]) + returnedBytes*len(w.Returning)
+			b.memory += postingBytes + len(w.Texts[row]) + returnedMemory(w)
 			continue
 		}
 		b.memory += rowMemory(w, w.Texts[row])
@@ -223,8 +224,12 @@ func checkBatch(count, bytes int) error {
 		return nil
 	}
 	return fail("54000", "a transaction holds at most %d writes and %d MiB of commands",
-		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise("Commit more often.")
+		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise(writeLess)
 }
+
+// writeLess is the hint for a statement or a block that is too large to be atomic.
+const writeLess = "Write fewer rows at a time, or load a file with juno import. Outside a " +
+	"transaction, SET " + ModeSetting + " = immediate applies any number of rows one by one."
 
 // identify gives a payment id to every payment that has none. Except in a resend, it is called only
 // when the application may be about to see an id, because the ledger keeps each id for ever. A

@@ -20,12 +20,12 @@ const expectationsAtOnce = 150
 // last command, or the zero outcome if there are none. After an error this call has not applied
 // them, unless the error is a juno.ErrUnknown. A block that has failed is rolled back.
 func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
-	if s.state == Failed {
-		return o, s.Rollback()
-	}
 	defer s.end()
+	if s.state == Failed {
+		return o, nil
+	}
 	if s.blamed != nil {
-		return o, WithCommitted(s.blamed, describe(s.applied))
+		return o, s.blamed
 	}
 	b := &s.buffer
 	if b.count == 0 {
@@ -34,7 +34,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	// The last argument asks for a separate log entry for each item. That is done for an implicit
 	// block without a request number whose RETURNING rows are awaited, because applications use
 	// log_index as the key of such a row.
-	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.independent && b.request == 0)
+	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.request == 0)
 	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
 	switch o = v.Outcome; {
 	case err != nil:
@@ -52,12 +52,26 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		err = refusedItem(v.culprit, o)
 	// A write of an explicit block repeated a reference. The block may have run before, so its
 	// other writes must not be reported as new; see reference.go.
-	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
+	case o.Replayed && b.request == 0 && !b.independent && b.count > 1:
 		err = repeatedWithOtherWrites(o.Index)
+	case o.Replayed && b.shownAsNew:
+		err = s.overtaken(ctx, b, o)
 	case len(s.awaited) > 0:
 		s.completeAwaited(&v)
 	}
-	return o, WithCommitted(err, describe(s.applied))
+	return o, err
+}
+
+// overtaken returns the error of a commit that is the replay o, although RETURNING has shown its
+// rows as new. Another session has made the same writes meanwhile, and only one of the two may act
+// on having paid.
+func (s *Session) overtaken(ctx context.Context, b *buffer, o juno.Outcome) error {
+	// After a serialization failure, the application would take a new number and pay again.
+	if b.request != 0 && s.isRequest(ctx, o) {
+		return fail("23505", "request number %d was used by entry %d, for the same writes",
+			b.request, o.Index).advise("They are applied. Do not send them under a new number.")
+	}
+	return insertedRowConflict()
 }
 
 // checkReplay checks the reads of a block that has nothing to send. That matters only if its write
@@ -115,9 +129,6 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 	// Only a write that depends on reads or on guarded keys needs preconditions.
 	if s.depends() || d.any() && !separate {
 		v, err = s.sendChecked(ctx, b, items, d)
-		if err == nil && v.Err == nil && !isRefused(v.Outcome) && !v.Replayed {
-			s.observed.addWritten(d.guarded, v.Index)
-		}
 	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
 		err = refused
 	} else {
@@ -281,7 +292,7 @@ func (s *Session) sendBatch(
 		texts = append(texts, it.text())
 	}
 	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
-		return v, fail("54000", "%s", err.(*juno.RefusalError).Message).advise("Commit more often.")
+		return v, fail("54000", "%s", err.(*juno.RefusalError).Message).advise(writeLess)
 	}
 	outcomes, err := s.ledger.Submit(ctx, first, texts, juno.Atomic)
 	if err != nil {

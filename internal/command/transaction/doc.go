@@ -14,8 +14,8 @@
 //
 // A block is the statements between BEGIN and COMMIT. An implicit block is one that the front end
 // has opened around statements that a driver sent together. The snapshot of a block is the entry as
-// of which its queries read. A write is either buffered until COMMIT, or sent at once, and then
-// cannot be rolled back.
+// of which its queries read. A write in a block is buffered until COMMIT. A write outside a block
+// is sent at once.
 //
 // An item is one command that a statement produces: a CALL, a row, or the postings of one journal
 // entry. A plain item is one whose whole effect follows from its text, such as an ordinary payment.
@@ -41,12 +41,12 @@
 //
 // # Blocks
 //
-// The writes of a block are normally buffered. Each is normally tried first, after the writes
+// The writes of a block are buffered. Each is normally tried first, after the writes
 // before it. A plain payment needs only their net changes of its own accounts, as long as they are
 // plain too (summary.go). For the other trials, the nodes keep the earlier writes of a long block
 // in memory (trial_kept.go). Queries read a snapshot plus the buffered writes (read_buffered.go).
 // COMMIT normally sends them as one command, a Group, if they fit, and otherwise as an atomic batch
-// of commands. [Mode] says which writes are not buffered.
+// of commands. What RETURNING can show before then is described in returning.go.
 //
 // On a ledger whose rules are older than typed.RulesMin, a session only reads, and sends single
 // command texts outside a block (rules.go).
@@ -55,9 +55,8 @@
 //
 // A trial reports the keys (package statekey) that a command reads and writes, and package reach
 // finds the keys that a query reads. The ledger enforces every level by preconditions, so the
-// levels hold among any number of servers. A write that is sent at once may have fewer
-// preconditions (see writeAtOnce), and moves the block's snapshot forward at any level. This list
-// describes how the buffered writes are committed after a BEGIN:
+// levels hold among any number of servers. This list describes how the buffered writes are
+// committed after a BEGIN:
 //
 //   - A command that was tried when it was buffered applies only if it moves the money that its
 //     trial moved.

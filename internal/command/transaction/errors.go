@@ -118,6 +118,10 @@ func refusedEarlier(o juno.Outcome) *Error {
 // is nil if the refused item is not known.
 func refusedItem(it *item, o juno.Outcome) *Error {
 	e := Refused(o)
+	// The items exceed the gas or the bytes of an atomic batch, so a retry would fail too.
+	if o.Result.Code == juno.CodeBatch {
+		e.State, e.Hint = "54000", writeLess
+	}
 	if it == nil {
 		return e
 	}
@@ -164,9 +168,6 @@ func WithCommitted(err error, entries string) error {
 type CommittedError struct {
 	Err     error
 	Entries string
-	// Rows, if not 0, says that the entries belong to the failed statement itself. They are the
-	// entries that begin in its first Rows rows.
-	Rows int
 }
 
 // Error implements error.
@@ -174,10 +175,6 @@ func (e *CommittedError) Error() string { return e.Err.Error() + e.Note() }
 
 // Note returns what follows the message of Err.
 func (e *CommittedError) Note() string {
-	if e.Rows > 0 {
-		return fmt.Sprintf(" (the statement is too large to be atomic: rows 1 to %d stay "+
-			"committed, %s)", e.Rows, e.Entries)
-	}
 	return " (earlier statements stay committed: " + e.Entries + ")"
 }
 

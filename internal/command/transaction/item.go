@@ -134,7 +134,7 @@ func newItem(w *juno.Write, row, statement int) (*item, error) {
 	}
 	it.postings = w.Into == "postings"
 	it.unnamed = it.entry.Reference == ""
-	it.unique = !it.unnamed && (it.optional || !returns(w, "replayed"))
+	it.unique = !it.unnamed && (it.optional || !returns(w, replayedColumn))
 	return it, nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/command/written"
+	"juno/internal/sql/writes"
 	"juno/internal/sys/budget"
 )
 
@@ -92,20 +93,15 @@ func (g *Growing) memory() int {
 	n := g.rows*packedBytes + g.textBytes/8*9 + len(g.packed.entries)*keyBytes/2
 	if len(w.Returning) > 0 {
 		n += g.rows*(resultBytes+cellBytes*(len(w.Columns)+len(w.Returning))) + g.textBytes
+		n += g.rows * constantsMemory(w)
 	}
 	return max(n, g.rows*packedBytesMin) + repetitions
 }
 
-// itemsMemory estimates the items of so many commands of a packed statement.
-func (g *Growing) itemsMemory(count int) int {
+// itemsMemory estimates the items of a packed statement.
+func (g *Growing) itemsMemory() int {
 	commands := len(g.packed.commands)
-	all := commands*itemBytes + (g.rows-commands)*postingBytes + g.textBytes
-	return (all/commands + 1) * count
-}
-
-// partMemory estimates the items of one part of a packed statement, which has the size of b.
-func (g *Growing) partMemory(b *buffer) int {
-	return g.itemsMemory(min(juno.AtomicCommandsMax, juno.AtomicTextBytesMax/(b.bytes/b.count)))
+	return commands*itemBytes + (g.rows-commands)*postingBytes + g.textBytes
 }
 
 // WholeMemory follows w, and estimates the memory that it takes once all its commands are built.
@@ -114,7 +110,7 @@ func (g *Growing) WholeMemory(w *juno.Write) int {
 	if g.packed == nil {
 		return g.memory()
 	}
-	return g.memory() + g.itemsMemory(len(g.packed.commands))
+	return g.memory() + g.itemsMemory()
 }
 
 // UseMemory makes the session reserve the memory of its transactions as a holder.
@@ -142,13 +138,26 @@ func (s *Session) reserveBeside(ctx context.Context, n int) error {
 
 // memoryBytes estimates the memory of the block.
 func (s *Session) memoryBytes() int {
-	keys := len(s.locker.held) + len(s.observed.accounts) + len(s.observed.written)
+	keys := len(s.locker.held) + len(s.observed.accounts)
 	return s.buffer.memory + s.reads.memory + keys*keyBytes
 }
 
 // rowMemory estimates the memory of the row of a statement that has this command.
 func rowMemory(w *juno.Write, text string) int {
-	return rowBytes + textCopies*len(text) + returnedBytes*len(w.Returning)
+	return rowBytes + textCopies*len(text) + returnedMemory(w)
+}
+
+// returnedMemory estimates the memory of one row of RETURNING.
+func returnedMemory(w *juno.Write) int {
+	return returnedBytes*len(w.Returning) + constantsMemory(w)
+}
+
+// constantsMemory estimates the memory to send the constants of RETURNING in one row.
+func constantsMemory(w *juno.Write) (n int) {
+	for _, c := range w.Returning {
+		n += repeatedCopies * len(writes.Constant(c).Text)
+	}
+	return n
 }
 
 // memory estimates the part of a finding that its item keeps.

@@ -1,11 +1,9 @@
 package transaction
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
-	"slices"
 	"strings"
 
 	"juno"
@@ -38,7 +36,6 @@ type packedCommand struct {
 	first, last int32 // its rows, from 0
 	rows        int32
 	unnamed     int32 // its number among the commands without a reference, from 1
-	dropped     bool  // it was skipped by ON CONFLICT, or is a replay
 }
 
 // take adds the rows that the statement has gained since the last call, and discards their fields.
@@ -137,24 +134,14 @@ func (p *packed) item(i int) *item {
 	return it
 }
 
-// commandOf returns the number of the command that an item was built from.
-func (p *packed) commandOf(it *item) int {
-	i, _ := slices.BinarySearchFunc(p.commands, it.rows[0], func(c packedCommand, row int) int {
-		return cmp.Compare(int(c.first), row)
-	})
-	return i
-}
-
-// chunks yields the items that were not dropped, in order, as many at a time as fit into a trial.
+// chunks yields the items in order, as many at a time as fit into a trial.
 func (p *packed) chunks(yield func([]*item) bool) {
 	for i := 0; i < len(p.commands); {
 		var items []*item
 		size := 0
 		for ; i < len(p.commands) && len(items) < trialItemsMax && size < trialBytesMax; i++ {
-			if !p.commands[i].dropped {
-				it := p.item(i)
-				items, size = append(items, it), size+len(it.Text)
-			}
+			it := p.item(i)
+			items, size = append(items, it), size+len(it.Text)
 		}
 		if !yield(items) {
 			return

@@ -71,7 +71,7 @@ func (b *buffer) identifyReturned(st *Statement) {
 
 // identifiesReturned reports whether identifyReturned gives ids.
 func (b *buffer) identifiesReturned(st *Statement) bool {
-	return returns(st.Write, idColumn) && !ReturnsAll(st.Write) && b.request == 0
+	return returns(st.Write, idColumn) && !returnsAll(st.Write) && b.request == 0
 }
 
 // nameReplays corrects the column payment_id of RETURNING for the rows that are replays. Such a row
@@ -81,7 +81,7 @@ func (s *Session) nameReplays(ctx context.Context, r *Result) error {
 		return nil
 	}
 	for _, row := range r.Rows {
-		if !row.Replayed || row.Refused() || row.reference == "" {
+		if !row.Replayed || row.Refused() || row.reference == "" || row.Index == 0 {
 			continue
 		}
 		first, _, err := s.ask(ctx, juno.Query{

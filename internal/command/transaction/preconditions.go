@@ -2,7 +2,6 @@ package transaction
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"juno"
@@ -32,9 +31,6 @@ func (s *Session) preconditions(
 	if i := slices.IndexFunc(d.guarded, changed); i >= 0 {
 		return nil, concurrentWrite(d.guarded[i])
 	}
-	if err := s.checkEarlierReads(ctx, d.guarded, now); err != nil {
-		return nil, err
-	}
 	if slices.ContainsFunc(d.valued, changed) {
 		err = s.checkValues(ctx, d.items, at)
 	}
@@ -48,32 +44,6 @@ func (s *Session) preconditions(
 		})
 	}
 	return expect, err
-}
-
-// checkEarlierReads compares the guarded keys that the application has read before the snapshot
-// moved. It returns a serialization failure if such a key's digest in now is not the one that the
-// application knows.
-func (s *Session) checkEarlierReads(
-	ctx context.Context, guarded []statekey.Key, now map[statekey.Key]string,
-) error {
-	earlier := make(map[juno.Index][]statekey.Key)
-	for _, k := range guarded {
-		if at := s.observed.knownAt(k); at != 0 && at < s.snapshot {
-			earlier[at] = append(earlier[at], k)
-		}
-	}
-	for _, at := range slices.Sorted(maps.Keys(earlier)) {
-		then, err := s.states(ctx, earlier[at], at)
-		if err != nil {
-			return err
-		}
-		for _, k := range earlier[at] {
-			if now[k] != then[k] {
-				return concurrentWrite(k)
-			}
-		}
-	}
-	return nil
 }
 
 // states returns a digest of the state of each key at an entry. It omits the keys that the client

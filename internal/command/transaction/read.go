@@ -65,7 +65,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	}
 	read.keys, read.confined = parsed.Keys()
 	if s.level == RepeatableRead {
-		s.observed.addQuery(parsed, s.snapshot)
+		s.observed.addQuery(parsed)
 	}
 	// Outside a block, the locks of a locking read end with the statement.
 	if s.state == Idle {
@@ -108,7 +108,7 @@ type readSet struct {
 	queries []*recorded
 	bytes   int
 	memory  int        // an estimate
-	oldest  juno.Index // the entry of the first read or the last rebase; 0 if there are none
+	oldest  juno.Index // the entry of the first read; 0 if there are none
 	dropped bool       // the limits were exceeded, and queries was discarded
 }
 
@@ -162,18 +162,6 @@ func (r *readSet) keys() (all []statekey.Key, whole bool) {
 		all = append(all, read.keys...)
 	}
 	return statekey.Sorted(all), r.dropped
-}
-
-// rebase makes the results at an entry the ones to compare with. The entry is a write of the block
-// itself, which applied under the precondition of these reads.
-func (r *readSet) rebase(at juno.Index) {
-	if !r.any() {
-		return
-	}
-	r.oldest = at
-	for _, read := range r.queries {
-		read.query.At, read.before, read.digest = at, at, nil
-	}
 }
 
 // validate returns the newest entry, and a serialization failure if a read would have another

@@ -14,7 +14,7 @@ import (
 // reference is accepted as a replay only if it is the only write of its block. Otherwise the second
 // run would skip that command and apply the other writes again. In an implicit block, such as a
 // driver's batch, a replay is also accepted beside payments that have a reference or an id of their
-// own, unless the mode is Strict.
+// own.
 
 // repetition records that the ledger already had one of the writes, so the writes that were sent
 // with it may be repetitions too. It lasts from Session.Start to the next Start, and so can outlast
@@ -72,15 +72,11 @@ func (it *item) paysUnnamed() bool {
 	return pays && it.dropped == 0 && len(it.names()) == 0
 }
 
-// hasSeveralWrites reports whether the block has more than one write, counting the live items of b
-// and the statements that it has sent at once.
-func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }
-
 // mayReplay reports whether an item that repeats an earlier entry is accepted as a replay. It is
 // then dropped, and its rows get the first outcome. Otherwise it is a duplicate, which is refused
 // unless ON CONFLICT skips it.
-func (s *Session) mayReplay(b *buffer, it *item) bool {
-	return it != nil && !it.unique && (b.independent || !s.hasSeveralWrites(b))
+func (b *buffer) mayReplay(it *item) bool {
+	return it != nil && !it.unique && (b.independent || b.count <= 1)
 }
 
 // duplicate returns the refusal of a row that repeats the entry of an earlier outcome.
@@ -123,21 +119,4 @@ func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
 		}
 	}
 	return repeatedWithOtherWrites(s.repeated.entry)
-}
-
-// checkSent applies the rule at the top of this file to a statement of a block that was sent at
-// once. others says that earlier statements have written.
-func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, others bool) error {
-	for i := range r.Rows {
-		o := r.Rows[i].Outcome
-		switch {
-		// The row is no replay of a reference; at most it is a resend of its own request number.
-		case !o.Replayed || isRefused(o) || st.Request != 0 && s.isRequest(ctx, o):
-		case others:
-			return repeatedWithOtherWrites(o.Index)
-		default:
-			s.repeated.note(repetition{inBlock: true}, o)
-		}
-	}
-	return nil
 }

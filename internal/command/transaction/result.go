@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -20,7 +21,8 @@ type Result struct {
 	// Buffered says that the rows wait for COMMIT. Their outcomes then come from a trial, and a row
 	// that has had no trial counts as applied.
 	Buffered bool
-	// Awaited says that Commit replaces Rows; see Statement.Awaited.
+	// Awaited says that Commit replaces Rows by rows that have their positions in the log. The
+	// caller must hold them back until then, or call Session.StopAwaiting before it shows them.
 	Awaited bool
 	// Warnings are about rows that were applied or skipped, perhaps against the application's
 	// intent.
@@ -28,9 +30,14 @@ type Result struct {
 	// Notes are the notes of the query of an INSERT … SELECT.
 	Notes []query.Note
 
-	write         *juno.Write
-	returnsStatus bool           // as in Statement
-	outcomes      []juno.Outcome // of the sent commands; writeParts keeps two for each part
+	write *juno.Write
+	// byRows says that the application has asked for the rows to apply one by one. returnsStatus
+	// says that it has also asked for the status of each, so that a refusal is no error.
+	byRows, returnsStatus bool
+	// untried says that the rows are buffered without a trial; see Statement.Untried. resent says
+	// that they are buffered in a resend, whose commit only returns the first outcome.
+	untried, resent bool
+	outcomes        []juno.Outcome // of the sent commands
 
 	brief bool
 	// refusedItems counts the listed refusals. The omitted rows are counted by their outcome.
@@ -41,7 +48,11 @@ type Result struct {
 const RefusalsListed = 100
 
 func newResult(st *Statement) *Result {
-	return &Result{write: st.Write, brief: st.Brief && st.Into != "" && len(st.Returning) == 0}
+	r := &Result{write: st.Write, brief: st.Brief && st.Into != "" && len(st.Returning) == 0}
+	r.byRows = st.Mode == Immediate
+	// Drivers add RETURNING * by themselves, and do not look at the status.
+	r.returnsStatus = r.byRows && returns(st.Write, "status", "error_code") && !returnsAll(st.Write)
+	return r
 }
 
 // grow allocates memory for n more rows.
@@ -109,34 +120,45 @@ func (r *Result) Applied() int {
 
 // Committed names the entries that the statement added to the ledger, "" if there are none.
 func (r *Result) Committed() string {
-	if p, ok := spanOf(r.outcomes); ok {
-		return describe([]span{p})
+	if u, unknown := r.Unanswered().(*UnknownError); unknown {
+		return fmt.Sprintf("possibly request %d", u.First)
 	}
-	return ""
+	var first, last juno.Index
+	for _, o := range r.outcomes {
+		if o.Err == nil && !isRefused(o) && !o.Replayed {
+			first, last = min(cmp.Or(first, o.Index), o.Index), max(last, o.Index)
+		}
+	}
+	switch {
+	case first == 0:
+		return ""
+	case first == last:
+		return fmt.Sprintf("entry %d", first)
+	}
+	return fmt.Sprintf("entries %d to %d", first, last)
 }
 
 // Unanswered returns why some rows have no outcome, nil if all have one. It is an *UnknownError if
 // any may be in the log.
-func (r *Result) Unanswered() error { return unanswered(r.outcomes) }
-
-func unanswered(outcomes []juno.Outcome) error {
-	err := juno.Unanswered(outcomes)
+func (r *Result) Unanswered() error {
+	err := juno.Unanswered(r.outcomes)
 	if errors.Is(err, juno.ErrUnknown) {
-		return &UnknownError{Err: err, First: outcomes[0].Request, Count: len(outcomes)}
+		return &UnknownError{Err: err, First: r.outcomes[0].Request, Count: len(r.outcomes)}
 	}
 	return err
 }
 
-// Err returns the error of the statement. A refusal counts as an error wherever the result could be
-// mistaken for success: if no row was applied, or if RETURNING would show the refused row like the
-// others. It does not if the statement returns status or error_code, and so reports refusals
-// itself.
+// Err returns the error of the statement. In the mode Strict, every refusal is an error. In the
+// mode Immediate, it is one only where the result could be mistaken for success: if no row was
+// applied, or if RETURNING would show the refused row like the others. It is none if the statement
+// returns status or error_code, and so reports refusals itself.
 func (r *Result) Err() error {
 	if err := r.Unanswered(); err != nil {
 		return err
 	}
 	applied := r.Applied()
-	if applied == r.Len() || r.returnsStatus || applied > 0 && len(r.write.Returning) == 0 {
+	counted := r.byRows && applied > 0 && len(r.write.Returning) == 0
+	if applied == r.Len() || r.returnsStatus || counted {
 		return nil
 	}
 	first := r.Rows[slices.IndexFunc(r.Rows, func(row Row) bool { return row.Refused() })]
@@ -151,7 +173,8 @@ func (r *Result) Err() error {
 		// pay twice.
 		e.Message += fmt.Sprintf(" (%d of %d rows were applied and stay in the ledger)", applied,
 			r.Len())
-		e.Hint = "Send only the refused rows again. RETURNING status tells the outcome of each row."
+		e.Hint = "Send only the refused rows again. If " + ModeSetting + " is immediate, " +
+			"RETURNING status tells the outcome of each row."
 	}
 	return e
 }
@@ -174,9 +197,12 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 		// defaults.
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
-			unknown := r.Buffered && (c.Of == "status" || c.Of == "replayed")
-			if unknown || c.Of == "request" && o.Request == 0 {
+			if r.untried && c.Of == replayedColumn || c.Of == "request" && o.Request == 0 {
 				values[i] = juno.Value{}
+			} else if r.resent && c.Of == replayedColumn {
+				values[i] = juno.IntegerValue(1)
+			} else if constant := writes.Constant(c); constant.Kind != juno.Null {
+				values[i] = constant
 			} else if c.Of == "op" && it.placedBy(&o) {
 				values[i] = juno.IntegerValue(int64(op + it.earlierRows() + n))
 			} else if values[i].Kind == juno.Null {
@@ -200,11 +226,6 @@ func (r *Result) addAll(v *verdict, client string) {
 	} else {
 		r.outcomes = append(r.outcomes, v.each...)
 	}
-	r.addItems(v, client)
-}
-
-// addItems is addAll without the outcomes of the commands.
-func (r *Result) addItems(v *verdict, client string) {
 	r.grow(len(v.items))
 	for it, p := range v.places {
 		r.add(it, p.Outcome, p.op, client)
@@ -277,33 +298,8 @@ func generated(column string, it *item, o *juno.Outcome, op int, client string) 
 		return it.entry.Memo
 	case column == "date" && it.entry.Date != 0:
 		return it.entry.Date.String()
-	case column == "date":
+	case column == "date" && o.Index != 0:
 		return journal.DateOf(o.Time).String()
-	}
-	return ""
-}
-
-// returns reports whether RETURNING names one of the columns.
-func returns(w *juno.Write, columns ...string) bool {
-	return slices.ContainsFunc(w.Returning, func(r juno.Returned) bool {
-		return slices.Contains(columns, r.Of)
-	})
-}
-
-// ReturnsAll reports whether a statement has RETURNING *.
-func ReturnsAll(w *juno.Write) bool {
-	return !slices.ContainsFunc(juno.ReturnedColumns, func(c juno.ColumnInfo) bool {
-		return !returns(w, c.Name)
-	})
-}
-
-// needsCommit returns a column of RETURNING that only a commit knows, "" if there is none.
-func needsCommit(w *juno.Write) string {
-	for _, r := range w.Returning {
-		if r.Of == "transfer_id" || r.Of == "op" || slices.ContainsFunc(juno.ReturnedColumns,
-			func(c juno.ColumnInfo) bool { return c.Name == r.Of }) {
-			return r.Of
-		}
 	}
 	return ""
 }

@@ -3,9 +3,7 @@ package transaction
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
@@ -80,7 +78,6 @@ type block struct {
 	locked     bool // set by Lock, as for LOCK TABLE or a locking read
 	reads      readSet
 	observed   observed
-	applied    []span // writes that were sent at once
 	awaited    []awaited
 	// blamed, if it is set, is the error that COMMIT returns. It is set when a statement fails
 	// because of an earlier write of the block. Without it, ROLLBACK TO would let the application
@@ -94,7 +91,6 @@ type block struct {
 type savepoint struct {
 	name    string
 	mark    mark
-	applied int            // the length of block.applied
 	locks   int            // the number of locks held
 	request juno.RequestID // the request number that the application had chosen by then
 	// readOnly is restored when the savepoint is released or rolled back to.
@@ -138,9 +134,6 @@ func (s *Session) SetIsolation(level Isolation) error {
 	return nil
 }
 
-// Committed names the entries of the block that were written at once, "" if there are none.
-func (s *Session) Committed() string { return describe(s.applied) }
-
 // Fail notes that a statement has failed, and with it the block, if there is one. As in
 // PostgreSQL, that releases the locks since its newest savepoint.
 func (s *Session) Fail() {
@@ -155,13 +148,8 @@ func (s *Session) Fail() {
 	s.unlock(kept)
 }
 
-// Rollback ends the block and discards its buffered writes. The error names the writes that it
-// cannot undo; the block has ended then, too.
-func (s *Session) Rollback() error {
-	applied := s.applied
-	s.end()
-	return notUndone(applied)
-}
+// Rollback ends the block and discards its buffered writes.
+func (s *Session) Rollback() { s.end() }
 
 // Savepoint marks the present state of the block. next is the request number that the application
 // has chosen for the next write, or 0.
@@ -173,8 +161,8 @@ func (s *Session) Savepoint(name string, next juno.RequestID) error {
 		return fail("54000", "more than %d savepoints", savepointsMax)
 	}
 	s.savepoints = append(s.savepoints, savepoint{
-		name, s.buffer.mark, len(s.applied), len(s.locker.held), cmp.Or(s.buffer.request, next),
-		s.readOnly, s.repeated,
+		name, s.buffer.mark, len(s.locker.held), cmp.Or(s.buffer.request, next), s.readOnly,
+		s.repeated,
 	})
 	return nil
 }
@@ -200,9 +188,6 @@ func (s *Session) RollbackTo(name string) error {
 		return err
 	}
 	to := s.savepoints[i]
-	if err := notUndone(s.applied[to.applied:]); err != nil {
-		return err
-	}
 	s.savepoints, s.state, s.readOnly = s.savepoints[:i+1], Open, to.readOnly
 	s.buffer.restore(to.mark)
 	s.repeated = to.repeated
@@ -232,60 +217,4 @@ func (s *Session) find(statement, name string) (int, error) {
 
 func outsideBlock(statement string) error {
 	return fail("25P01", "%s can only be used in transaction blocks", statement)
-}
-
-// span is the range of entries [first, last] of one statement that was sent at once. If its outcome
-// is unknown, only unknown is set, to its first request number.
-type span struct {
-	first, last juno.Index
-	unknown     juno.RequestID
-}
-
-// spanOf returns the range of the entries that these outcomes newly applied. It reports false if
-// there cannot be any.
-func spanOf(outcomes []juno.Outcome) (p span, ok bool) {
-	if u, unknown := unanswered(outcomes).(*UnknownError); unknown {
-		return span{unknown: u.First}, true
-	}
-	for _, o := range outcomes {
-		if o.Err == nil && !isRefused(o) && !o.Replayed {
-			if p.last = max(p.last, o.Index); p.first == 0 || o.Index < p.first {
-				p.first = o.Index
-			}
-		}
-	}
-	return p, p.first != 0
-}
-
-// spansShown is how many statements an error names.
-const spansShown = 10
-
-// describe names the entries of spans for a message, as in "entry 7, entries 9 to 12".
-func describe(spans []span) string {
-	var names []string
-	for _, p := range spans[:min(len(spans), spansShown)] {
-		switch {
-		case p.first == 0:
-			names = append(names, fmt.Sprintf("possibly request %d", p.unknown))
-		case p.first == p.last:
-			names = append(names, fmt.Sprintf("entry %d", p.first))
-		default:
-			names = append(names, fmt.Sprintf("entries %d to %d", p.first, p.last))
-		}
-	}
-	if more := len(spans) - spansShown; more > 0 {
-		names = append(names, fmt.Sprintf("and those of %d more statements", more))
-	}
-	return strings.Join(names, ", ")
-}
-
-// notUndone returns the error of a rollback that leaves some writes committed, or nil if there are
-// none.
-func notUndone(applied []span) error {
-	if len(applied) == 0 {
-		return nil
-	}
-	return fail("25000", "cannot roll back what is already committed: %s", describe(applied)).
-		advise("A write commits at once if it returns log_index or status, or if " + ModeSetting +
-			" is immediate. A transfer back corrects a wrong one.")
 }

@@ -5,38 +5,32 @@ import "strings"
 // ModeSetting is the name of the setting whose value is a Mode.
 const ModeSetting = "juno.transactions"
 
-// Mode says when writes are sent to the ledger.
+// Mode says whether the rows of a statement outside a block apply together.
 type Mode string
 
 const (
-	// Atomic is the default. It is like Strict, except for the rules of implicit blocks (see
-	// Session.Joins and reference.go) and in these cases:
-	//
-	//   - A statement whose RETURNING names status or error_code is normally sent row by row.
-	//   - A write that returns a position in the log is normally sent at once, if nothing is
-	//     buffered.
-	//   - Outside a block, each row normally has its own request number, and a statement that is
-	//     too large for one atomic batch may be sent in parts.
-	Atomic Mode = "atomic"
-	// Strict buffers every write of a block, and applies a statement whole or not at all.
+	// Strict is the default. A statement applies whole or not at all, and no write of a block
+	// applies before its commit.
 	Strict Mode = "strict"
-	// Immediate sends every write at once, normally row by row.
+	// Immediate sends each row by itself, so that a refused row does not stop the others. A block
+	// could not undo such rows, and therefore refuses writes in this mode.
 	Immediate Mode = "immediate"
 )
 
-// ParseMode reads the name of a mode. The empty text is Atomic.
+// ParseMode reads the name of a mode. The empty text is Strict.
 func ParseMode(text string) (Mode, error) {
 	switch m := Mode(strings.ToLower(text)); m {
 	case "":
-		return Atomic, nil
-	case Atomic, Strict, Immediate:
+		return Strict, nil
+	case Strict, Immediate:
 		return m, nil
 	}
-	return "", fail("22023", "%s %.40q: want atomic, strict or immediate", ModeSetting, text)
+	return "", fail("22023", "%s %.40q: want strict, which is the default, or immediate",
+		ModeSetting, text)
 }
 
 // ModeUsage is the help of the flag --transactions.
-const ModeUsage = "`mode` of SQL transactions: atomic (default), strict or immediate"
+const ModeUsage = "`mode` of SQL writes: strict (default), or immediate for row by row"
 
 // String implements flag.Value.
 func (m *Mode) String() string { return string(*m) }

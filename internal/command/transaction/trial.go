@@ -61,7 +61,7 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 			s.snapshot = max(s.snapshot, r.at.Index)
 		}
 		for _, f := range r.findings {
-			if f.Replayed && !isRefused(f.Outcome) && s.mayReplay(b, f.item) {
+			if f.Replayed && !isRefused(f.Outcome) && b.mayReplay(f.item) {
 				b.drop(f.item)
 				replays = append(replays, f)
 			} else if err := s.take(ctx, b, f, r.at.Index); err != nil {
@@ -149,7 +149,7 @@ func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Inde
 		}
 	}
 	e := refusedItem(f.item, f.Outcome)
-	// A statement that is sent at once in an open block is tried at the block's snapshot instead.
+	// A statement that has checked its query is tried at the snapshot of that query instead.
 	if b.logged != "" && b.loggedAt == at+1 {
 		e.Message += fmt.Sprintf(" (as it was before entry %d, which has used request number %d)",
 			at+1, b.request)

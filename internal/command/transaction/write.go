@@ -10,6 +10,7 @@ import (
 	"juno/internal/command/journal"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
+	"juno/internal/sql/writes"
 )
 
 // Statement is an INSERT, a COPY or a command, with the settings that it runs under.
@@ -35,9 +36,6 @@ type Statement struct {
 	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because
 	// the application does not see the result before then.
 	Deferred bool
-	// Awaited says that the caller holds the rows of RETURNING back until Commit, which puts their
-	// positions into the Result. The statement then need not commit by itself.
-	Awaited bool
 	// Brief says that the caller needs only the number of the applied rows of an INSERT without
 	// RETURNING, and the first refusals. See Result.Rows.
 	Brief bool
@@ -47,11 +45,7 @@ type Statement struct {
 	// Notes are the front end's own notes on the statement, such as the warnings of a file that it
 	// reads. Like the notes of the query, they can stop the write.
 	Notes []query.Note
-
-	returnsStatus bool // the application asks for the status of each row, so a refusal is no error
 }
-
-const returnID = "Return payment_id or reference, which is generated if the row has none."
 
 // Write executes or buffers a statement. After an error, none of its rows is in the buffer, and
 // none is in the ledger unless Committed or the error names it, or the outcome is unknown. Without
@@ -69,12 +63,11 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	if err := s.checkRules(ctx, &st); err != nil {
 		return nil, err
 	}
-	buffered, err := s.chooseMode(&st)
-	if err != nil {
-		return nil, err
-	}
-	if s.state == Idle {
+	buffered := s.state == Open
+	if !buffered {
 		defer s.end()
+	} else if err := st.checkInBlock(); err != nil {
+		return nil, err
 	}
 	// An INSERT … SELECT outside a block must still be checked against its query if it is
 	// serializable or locks rows. Run it in a block of its own.
@@ -86,7 +79,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	if err == nil {
 		err = s.reserve(ctx, st.Write)
 	}
-	if err == nil && (buffered || s.repeated.inBlock) { // these cases below build all items
+	if err == nil && buffered { // a buffer has the items of all rows
 		err = s.memory.Grow(ctx, s.memoryBytes()+s.growing.WholeMemory(st.Write))
 	}
 	if err != nil {
@@ -101,73 +94,34 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
-	// A write may not follow a replay, except in an implicit block of the mode Atomic; see
-	// reference.go.
-	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
+	// A write may not follow a replay, except in an implicit block; see reference.go.
+	case s.repeated.inBlock && !st.Implicit:
 		return nil, s.refuseAfterReplay(ctx, &st)
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
 	r, err = s.writeAtOnce(ctx, &st)
 	if err == nil {
-		r.returnsStatus = st.returnsStatus
 		s.repeated.note(repetition{numbered: st.Request != 0}, r.outcomes...)
 		err = s.nameReplays(ctx, r)
-	}
-	if err == nil && s.state == Open {
-		others := len(s.applied) > 0
-		if s.noteApplied(r.outcomes); !st.Implicit {
-			err = s.checkSent(ctx, &st, r, others)
-		}
 	}
 	return r, err
 }
 
-// chooseMode sets st.returnsStatus, and reports whether the statement is buffered until COMMIT,
-// rather than sent at once.
-func (s *Session) chooseMode(st *Statement) (buffered bool, err error) {
-	// Drivers add RETURNING * by themselves, and do not look at the status.
-	st.returnsStatus = returns(st.Write, "status", "error_code") && !ReturnsAll(st.Write)
-	// column is a column of RETURNING that forces the statement to commit now, or "".
-	column := needsCommit(st.Write)
-	if st.Awaited || st.Mode == Strict && !st.Implicit && ReturnsAll(st.Write) {
-		column = "" // it is NULL until the commit
+// checkInBlock refuses a statement that cannot wait for COMMIT.
+func (st *Statement) checkInBlock() error {
+	if st.Mode == Immediate {
+		return fail("25001", "cannot write in a transaction while %s is immediate", ModeSetting).
+			advise("Write outside a transaction, or run SET LOCAL " + ModeSetting +
+				" = strict after BEGIN.")
 	}
-	switch {
-	case s.state == Idle:
-	case column != "" && st.Mode == Strict && !st.Implicit:
-		return false, fail("0A000", "RETURNING %s is not known before COMMIT", column).
-			advise(returnID)
-	case column != "" && s.Buffered() > 0:
-		return false, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier "+
-			"writes wait for it", column).advise(returnID)
-	case st.Mode == Immediate && s.Buffered() > 0:
-		return false, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
-			ModeSetting)
+	if st.Implicit { // its rows can wait for the commit
+		return nil
 	}
-	return s.state == Open && st.Mode != Immediate && column == "", nil
-}
-
-// Joins reports whether a statement of the mode Atomic can join the present implicit transaction. A
-// statement that cannot begins the next transaction, or else commits by itself.
-func (s *Session) Joins(st *Statement) bool {
-	b := &s.buffer
-	bytes := b.bytes
-	for _, text := range st.Texts {
-		bytes += len(text)
+	if column := namedBeforeCommit(st); column != "" {
+		return notKnownBeforeCommit(column)
 	}
-	switch count := b.count + len(st.Texts); {
-	case st.Mode != Atomic || needsCommit(st.Write) != "" && !st.Awaited:
-		return false
-	case st.Request != 0: // each of several rows has a number of its own
-		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
-	// The transaction has a request number, so it must stay one command. A group quotes its
-	// members, which may double their size.
-	case b.request != 0:
-		return 2*bytes+16*count <= bytesMax
-	default:
-		return checkBatch(count, bytes) == nil
-	}
+	return nil
 }
 
 // rowsBetweenChecks is after how many rows of a growing statement CheckRows looks at its size.
@@ -179,9 +133,8 @@ func (s *Session) CheckRows(ctx context.Context, w *juno.Write, mode Mode) error
 	if err := s.reserve(ctx, w); err != nil {
 		return err
 	}
-	// There is no limit in a mode that can send the rows one by one, or in several batches.
 	switch {
-	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate, mode == Atomic && s.state == Idle:
+	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate:
 		return nil
 	case w.Into == "postings": // several rows are one command, and each takes 16 bytes of it
 		return checkBatch(0, s.buffer.bytes+16*len(w.Texts))
@@ -218,9 +171,9 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 // writeBuffered adds a statement to the block.
 func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
 	// A deferred statement is not tried now. That requires that its result does not depend on the
-	// trial: it is an INSERT, and ON CONFLICT cannot skip any of its rows.
+	// trial: it is an INSERT, ON CONFLICT cannot skip any of its rows, and none can be a replay.
 	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
-		!st.Awaited
+		!st.awaitsCommit() && !returns(st.Write, replayedColumn)
 	if !deferred {
 		if err := s.Settle(ctx); err != nil {
 			return nil, err
@@ -233,7 +186,7 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 			b.restore(before)
 		}
 	}()
-	b.independent = st.Implicit && st.Mode == Atomic
+	b.independent = st.Implicit
 	if err := s.addToBlock(ctx, st); err != nil {
 		return nil, err
 	}
@@ -257,20 +210,34 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err != nil {
 		return nil, err
 	}
-	r = newResult(st)
-	r.Awaited = st.Awaited
+	return s.bufferedResult(ctx, st, added, replays)
+}
+
+// bufferedResult returns the result of a statement that has added some items to the block, and
+// whose other rows are replays.
+func (s *Session) bufferedResult(
+	ctx context.Context, st *Statement, added []*item, replays []finding,
+) (*Result, error) {
+	b, r := &s.buffer, newResult(st)
 	r.grow(len(added))
 	for _, f := range replays {
 		r.add(f.item, f.Outcome, 0, s.ledger.Client())
 	}
+	if err := s.nameReplays(ctx, r); err != nil {
+		return nil, err
+	}
 	r.Buffered = len(added) > 0 || len(replays) == 0
-	if st.Awaited {
-		s.awaited = append(s.awaited, awaited{r, added, replays})
+	r.untried, r.resent, r.Awaited = st.Untried, b.logged != "", st.awaitsCommit()
+	if r.Awaited {
+		s.awaited = append(s.awaited, awaited{r, namedBeforeCommit(st), added, replays})
+	}
+	if len(added) > 0 && !r.resent && !r.untried && returns(st.Write, replayedColumn) {
+		b.shownAsNew = true
 	}
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
-		s.observed.addResult(it, s.snapshot)
+		s.observed.addResult(it)
 		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
 				"those of an earlier statement, and are added to its entry; write the equal lines "+
@@ -290,10 +257,11 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	}
 	// identifies says that the payments need their ids now: the application asks for them, or a
 	// resend must take them from its first commit.
-	date, identifies := journal.DateOf(s.time), returns(st.Write, idColumn) || b.logged != ""
+	identifies := returns(st.Write, idColumn, writes.GeneratedKey) || b.logged != ""
+	date := journal.DateOf(s.time)
 	// The commit supplies the date and the id of an awaited row. Generating them here would make a
 	// retry a different command.
-	if st.Awaited && b.independent {
+	if st.awaitsCommit() {
 		date, identifies = 0, false
 	}
 	if err := b.addStatement(st, date); err != nil {
@@ -373,22 +341,4 @@ func checkEach(items []*item) error {
 		}
 	}
 	return nil
-}
-
-// noteApplied remembers a statement of a block that was sent at once, and lets reads see it.
-func (s *Session) noteApplied(outcomes []juno.Outcome) {
-	p, ok := spanOf(outcomes)
-	if ok {
-		s.applied = append(s.applied, p)
-	}
-	// Advance the snapshot beyond the writes. A replay names an earlier entry, which must not
-	// become the first snapshot.
-	for _, o := range outcomes {
-		if o.Err == nil && (!o.Replayed || s.snapshot != 0) {
-			s.snapshot = max(s.snapshot, o.Index)
-		}
-	}
-	if p.last != 0 {
-		s.reads.rebase(p.last)
-	}
 }

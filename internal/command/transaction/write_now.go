@@ -26,13 +26,11 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err != nil {
 		return nil, err
 	}
-	// byRows says that the mode lets the rows apply one by one. checked says that the write depends
-	// on what the block has read, and so needs preconditions.
-	byRows := b.count == 1 || st.Mode == Immediate || st.Mode == Atomic && st.returnsStatus
-	checked := s.reads.any() || s.depends() && st.Mode != Immediate
-	// separate says that each row has its own request number. In the mode Atomic that normally
-	// holds even if the rows apply atomically, as it would if each were sent by itself.
-	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
+	// checked says that the write depends on the result of its query, and so needs preconditions.
+	byRows, checked := b.count == 1 || st.Mode == Immediate, s.reads.any()
+	// separate says that each row has its own request number. That normally holds even if the rows
+	// apply atomically, as it would if each were sent by itself.
+	separate := !checked && (byRows || !st.Untried)
 	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
 		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).
 			advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", b.count))
@@ -47,10 +45,17 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		}
 		return s.writeRows(ctx, st, b.count, p.chunks)
 	}
-	if p != nil {
-		return s.writePacked(ctx, st, p, b, separate)
+	if !st.SkipConflicts { // otherwise the trial may drop enough rows
+		if err := checkBatch(b.count, b.bytes); err != nil {
+			return nil, err
+		}
 	}
-	return s.writeWhole(ctx, st, b, newResult(st), separate)
+	if p != nil {
+		if err := s.unpack(ctx, p, b); err != nil {
+			return nil, err
+		}
+	}
+	return s.writeWhole(ctx, st, b, separate)
 }
 
 // checkUnpacked adds the rows of a statement to an empty buffer, and checks what needs no trial.
@@ -110,21 +115,15 @@ func (s *Session) writeRows(
 	return r.sorted(), nil
 }
 
-// writeWhole sends a statement atomically, under the preconditions of the block. separate says that
-// each item is a command of its own, as for commit. Such a statement is sent in several parts if it
-// is too large for one atomic batch.
+// writeWhole sends a statement atomically. separate says that each item is a command of its own, as
+// for commit.
 func (s *Session) writeWhole(
-	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
+	ctx context.Context, st *Statement, b *buffer, separate bool,
 ) (*Result, error) {
+	r := newResult(st)
 	for attempt := 1; ; attempt++ {
 		if err := s.filterRows(ctx, st, b, r, separate); err != nil || b.count == 0 {
 			return r.sorted(), err
-		}
-		if separate && checkBatch(b.count, b.bytes) != nil {
-			if err := s.checkBalanced(ctx, b); err != nil {
-				return nil, err
-			}
-			return s.writeParts(ctx, b.request, oneChunk(b.live()), r)
 		}
 		v, err := s.commit(ctx, b, separate)
 		switch {
@@ -137,7 +136,7 @@ func (s *Session) writeWhole(
 			continue
 		case v.isRace():
 			return nil, insertedRowConflict()
-		case isRefused(v.Outcome) && !st.returnsStatus && !v.isPartial():
+		case isRefused(v.Outcome) && !r.returnsStatus && !v.isPartial():
 			return nil, refusedItem(v.culprit, v.Outcome)
 		}
 		r.addAll(&v, s.ledger.Client())
@@ -161,9 +160,7 @@ func (s *Session) filterRows(
 	mayReplay := separate && slices.ContainsFunc(b.items, func(it *item) bool {
 		return it.entry != nil && !it.unnamed && !it.unique
 	})
-	// A statement that needs several batches is tried too, so that a refusal is normally found
-	// before any part is committed.
-	tries := st.SkipConflicts || mayReplay || separate && checkBatch(b.count, b.bytes) != nil
+	tries := st.SkipConflicts || mayReplay
 	if tries || !separate {
 		if err := s.findLogged(ctx, b); err != nil {
 			return err
@@ -173,11 +170,15 @@ func (s *Session) filterRows(
 		return nil
 	}
 	s.time = wallClock()
-	err := s.admitRows(ctx, b, r)
+	replays, err := s.admit(ctx, b)
+	for _, f := range replays {
+		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+		s.repeated.note(repetition{}, f.Outcome)
+	}
 	if err := s.checkRepeated(st, b, b.items); err != nil {
 		return err
 	}
-	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.returnsStatus {
+	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && r.returnsStatus {
 		return nil // the commit gives each row its status
 	}
 	return err
@@ -193,66 +194,4 @@ func (s *Session) findLogged(ctx context.Context, b *buffer) (err error) {
 		s.snapshot = b.loggedAt - 1
 	}
 	return err
-}
-
-// admitRows tries the rows of a statement, and adds those that are replays to its result.
-func (s *Session) admitRows(ctx context.Context, b *buffer, r *Result) error {
-	replays, err := s.admit(ctx, b)
-	for _, f := range replays {
-		r.add(f.item, f.Outcome, 0, s.ledger.Client())
-		s.repeated.note(repetition{}, f.Outcome)
-	}
-	return err
-}
-
-// writeParts sends a statement that has passed its trial and is too large for one atomic batch.
-// request is the number of its first command, or 0.
-func (s *Session) writeParts(
-	ctx context.Context, request juno.RequestID, all chunks, r *Result,
-) (*Result, error) {
-	r.grow(len(r.write.Texts) - len(r.Rows))
-	for part := range partsOf(all) {
-		part.request = request
-		v, err := s.commit(ctx, part, true)
-		switch {
-		case err != nil:
-		case v.Err != nil:
-			err = v.Err
-		case isRefused(v.Outcome):
-			err = refusedItem(v.culprit, v.Outcome)
-		}
-		if err != nil && len(r.outcomes) > 0 {
-			err = &CommittedError{Err: err, Entries: r.Committed(), Rows: part.items[0].rows[0]}
-		}
-		if err != nil {
-			return nil, err
-		}
-		// All commands of the part have applied, so the first and the last outcome describe it.
-		r.outcomes = append(r.outcomes, v.outcomeOf(0), v.Outcome)
-		r.addItems(&v, s.ledger.Client())
-		if request != 0 {
-			request += juno.RequestID(part.count)
-		}
-	}
-	return r.sorted(), nil
-}
-
-// partsOf yields items in the largest buffers that an atomic batch holds.
-func partsOf(all chunks) iter.Seq[*buffer] {
-	return func(yield func(*buffer) bool) {
-		part := &buffer{independent: true}
-		for items := range all {
-			for _, it := range items {
-				if checkBatch(part.count+1, part.bytes+len(it.Text)) != nil {
-					if !yield(part) {
-						return
-					}
-					part = &buffer{independent: true}
-				}
-				part.items = append(part.items, it)
-				part.account(it, 1)
-			}
-		}
-		yield(part)
-	}
 }

@@ -128,8 +128,8 @@ func (p *parser) returning() {
 			if len(p.write.Returning) == len(p.returned()) && !p.IsSymbol(0, ",") {
 				p.returnKey()
 			}
-		case p.Word("null"):
-			p.returnNull()
+		case p.startsConstant():
+			p.returnConstant()
 		default:
 			p.returnedColumn()
 		}
@@ -166,16 +166,6 @@ func (p *parser) returnKey() {
 				juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: GeneratedKey})
 		}
 	}
-}
-
-// returnNull adds the column of RETURNING NULL, which Sequel sends for a table without a primary
-// key. It shows no column of the table, and so is NULL in every row.
-func (p *parser) returnNull() {
-	column := juno.Column{Name: "?column?", Kind: juno.Text}
-	if alias := p.ColumnAlias(); alias != nil {
-		column.Name = alias.Text
-	}
-	p.write.Returning = append(p.write.Returning, juno.Returned{Column: column})
 }
 
 // returnedColumn reads one named column of RETURNING. Any qualifiers before it are ignored.

@@ -115,18 +115,15 @@ func payInEverySpelling(t *testing.T, dir string) {
 	}
 	conn, err := pgconn.Connect(t.Context(), "postgresql://test@"+pg+"/juno?sslmode=disable")
 	check(t, err)
-	for _, mode := range []string{"atomic", "strict"} {
-		for _, text := range append([]string{"SET juno.transactions = " + mode, numbered(block)},
-			statements...) {
-			_, err := conn.Exec(t.Context(), unique(text)).ReadAll()
-			check(t, err)
-		}
-		for _, c := range [][2]string{{"memo", "rent"}, {"reference", "@"}} {
-			rows := unique(fmt.Sprintf("a,b,1.50,USD,%s\na,b,2,USD,%[1]s+\n", c[1]))
-			_, err := conn.CopyFrom(t.Context(), strings.NewReader(rows), "COPY transfers "+
-				"(source, target, amount, currency, "+c[0]+") FROM STDIN (FORMAT csv)")
-			check(t, err)
-		}
+	for _, text := range append([]string{numbered(block)}, statements...) {
+		_, err := conn.Exec(t.Context(), unique(text)).ReadAll()
+		check(t, err)
+	}
+	for _, c := range [][2]string{{"memo", "rent"}, {"reference", "@"}} {
+		rows := unique(fmt.Sprintf("a,b,1.50,USD,%s\na,b,2,USD,%[1]s+\n", c[1]))
+		_, err := conn.CopyFrom(t.Context(), strings.NewReader(rows), "COPY transfers "+
+			"(source, target, amount, currency, "+c[0]+") FROM STDIN (FORMAT csv)")
+		check(t, err)
 	}
 	check(t, conn.Close(t.Context()))
 	stop()
