@@ -24,8 +24,11 @@
 //
 // The directory "programs" has programs that write, in transactions. Each runs those scenarios of
 // transactions_test.go that its library supports: against PostgreSQL with testdata/shop.sql, and
-// against Juno in the transaction modes "atomic" and "strict". Balances and exceptions have to be
-// equal, except for the deviations in differences_test.go.
+// against Juno. Balances and exceptions have to be equal, except for the deviations in
+// differences_test.go.
+//
+// generated_test.go sends random transactions through psycopg, pgx and node-postgres to both
+// servers, and compares the committed rows after every step. The flag -scripts sets their number.
 //
 // # What it does not do
 //
