@@ -26,12 +26,15 @@ type settingsJSON struct {
 // currenciesJSON is "any" or a list of codes.
 type currenciesJSON []string
 
-// UnmarshalJSON implements json.Unmarshaler. It refuses an empty list, and takes null as absent.
+// UnmarshalJSON implements json.Unmarshaler. It refuses an empty list, so an empty list that is not
+// nil can stand for null.
 func (c *currenciesJSON) UnmarshalJSON(text []byte) error {
 	var word string
-	if json.Unmarshal(text, &word) == nil && word == typed.AnyCurrency {
+	if isNull(text) {
+		*c = []string{}
+	} else if json.Unmarshal(text, &word) == nil && word == typed.AnyCurrency {
 		*c = []string{word}
-	} else if json.Unmarshal(text, (*[]string)(c)) != nil || *c != nil && len(*c) == 0 {
+	} else if json.Unmarshal(text, (*[]string)(c)) != nil || len(*c) == 0 {
 		return errors.New(`currencies: want "any", or a list such as ["USD"]`)
 	}
 	return nil
@@ -59,7 +62,7 @@ func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err err
 	var word string
 	var amounts map[string]string
 	switch {
-	case text == nil || string(text) == "null":
+	case text == nil || isNull(text):
 		return l, nil
 	case json.Unmarshal(text, &word) == nil && (word == "none" || word == "0"):
 		return juno.AccountLimit{None: word == "none", Zero: word == "0"}, nil
@@ -85,6 +88,12 @@ type newAccountJSON struct {
 }
 
 func (j *newAccountJSON) write() (typed.Write, error) {
+	if isNull(j.Ceiling) {
+		return typed.Write{}, unsetField("ceiling", "for an account without one")
+	}
+	if j.Currencies != nil && len(j.Currencies) == 0 {
+		return typed.Write{}, unsetField("currencies", "for an account that takes any")
+	}
 	settings, err := j.settings(j.Owner, optional{})
 	settings.IfNotExists = j.IfNotExists
 	return typed.OpenAccount(j.Name, settings, j.Currencies...), err

@@ -68,7 +68,7 @@ func (g *Gateway) signEach(
 	if err != nil {
 		return err
 	}
-	return g.answerEach(w, r, g.options.Sign.Name(), outcomes, s.notes)
+	return g.answerEach(w, r, g.options.Sign.Name(), outcomes)
 }
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
@@ -95,10 +95,6 @@ func (s *submission) readEach(
 		}
 		return write.WithKey(newScopedKey(token, key.given+"\n"+strconv.Itoa(i)).String()), nil
 	})
-	// These warnings say that a retry is not safe, which it is with an Idempotency-Key.
-	if header == "" {
-		s.notes = body.warnings
-	}
 	return all, key, err
 }
 
@@ -118,7 +114,7 @@ func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 
 // answerEach responds with the outcome of every command of a batch.
 func (g *Gateway) answerEach(
-	w http.ResponseWriter, r *http.Request, client string, all []juno.Outcome, warnings []string,
+	w http.ResponseWriter, r *http.Request, client string, all []juno.Outcome,
 ) error {
 	keyed := r.Header.Get("Idempotency-Key") != ""
 	answers := make([]*outcome, len(all))
@@ -136,7 +132,7 @@ func (g *Gateway) answerEach(
 		answers[i] = g.outcomeOf(r, client, o)
 		g.metrics.command(answers[i].Status, string(answers[i].Code))
 	}
-	warnings = append(g.addBalances(r, answers...), warnings...)
+	warnings := g.addBalances(r, answers...)
 	return answerJSON(w, http.StatusOK, struct {
 		Outcomes []*outcome `json:"outcomes"`
 		Warnings []string   `json:"warnings,omitempty"`

@@ -37,7 +37,7 @@ func (g *Gateway) relayEach(w http.ResponseWriter, r *http.Request, payload []by
 		p.Request = requestPath(client, first)
 		return &p
 	}
-	return g.answerEach(w, r, client, outcomes, nil)
+	return g.answerEach(w, r, client, outcomes)
 }
 
 // loggedOutcomes reads the outcomes of a batch from the log, because Ledger.Submit returns only the

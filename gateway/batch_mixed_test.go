@@ -32,13 +32,13 @@ var everyType = []string{
 func TestBatchOfEveryType(t *testing.T) {
 	s := signingSite(t)
 	refused := append(slices.Clip(everyType), entryOf("900", ""))
-	s.expect(batchRoute, batchOf(refused...), 200, `"E-FUNDS","message":"entries[14]: `)
+	s.expect(batchRoute, batchOf(refused...), 422, `"E-FUNDS","message":"entries[14]: `)
 	s.wantCell("12.5", bobBalance)
 	s.expect(batchRoute, batchOf(everyType...), 200, isApplied, "Idempotency-Key: k")
 	s.expect(batchRoute, batchOf(everyType...), 200, `"replayed":true`, "Idempotency-Key: k")
 	s.wantCell("17.5", bobBalance)
 	for range 2 {
-		s.expect(batchRoute, batchOf(`{"type":"command","text":"transfer(x"}`), 200, "E-SYNTAX",
+		s.expect(batchRoute, batchOf(`{"type":"command","text":"transfer(x"}`), 422, "E-SYNTAX",
 			"Idempotency-Key: invalid")
 	}
 }

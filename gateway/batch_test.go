@@ -23,11 +23,11 @@ const logLength = "SELECT count(*) FROM log"
 
 func TestBatchAppliesAllOrNone(t *testing.T) {
 	s, one := signingSite(t), entryOf("1", "")
-	s.expect(batchRoute, batchOf(one, one, entryOf("90", ""), one), 200,
-		`"status":"refused","index":10,`)
-	s.expect(batchRoute, batchOf(one, entryOf("90", "")), 200,
+	s.expect(batchRoute, batchOf(one, one, entryOf("90", ""), one), 422,
+		`"index":10,`)
+	s.expect(batchRoute, batchOf(one, entryOf("90", "")), 422,
 		`"code":"E-FUNDS","message":"entries[1]: `)
-	s.expect(batchRoute, batchOf(entryOf("90", ""), one), 200, `"entry":0}`)
+	s.expect(batchRoute, batchOf(entryOf("90", ""), one), 422, `"entry":0}`)
 	s.wantCell("12.5", bobBalance)
 	s.expect(batchRoute, batchOf(one, one), 200, isApplied+`,"index":19,`)
 	s.expect(batchRoute, batchOf(one, one), 200, isApplied+`,"index":22,`)
@@ -43,12 +43,12 @@ func TestBatchRetriedByReferences(t *testing.T) {
 		s.expect(batchRoute, batchOf(a, b), 200, `"index":8,`, key...)
 		s.expect(batchRoute, batchOf(a, b), 200, `"replayed":true`, key...)
 	}
-	s.expect(batchRoute, batchOf(entryOf("1", ""), b), 200, `"E-REFERENCE","message":"entries[1]`)
-	s.expect(batchRoute, batchOf(a, entryOf("1", "")), 200, `"E-REFERENCE","message":"entries[0]`,
+	s.expect(batchRoute, batchOf(entryOf("1", ""), b), 422, `"E-REFERENCE","message":"entries[1]`)
+	s.expect(batchRoute, batchOf(a, entryOf("1", "")), 422, `"E-REFERENCE","message":"entries[0]`,
 		"Idempotency-Key: mixed")
 	c := entryOf("1", `"reference":"c",`)
-	s.expect(batchRoute, batchOf(c, c), 200, `"E-REFERENCE","message":"entries[1]`)
-	s.expect(batchRoute, batchOf(c, entryOf("1", `"id":"x",`)), 200, `"E-ID","message":"entries[1]`)
+	s.expect(batchRoute, batchOf(c, c), 422, `"E-REFERENCE","message":"entries[1]`)
+	s.expect(batchRoute, batchOf(c, entryOf("1", `"id":"x",`)), 422, `"E-ID","message":"entries[1]`)
 	s.wantCell("14.5", bobBalance)
 }
 
@@ -182,7 +182,7 @@ func TestLargeInsert(t *testing.T) {
 	refused := asJSON(named{"sql": centsOf(3000, "90")})
 	paid := asJSON(named{"sql": centsOf(3000, "1")})
 	for _, key := range [][]string{nil, {"Idempotency-Key: no"}, {"Idempotency-Key: no"}} {
-		s.expect(route, refused, 200, `"code":"E-FUNDS","message":"row 3001: `, key...)
+		s.expect(route, refused, 422, `"code":"E-FUNDS","message":"row 3001: `, key...)
 	}
 	s.expect(route, paid, 422, "another text", "Idempotency-Key: no")
 	s.expect(route, asJSON(named{"sql": centsOf(3000, "1"), "request": 99_999}), 413, "instead")
@@ -197,7 +197,7 @@ func TestLargeInsert(t *testing.T) {
 		"SELECT CASE i % 2 WHEN 0 THEN 'alice' ELSE 'bob' END, CASE i % 2 WHEN 0 THEN 'D' " +
 		"ELSE 'C' END, ?, 'USD', 'r' || (i / 2) FROM n " +
 		"WHERE i < 4 OR NOT EXISTS (SELECT 1 FROM journal WHERE reference = 'r0')"
-	if got := s.keyedSQL(200, "dear", rows, "0.05"); !strings.HasPrefix(got.Message, "row 2261: ") {
+	if got := s.keyedSQL(422, "dear", rows, "0.05"); !strings.HasPrefix(got.Message, "row 2261: ") {
 		t.Errorf("the 1,131st entry is to be refused: %+v", got)
 	}
 	first := s.keyedSQL(200, "cheap", rows, "0.01")

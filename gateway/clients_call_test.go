@@ -30,7 +30,8 @@ func pendingCalls(name, memo string) [][]any {
 			"Post ref ? pending until ? holder ? then capture debit ? 1 USD, credit 'b' 1 USD",
 			name, typedArgument("time", "2027-01-08T12:00:00.500Z"), name, name,
 		},
-		{"Post ref ? pending until ? holder ? debit 'a' 0 USD", name, nil, nil},
+		{"Post ref ? pending holder ? debit 'a' 0 USD", name, nil},
+		{"Adjust ? amount 1 USD until ?", name, nil},
 		{"Adjust ? of ? amount ? ? until ?", name, nil, "1.50", "USD", "2027-01-08 12:00:00+01"},
 		{
 			"Group { Adjust ? for ? days; Capture ? of ? amount 1 ? keep; Void ?; Tag ? ? ?; " +
@@ -52,7 +53,7 @@ func TestClientsBindAsGoDoes(t *testing.T) {
 					"Post id ? ref ? date ? memo ? tag ? ? debit ? ? ?, credit 'it''s?' 1.5 ?",
 					name, name, "2026-01-31", memo, name, memo, name, "1.50", "USD", "USD",
 				},
-				{`Reverse ? id ? ref ? date ? tag "floor?" ?`, name, nil, nil, nil, "date"},
+				{`Reverse ? id ? ref ? date ? tag "floor?" ?`, name, name, nil, nil, "date"},
 				{"Open ? owner ? kind ? floor ? ?", name, name, "asset", -5, "EUR"},
 				{"Price ? ? ? ? ref ?", "2026-01-31", "USD", "0.92", "EUR", name},
 				{"Assert ? ? ? on ? memo ?", name, -5, "EUR", "2026-01-31", memo},
@@ -102,6 +103,9 @@ func TestClientsCall(t *testing.T) {
 				{"Reverse ?"},
 				{"Reverse ?", "a", "b"},
 				{"Reverse ?", nil},
+				{"Post id ? ref ? debit 'alice' 1 USD, credit 'bob' 1 USD", nil, nil},
+				{"Reverse id 'p' ref ? amount 1 USD", nil},
+				{"Post ref 'r' pending until ? debit 'alice' 1 USD, credit 'bob' 1 USD", nil},
 				{"Reverse ?", 5},
 				{"Reverse $1"},
 				{"Reverse 'a"},

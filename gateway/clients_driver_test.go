@@ -128,11 +128,15 @@ func (l library) try(method string, args ...any) (result json.RawMessage, except
 	return answer.Result, answer.Error
 }
 
+// get decodes the result of a call. The outcome of a logged refusal must come in the exception
+// Declined, and counts as the result. Any other exception fails the test.
 func (l library) get(into any, method string, args ...any) {
 	l.t.Helper()
 	result, exception := l.try(method, args...)
-	if exception != "" {
-		l.t.Fatalf("%s %.300q: %s", method, asJSON(args), exception)
+	var o told
+	refused := json.Unmarshal(result, &o) == nil && o.Status == statusRefused && o.Index != 0
+	if refused && !strings.HasPrefix(exception, "Declined") || !refused && exception != "" {
+		l.t.Fatalf("%s %.300q: %.300s%s", method, asJSON(args), result, exception)
 	}
 	must(l.t, json.Unmarshal(result, into))
 }

@@ -82,7 +82,10 @@ var receiptPrograms = map[string]string{
 import juno
 ledger = juno.Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
 for text in TEXTS:
-    o = ledger.send(text)
+    try:
+        o = ledger.send(text)
+    except juno.Declined as declined:
+        o = declined.details
     said = juno.verify(ledger.receipt(o["index"]), ledger.hash)
     print(o["index"], *(s.split(";")[0] for s in said if "its result" in s))
 `,
@@ -92,7 +95,7 @@ import { Ledger, readKey, verify } from "./juno.js";
 const key = readKey(readFileSync("books/keys/alice.key", "utf8"));
 const ledger = await Ledger.open("http://127.0.0.1:7180", { key });
 for (const text of TEXTS) {
-  const o = await ledger.send(text);
+  const o = await ledger.send(text).catch((declined) => declined.details);
   const said = verify(await ledger.receipt(o.index), ledger.hash);
   console.log(o.index, said.find((s) => s.includes("its result")).split(";")[0]);
 }

@@ -1,7 +1,10 @@
 package gateway
 
 import (
-	"path/filepath"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 )
 
@@ -33,37 +36,84 @@ func TestClientsRefundAndDecline(t *testing.T) {
 
 func TestAdviceOfARefusalHasItsCaution(t *testing.T) {
 	s := signingSite(t)
-	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 200, "owns it")
+	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 422, "owns it")
 	s.wantCell(`no account ben; create it with Open "ben"`,
 		"SELECT result FROM commands ORDER BY log_index DESC LIMIT 1")
+}
+
+// beforeStatus422 answers a logged refusal with status 200, as a gateway of release 0.9.0 does.
+func beforeStatus422(h http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		recorded := httptest.NewRecorder()
+		h.ServeHTTP(recorded, r)
+		maps.Copy(w.Header(), recorded.Header())
+		if o, logged := loggedOutcomeIn(recorded); logged && o.Status == statusRefused {
+			_ = answerJSON(w, http.StatusOK, o) // an outcome can be encoded
+			return
+		}
+		w.WriteHeader(recorded.Code)
+		_, _ = w.Write(recorded.Body.Bytes())
+	})
 }
 
 func TestClientsRaiseOnRefusal(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		for _, signs := range []bool{true, false} {
-			s, l, options := signingSite(t), library{driver: d}, named{"raise_on_refusal": true}
-			if signs {
-				options["key"] = filepath.Join(s.ledger.Directory().Path, "keys", "alice.key")
-			}
-			l.get(&l.number, "open", d.serve(s), options)
-			const funds = "Declined: E-FUNDS"
-			tip, car := pay("alice", "bob", "1"), pay("alice", "bob", "500")
-			l.applied("post", tip, named{"idempotency_key": "k"})
-			l.fails("Declined: E-IDEMPOTENCY", "post", car, named{"idempotency_key": "k"})
-			l.fails("Declined: E-BALANCE", "post", [][]any{tip[0], car[1]})
-			l.fails(funds, "post", car)
-			l.fails(funds, "with_options", inner("post", car), named{"timeout": 60})
-			l.fails(funds, "apply_all", inner("post", tip), inner("post", car))
-			l.fails(funds+" entries[1]", "post_all", []named{{"postings": tip}, {"postings": car}})
-			l.returns(`[*"E-FUNDS"*"applied"*]`, "apply_each",
-				inner("post", car), inner("post", tip))
-			l.returns(`{*"E-FUNDS"*}`, "dry_run", inner("post", car))
-			if signs {
-				var payload string
-				l.get(&payload, "sign", "transfer(alice->bob, 500 USD)")
-				l.fails(funds, "submit", payload)
-				l.fails(funds, "send", "transfer(alice->bob, 500 USD)")
-			}
+			s, old := signingSite(t), signingSite(t)
+			d.open(s, s, signs).raisesRefusals(signs)
+			d.open(old, beforeStatus422(old), signs).raisesRefusals(signs)
+		}
+		l, url := library{driver: d}, d.serve(signingSite(t))
+		l.get(&l.number, "open", url, named{"raise_on_refusal": true})
+		l.fails("Invalid", "open", url, named{"raise_on_refusal": false})
+	})
+}
+
+func (l library) raisesRefusals(signs bool) {
+	const funds = "Declined: E-FUNDS"
+	tip, car := pay("alice", "bob", "1"), pay("alice", "bob", "500")
+	l.applied("post", tip, named{"idempotency_key": "k"})
+	l.fails("Declined: E-IDEMPOTENCY", "post", car, named{"idempotency_key": "k"})
+	l.fails("Declined: E-BALANCE", "post", [][]any{tip[0], car[1]})
+	l.fails(funds, "post", car)
+	for _, replayed := range []bool{false, true} {
+		var o told
+		l.get(&o, "post", car, named{"idempotency_key": "car"})
+		if o.Status != statusRefused || o.Replayed != replayed {
+			l.t.Errorf("%+v, want a refusal, replayed: %t", o, replayed)
+		}
+	}
+	l.fails(funds, "with_options", inner("post", car), named{"timeout": 60})
+	l.fails(funds, "apply_all", inner("post", tip), inner("post", car))
+	l.fails(funds+" entries[1]", "post_all", []named{{"postings": tip}, {"postings": car}})
+	l.fails("Declined: E-REQUIRE", "command",
+		`(require false "`+strings.Repeat("long ", 1000)+`")`)
+	l.returns(`[*"E-FUNDS"*"applied"*]`, "apply_each", inner("post", car), inner("post", tip))
+	l.returns(`{*"E-FUNDS"*}`, "dry_run", inner("post", car))
+	if signs {
+		var payload string
+		l.get(&payload, "sign", "transfer(alice->bob, 500 USD)")
+		l.fails(funds, "submit", payload)
+		l.fails(funds, "send", "transfer(alice->bob, 500 USD)")
+	}
+}
+
+// An expiry takes the place of the tag of a call. Without a reference, two programs that come to
+// the same request number would both be told of one payment.
+func TestClientsExpireOnlyWithAReference(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := signingSite(t)
+		l := d.open(s, s, true)
+		const postings = ` debit "alice" 1 USD, credit "bob" 1 USD`
+		l.fails("Invalid: a command that expires", "sign", "Post"+postings, 3, 1000)
+		for _, text := range []string{
+			`Post ref "a"` + postings, `Group ref "b" { Post` + postings + ` }`,
+		} {
+			var early, late string
+			l.get(&late, "sign", text, 3, 1)
+			l.fails("Problem: 422", "submit", late)
+			l.get(&early, "sign", text, 3, 1000)
+			l.applied("submit", early)
 		}
 	})
 }

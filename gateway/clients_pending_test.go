@@ -121,8 +121,9 @@ ledger = juno.Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
 for value in (timedelta(hours=36), timedelta(seconds=1.5), timedelta(days=-1), date(2027, 1, 8),
               datetime(2027, 1, 8), datetime(2027, 1, 8, microsecond=1, tzinfo=UTC)):
     try:
-        o = ledger.adjust("r", **{"duration" if isinstance(value, timedelta) else "until": value})
-        print(juno.whole(base64.b64decode(o["command"]), juno.read_command).text)
+        ledger.adjust("r", **{"duration" if isinstance(value, timedelta) else "until": value})
+    except juno.Declined as declined:
+        print(juno.whole(base64.b64decode(declined.details["command"]), juno.read_command).text)
     except (TypeError, ValueError) as err:
         print(type(err).__name__)
 try:
@@ -281,7 +282,7 @@ func TestClientsPendingNeedsRules4(t *testing.T) {
 				"the status blocked":           {"set_account", "bob", named{"status": "blocked"}},
 				"the setting currencies":       {"open_account", "c", named{"currencies": "any"}},
 			} {
-				l.fails("Problem: 422: "+what+" needs rules version 4", c[0].(string), c[1:]...)
+				l.fails("Declined: E-LANG "+what+" needs rules version 4", c[0].(string), c[1:]...)
 			}
 		}
 		if got := s.count(logLength); got != before {

@@ -26,7 +26,10 @@ def save():
 move("ann", "world", 190, reference="a")
 move("world", "ann", 190, reference="b")
 move("ann", "world", 40, ledger.post_pending, reference="hold")
-print(save()["message"])
+try:
+    save()
+except juno.Declined as declined:
+    print(declined.details["message"])
 ledger.void("hold")
 print(save()["status"])
 first = %s

@@ -28,7 +28,7 @@ func TestAUsedIDPrecedesAVersion(t *testing.T) {
 				if batch != "" {
 					route, body = batch, `"entries":[{"type":"`+w.kind+`",`+body+`]}`
 				}
-				s.expect("POST "+route, "{"+body, 200, want)
+				s.expect("POST "+route, "{"+body, statusWith(route, want), want)
 			}
 			send(99, `"E-CONFLICT"`)
 			send(2+i, isApplied)
@@ -70,7 +70,7 @@ func TestAHandWrittenPreconditionOnAnIDIsAConflict(t *testing.T) {
 	for _, id := range []string{"p", "unused"} {
 		text := `Group expect "` + id + `" state "id:` + strings.Repeat("0", 40) +
 			`" expect "alice" USD version 3 { Do "(now)" }`
-		s.expect("POST /v1/commands", fmt.Sprintf(`{"text":%q}`, text), 200, `"E-CONFLICT"`)
+		s.expect("POST /v1/commands", fmt.Sprintf(`{"text":%q}`, text), 422, `"E-CONFLICT"`)
 		o, _ := s.alice.Apply(t.Context(), api.Text(text))
 		if o.Result.Code != juno.CodeConflict {
 			t.Errorf("got %+v, want E-CONFLICT", o.Result)
@@ -106,10 +106,10 @@ func TestAUsedIDPrecedesAVersionInClients(t *testing.T) {
 func TestRefusalsOfConditionsAreShort(t *testing.T) {
 	s := signingSite(t)
 	const post = "POST /v1/journal"
-	s.expect(post, paying("a", ofAlice(`"balance_min":"1","balance_max":"2"`)), 200,
+	s.expect(post, paying("a", ofAlice(`"balance_min":"1","balance_max":"2"`)), 422,
 		`"message":"expect[0].balance_max: alice would have more than 2 USD"`)
 	s.expect(post, paying("a", ofAlice(`"balance_min":"1"`)), 200, isApplied)
-	s.expect(post, paying("a", ofAlice(`"balance_min":"2"`)), 200,
+	s.expect(post, paying("a", ofAlice(`"balance_min":"2"`)), 422,
 		"it is already applied, but with other conditions")
 }
 
@@ -118,7 +118,7 @@ func TestAMisspelledAccountNamesItsCondition(t *testing.T) {
 		"alcie": "expect[0].balance_min", strings.Repeat("alcie", 20): "a condition",
 	} {
 		signingSite(t).expect("POST /v1/journal", paying("a",
-			`"expect":[{"account":"`+name+`","currency":"USD","balance_min":"1"}]`), 200,
+			`"expect":[{"account":"`+name+`","currency":"USD","balance_min":"1"}]`), 422,
 			`"message":"`+condition+`: no account `+name)
 	}
 }

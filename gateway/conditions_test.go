@@ -29,19 +29,19 @@ func TestConditions(t *testing.T) {
 	s := signingSite(t)
 	const post = "POST /v1/journal"
 	s.expect("GET /v1/balances?account=alice", "", 200, `"available":"87.5","version":2}`)
-	s.expect(post, paying("a", ofAlice(`"version":1`)), 200,
+	s.expect(post, paying("a", ofAlice(`"version":1`)), 422,
 		`"E-CONFLICT","message":"the balance of alice in USD has version 2, not 1"`)
-	s.expect(post, paying("a", ofAlice(`"balance_min":"86.51"`)), 200,
+	s.expect(post, paying("a", ofAlice(`"balance_min":"86.51"`)), 422,
 		`expect[0].balance_min: alice would have less than 86.51 USD`)
 	s.expect(post, paying("a", `"expect":[{"account":"alice","currency":"USD","version":2},`+
-		`{"account":"bob","currency":"USD","balance_min":"-1%3","balance_max":"13.49"}]`), 200,
+		`{"account":"bob","currency":"USD","balance_min":"-1%3","balance_max":"13.49"}]`), 422,
 		`expect[1].balance_max: bob would have more than 13.49 USD`)
 	exact := `"balance_min":"86.5","balance_max":"86.5","available_min":"86.5"`
 	s.expect(post, paying("a", ofAlice(`"version":2,`+exact)), 200, isApplied+`,"index":10`)
 
 	// A payment without a reference gets a nonce, and must keep its conditions then.
-	s.expect(post, `{`+oneDollar+`,`+ofAlice(`"version":2`)+`}`, 200, `"E-CONFLICT"`)
-	s.expect(post, `{`+oneDollar+`,`+ofAlice(`"balance_min":"86"`)+`}`, 200, `"E-REQUIRE"`)
+	s.expect(post, `{`+oneDollar+`,`+ofAlice(`"version":2`)+`}`, 422, `"E-CONFLICT"`)
+	s.expect(post, `{`+oneDollar+`,`+ofAlice(`"balance_min":"86"`)+`}`, 422, `"E-REQUIRE"`)
 	keyed := `{` + oneDollar + `,` + ofAlice(`"version":3,"balance_min":"85.5"`) + `}`
 	s.expect(post, keyed, 200, isApplied, "Idempotency-Key: k")
 
@@ -51,7 +51,7 @@ func TestConditions(t *testing.T) {
 		s.expect(post, paying("a", retry), 200, isApplied+`,"index":10`)
 	}
 	s.expect(post, keyed, 200, `"replayed":true`, "Idempotency-Key: k")
-	s.expect(post, paying("a", ofAlice(`"balance_min":"0"`)), 200, `"E-REFERENCE"`)
+	s.expect(post, paying("a", ofAlice(`"balance_min":"0"`)), 422, `"E-REFERENCE"`)
 	s.expect("GET /v1/balances?account=alice", "", 200, `"available":"85.5","version":4}`)
 	s.expect("GET /v1/journal?reference=a", "", 200, `"index":10,"client":"alice"`)
 	if got, want := s.count("SELECT count(*) FROM journal WHERE log_index > 6"), 2; got != want {
@@ -60,9 +60,9 @@ func TestConditions(t *testing.T) {
 
 	// A misspelled name must not read as a balance of zero.
 	s.expect(post, paying("b", `"expect":[{"account":"bop","currency":"USD","balance_max":"5"}]`),
-		200, `"E-NOACCT"`)
+		422, `"E-NOACCT"`)
 	s.expect(post, paying("b", `"expect":[{"account":"bob","currency":"UDS","balance_max":"5"}]`),
-		200, `"E-CURRENCY"`)
+		422, `"E-CURRENCY"`)
 }
 
 func TestConditionsOnEveryWrite(t *testing.T) {
@@ -83,10 +83,11 @@ func TestConditionsOnEveryWrite(t *testing.T) {
 			w := writes[i]
 			fields := fmt.Sprintf(`"reference":"%d",%s,%s`, i, w.fields, ofAlice(condition))
 			if batch == "" {
-				s.expect("POST "+w.route, `{`+fields+`}`, 200, want)
+				s.expect("POST "+w.route, `{`+fields+`}`, statusWith(w.route, want), want)
 				return
 			}
-			s.expect("POST "+batch, `{"entries":[{"type":"`+w.kind+`",`+fields+`}]}`, 200, want)
+			s.expect("POST "+batch, `{"entries":[{"type":"`+w.kind+`",`+fields+`}]}`,
+				statusWith(batch, want), want)
 		}
 		for i, w := range writes {
 			send(i, `"version":99`, `"E-CONFLICT"`)
@@ -105,7 +106,7 @@ func TestAConditionSeesTheEarlierEntriesOfItsBatch(t *testing.T) {
 		return `{"entries":[` + paying("a", ofAlice(`"version":2`)) + `,` +
 			paying("b", ofAlice(`"version":3,"balance_min":"`+least+`"`)) + `]}`
 	}
-	s.expect("POST /v1/batches", batch("86"), 200, `"E-REQUIRE","message":"entries[1]: `)
+	s.expect("POST /v1/batches", batch("86"), 422, `"E-REQUIRE","message":"entries[1]: `)
 	s.expect("GET /v1/balances?account=alice", "", 200, `"available":"87.5","version":2}`)
 	s.expect("POST /v1/batches", batch("85.5"), 200, isApplied, "Idempotency-Key: k")
 	s.expect("POST /v1/batches", batch("85.5"), 200, `"replayed":true`, "Idempotency-Key: k")
@@ -130,7 +131,7 @@ func TestMalformedConditionsAreNotLogged(t *testing.T) {
 		{ofAlice(`"available_max":"1"`), "unknown field"},
 		{`"expect":[{"account":"alice","currency":"USD"}]`, "expect[0]: want version"},
 		{`"expect":[{"account":"alice","version":2}]`, "expect[0].currency"},
-		{`"expect":[null]`, "expect[0].account"},
+		{`"expect":[null]`, "expect: it is null"},
 		{`"expect":{"account":"alice","currency":"USD","version":2}`, "expect"},
 	} {
 		body := paying("a", c.expect)
@@ -172,7 +173,7 @@ func TestConditionsRevealNothingOutsideTheScope(t *testing.T) {
 		`"version":3`, `"version":4`, `"balance_min":"1"`, `"balance_max":"1"`,
 		`"available_min":"1"`, `"available_min":"1000"`,
 	} {
-		s.expect("POST /v1/journal", `{`+fromTill+`,`+ofAlice(condition)+`}`, 200, `"E-AUTH"`,
+		s.expect("POST /v1/journal", `{`+fromTill+`,`+ofAlice(condition)+`}`, 422, `"E-AUTH"`,
 			withSecret)
 	}
 	s.expect("POST /v1/journal", `{`+fromTill+`,"expect":[{"account":"till","currency":"USD",`+
@@ -197,7 +198,7 @@ func TestNamesInConditionsStayText(t *testing.T) {
 				"expect": []named{
 					{"account": name, "currency": "USD", "version": version, "balance_max": "1"},
 				},
-			}), 200, want)
+			}), statusWith("/v1/journal", want), want)
 		}
 	}
 }

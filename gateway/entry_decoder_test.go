@@ -27,7 +27,7 @@ var validEntries = []string{
 	`{"type":"command","text":"Post id \"pay-1\" ref \"pay-1\" date 2024-01-31 tag \"at\" ` +
 		`\"10:00\" debit \"a\" 1.50 USD, credit \"b\" 1.50 USD"}`,
 	`{ "memo" : "K\u00e4ufe \"ä\" \\ \/ \ud83d\ude00 \ufffd ` + "\ufffd" + ` <&>", "force": true,` +
-		`"tags":{"type":"refund","Index":""},"reference":null,"date":null,` + twoPostings + `}`,
+		`"tags":{"type":"refund","Index":""},"reference":"r","date":null,` + twoPostings + `}`,
 	`{"tags":{"type":"void"},` + twoPostings + `,"\u0074ype":"post","expect":[{"account":"a",` +
 		`"currency":"USD","version":7},{"account":"b","currency":"USD","balance_min":"-1",` +
 		`"balance_max":"9","available_min":"0"}]}`,
@@ -70,10 +70,7 @@ func readAsReleased(e *entryReader, visit func(typed.Write)) error {
 		if err != nil {
 			return atEntry(i, err)
 		}
-		if e.warnings == nil {
-			e.warnings = retryWarnings(body)
-		}
-		write, err := validWrite(body)
+		write, err := validWrite(body, e.keyed)
 		if err != nil {
 			return atEntry(i, err)
 		}
@@ -99,8 +96,8 @@ func readAsToday(e *entryReader, visit func(typed.Write)) error {
 
 // batchReading is everything that a client can learn from the way in which a body is read.
 type batchReading struct {
-	commands, warnings []string
-	refusal            string
+	commands []string
+	refusal  string
 }
 
 // readBatchWith reads a body. entries is its part after {"entries":.
@@ -114,9 +111,7 @@ func readBatchWith(
 		p := problemOf(err)
 		text, _ := json.Marshal(p)
 		r.refusal = fmt.Sprint(p.Status, string(text))
-		return r
 	}
-	r.warnings = e.warnings
 	return r
 }
 

@@ -314,7 +314,7 @@ func TestCommands(t *testing.T) {
 		{"transfer(alice->bob, 2.50 USD)", 0, false, 200, `"status":"applied","index":7`},
 		{"transfer(alice->bob, 2.50 USD)", 0, false, 200, `"replayed":true`},
 		{"transfer(alice->bob, 3 USD)", 0, false, 409, "another command"},
-		{"transfer(alice->bob, 99 USD)", 1, false, 200, `"code":"E-FUNDS"`},
+		{"transfer(alice->bob, 99 USD)", 1, false, 422, `"code":"E-FUNDS"`},
 		{"transfer(alice->bob, 1 USD)", 2, true, 422, "signature"},
 	} {
 		w := send(c.text, c.request, c.spoil)

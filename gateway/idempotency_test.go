@@ -27,16 +27,14 @@ func anonymous(t *testing.T, header string) scopedKey {
 }
 
 // keyed posts a text with an Idempotency-Key, and returns the outcome, which has only the HTTP
-// status if that is not 200.
-func (s *site) keyed(key, text string, headers ...string) (a outcome) {
+// status if the command was not logged.
+func (s *site) keyed(key, text string, headers ...string) outcome {
 	s.t.Helper()
 	body, _ := json.Marshal(map[string]string{"text": text})
 	w := s.ask("POST", "/v1/commands", string(body), append(headers, "Idempotency-Key: "+key)...)
-	if w.Code != http.StatusOK {
+	a, logged := loggedOutcomeIn(w)
+	if !logged {
 		return outcome{Status: fmt.Sprint(w.Code)}
-	}
-	if err := json.Unmarshal(w.Body.Bytes(), &a); err != nil {
-		s.t.Error(err)
 	}
 	return a
 }

@@ -16,7 +16,7 @@ import (
 // headerJSON has the fields that journal entries and reversals have in common. ID is the payment
 // id, and conditionalJSON has the conditions under which the write applies (conditions.go).
 type headerJSON struct {
-	ID        optional          `json:"id"`
+	ID        nullable          `json:"id"`
 	Reference nullable          `json:"reference"`
 	Date      optional          `json:"date"`
 	Memo      optional          `json:"memo"`
@@ -39,12 +39,9 @@ func (h *headerJSON) entry() (juno.JournalEntry, error) {
 		ID: h.ID.text,
 	}
 	return entry, notEmpty(map[string]optional{
-		"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
+		"id": h.ID.optional, "reference": h.Reference.optional, "date": h.Date,
 	})
 }
-
-// hasUnsetReference reports whether the reference is null, and no payment id takes its place.
-func (h *headerJSON) hasUnsetReference() bool { return h.Reference.null && !h.ID.given }
 
 func (p *postingJSON) posting() (juno.Posting, error) {
 	side, text := juno.Debit, p.Debit
@@ -142,7 +139,7 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if err != nil {
 		return err
 	}
-	write, err := validWrite(body)
+	write, err := validWrite(body, key != "")
 	if err != nil {
 		return err
 	}
@@ -154,7 +151,7 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if key != "" {
 		return g.sign(w, r, &submission{parsed: write.Command(), key: key})
 	}
-	err = g.sign(w, r, &submission{parsed: write.Unique(), notes: retryWarnings(body)})
+	err = g.sign(w, r, &submission{parsed: write.Unique()})
 	// Replace the hint to retry by request number, which the typed routes do not take.
 	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" {
 		p.Hint = "GET " + p.Request + " says what became of it. " + againByReference

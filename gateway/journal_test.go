@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -14,11 +13,12 @@ import (
 )
 
 // outcomeOf returns the outcome that a request is answered with.
-func (s *site) outcomeOf(method, path, body string) (o outcome) {
+func (s *site) outcomeOf(method, path, body string) outcome {
 	s.t.Helper()
 	w := s.ask(method, path, body)
-	if err := json.Unmarshal(w.Body.Bytes(), &o); err != nil || w.Code != http.StatusOK {
-		s.t.Fatalf("%s: status %d, %v: %s", body, w.Code, err, w.Body)
+	o, logged := loggedOutcomeIn(w)
+	if !logged {
+		s.t.Fatalf("%s: status %d: %s", body, w.Code, w.Body)
 	}
 	return o
 }

@@ -109,7 +109,7 @@ func TestMistakesInBodiesAreNoServerErrors(t *testing.T) {
 	s := newSite(t, Options{Sign: &embedded.Client{}, ParseWrite: sql.ParseWrite})
 	long := strings.Repeat("x", juno.CommandTextBytesMax)
 	for body, want := range map[string]int{
-		`{"text":"` + long + `"}`:                    http.StatusOK,
+		`{"text":"` + long + `"}`:                    http.StatusUnprocessableEntity,
 		`{"text":"` + long + `x"}`:                   http.StatusRequestEntityTooLarge,
 		`{"text":"x","request":9223372036854775807}`: http.StatusBadRequest,
 		`{"text":"CreateAccount a\u200bb"}`:          http.StatusBadRequest,

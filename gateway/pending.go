@@ -17,13 +17,26 @@ import (
 
 // deadlineJSON is the deadline of a pending entry: a time in Until, or a duration in For.
 type deadlineJSON struct {
-	Until optional `json:"until"`
-	For   optional `json:"for"`
+	Until nullable `json:"until"`
+	For   nullable `json:"for"`
 }
 
 func (d *deadlineJSON) deadline() (time.Time, time.Duration, error) {
 	until, after, err := typed.ParseDeadline(d.Until.text, d.For.text)
-	return until, after, cmp.Or(notEmpty(map[string]optional{"until": d.Until, "for": d.For}), err)
+	empty := notEmpty(map[string]optional{"until": d.Until.optional, "for": d.For.optional})
+	return until, after, cmp.Or(empty, err)
+}
+
+// checkSet refuses a deadline that is only null, with which a new pending entry would never expire.
+func (d *deadlineJSON) checkSet() error {
+	const absence = "to reserve the money without a deadline"
+	switch {
+	case d.Until.null && !d.For.given:
+		return unsetField("until", absence)
+	case d.For.null && !d.Until.given:
+		return unsetField("for", absence)
+	}
+	return nil
 }
 
 // newPendingJSON is the body of POST /v1/pending. See juno.Hold for the holder, the deadline and
@@ -38,7 +51,7 @@ type newPendingJSON struct {
 func (j *newPendingJSON) write() (typed.Write, error) {
 	entry, errEntry := j.whole()
 	until, after, err := j.deadline()
-	err = cmp.Or(errEntry, err, notEmpty(map[string]optional{"holder": j.Holder}))
+	err = cmp.Or(errEntry, err, j.checkSet(), notEmpty(map[string]optional{"holder": j.Holder}))
 	return typed.PostPending(entry, juno.Hold{
 		Holder: j.Holder.text, Until: until, For: after, Scheduled: j.Scheduled,
 	}), err
@@ -65,7 +78,7 @@ type notNull[T any] struct{ value T }
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (n *notNull[T]) UnmarshalJSON(text []byte) error {
-	if string(text) == "null" {
+	if isNull(text) {
 		return errors.New("amount, currency and postings cannot be null: leave them out")
 	}
 	d := json.NewDecoder(bytes.NewReader(text))

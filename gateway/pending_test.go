@@ -58,9 +58,9 @@ func TestPendingReads(t *testing.T) {
 		`"holder":"bob","state":"pending","scheduled":false,"expires_at":null`)
 	s.expect("GET /v1/pending?reference=h&client=bob", "", 200, `"entries":[]`)
 	s.expect("GET /v1/pending?reference=h&at=5", "", 200, `"entries":[]`)
-	s.expect(captureRoute, `{"entry":"h"}`, 200, `"code":"E-AUTH"`)
+	s.expect(captureRoute, `{"entry":"h"}`, 422, `"code":"E-AUTH"`)
 
-	s.expect("POST /v1/accounts", `{"name":"c","currencies":["EUR"]}`, 200, `"status":`)
+	s.expect("POST /v1/accounts", `{"name":"c","currencies":["EUR"]}`, 422, `"status":`)
 	s.expect("PATCH /v1/accounts/bob", `{"currencies":["USD"],"status":"blocked"}`, 200, isApplied)
 	s.expect("PATCH /v1/accounts/bob", `{"currencies":"any"}`, 200, isApplied)
 }

@@ -72,10 +72,15 @@ func refuse(w http.ResponseWriter, p *problem) {
 	if p.Status == http.StatusUnauthorized {
 		w.Header().Set("WWW-Authenticate", "Bearer")
 	}
+	writeProblem(w, p.Status, p)
+}
+
+// writeProblem writes the status and the JSON of an error response.
+func writeProblem(w http.ResponseWriter, status int, body any) {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Content-Type", "application/problem+json")
-	w.WriteHeader(p.Status)
-	_ = json.NewEncoder(w).Encode(p) // the caller has gone if this fails
+	w.WriteHeader(status)
+	_ = json.NewEncoder(w).Encode(body) // the caller has gone if this fails
 }
 
 // problems maps the errors of a ledger to HTTP responses, each with a status, a hint, and the value

@@ -70,8 +70,8 @@ func (s *site) keyedSQL(status int, key, text string, args ...any) (a outcome) {
 	w := s.ask("POST", "/v1/commands", string(body), "Idempotency-Key: "+key)
 	if w.Code != status {
 		s.t.Errorf("%s %v: status %d, want %d: %s", text, args, w.Code, status, w.Body)
-	} else if status == http.StatusOK {
-		must(s.t, json.Unmarshal(w.Body.Bytes(), &a))
+	} else if o, logged := loggedOutcomeIn(w); logged {
+		return o
 	}
 	return a
 }

@@ -107,7 +107,7 @@ func TestSQLIsSigned(t *testing.T) {
 	}{
 		{200, `{` + insert + `,"args":{"to":"bob","amount":0.25,"memo":"a \"b\""}}`, "applied"},
 		{
-			200, `{` + insert + `,"args":{"to":"bob, 1 USD)","amount":"0.25","memo":null}}`,
+			422, `{` + insert + `,"args":{"to":"bob, 1 USD)","amount":"0.25","memo":null}}`,
 			"E-NOACCT",
 		},
 		{

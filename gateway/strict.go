@@ -31,18 +31,6 @@ func (o *optional) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// nullable is an optional that tells null from an absent field.
-type nullable struct {
-	optional
-	null bool
-}
-
-// UnmarshalJSON implements json.Unmarshaler.
-func (n *nullable) UnmarshalJSON(text []byte) error {
-	n.null = string(text) == "null"
-	return json.Unmarshal(text, &n.optional)
-}
-
 // notEmpty refuses the empty string in the given fields, where it would count as absent. For
 // example, an empty reference is most likely an unset variable, and its retry would pay twice.
 func notEmpty(fields map[string]optional) error {
@@ -155,6 +143,8 @@ func (w *strictWalk) value(field string, required bool) error {
 		return w.members(field, c == '{')
 	case c == 'n' && required:
 		return bad(clip(field)+": want a string, not null", "An empty value removes a tag.")
+	case c == 'n' && field == "expect":
+		return unsetField(field, "for a write without conditions")
 	case c == 'n' || c == 't' || c == 'f':
 		w.rest = strings.TrimLeftFunc(w.rest, unicode.IsLetter)
 	case (field == "index" || field == "version") && !required: // numbers, as in the answers

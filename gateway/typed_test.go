@@ -41,14 +41,14 @@ func TestTypedRoutes(t *testing.T) {
 	s.expect("POST /v1/accounts", `{"name":"cash","kind":"asset","floor":"none"}`, 200, isApplied)
 	s.expect("POST /v1/accounts", `{"name":"sales","kind":"income","owner":"alice","floor":null,`+
 		`"ceiling":{"USD":"200"},"tags":{"A":"1","a":"2"}}`, 200, isApplied)
-	s.expect("POST /v1/accounts", `{"name":"cash"}`, 200, `"code":"E-ACCT-EXISTS"`)
+	s.expect("POST /v1/accounts", `{"name":"cash"}`, 422, `"code":"E-ACCT-EXISTS"`)
 	const postings = `"postings":[{"account":"cash","debit":"12.5","currency":"USD"},` +
 		`{"account":"sales","credit":"12.5","currency":"USD"}]`
 	const sale = `{"reference":"r","date":"2024-01-31","memo":"m","tags":{"k":"v"},` +
 		postings + `}`
 	s.expect("POST /v1/journal", sale, 200, isApplied+`,"index":10`)
 	s.expect("POST /v1/journal", sale, 200, `"replayed":true`)
-	s.expect("POST /v1/journal", `{"reference":"r",`+oneDollar+`}`, 200, `"code":"E-REFERENCE"`)
+	s.expect("POST /v1/journal", `{"reference":"r",`+oneDollar+`}`, 422, `"code":"E-REFERENCE"`)
 	s.expect("POST /v1/journal/reversals", `{"reverses":"r","reference":"s","date":"2024-02-01"}`,
 		200, isApplied+`,"index":13`)
 	s.expect("GET /v1/journal?reference=r&client=alice", "", 200, `{"index":13,"entries":[{`+
@@ -71,11 +71,11 @@ func TestTypedRoutes(t *testing.T) {
 	s.expect("GET /v1/balances?after=alice", "", 200, `"balances":[{"account":"bob","kind":null`)
 
 	s.expect("PATCH /v1/accounts/bob", `{"ceiling":{"USD":"13"}}`, 200, isApplied)
-	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 200, `"code":"E-CEILING"`)
+	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 422, `"code":"E-CEILING"`)
 	s.expect("PATCH /v1/accounts/bob", `{"ceiling":"none","floor":"0"}`, 200, isApplied)
 	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 200, isApplied)
 	s.expect("PATCH /v1/accounts/bob", `{"status":"frozen"}`, 200, isApplied)
-	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 200, `"code":"E-STATUS"`)
+	s.expect("POST /v1/journal", `{`+oneDollar+`}`, 422, `"code":"E-STATUS"`)
 }
 
 func TestTypedRetries(t *testing.T) {
@@ -170,31 +170,6 @@ func TestTypedTextStaysText(t *testing.T) {
 		s.expect("GET /v1/journal?reference="+url.QueryEscape(name), "", 200, header)
 		s.expect("GET /v1/balances?account="+url.QueryEscape(name), "", 200,
 			`[{"account":`+text+`,"kind":"income","currency":"USD","balance":"1",`)
-	}
-}
-
-func TestNullReferenceWarns(t *testing.T) {
-	s := signingSite(t)
-	entry := func(fields string) string { return "{" + fields + oneDollar + "}" }
-	null := entry(`"reference":null,`)
-	for _, c := range []struct {
-		path, body string
-		headers    []string
-		warns      bool
-	}{
-		{"/v1/journal", null, nil, true},
-		{"/v1/batches", batchOf(entry(""), null), nil, true},
-		{"/v1/batches/each", batchOf(null, entry("")), nil, true},
-		{"/v1/journal", entry(""), nil, false},
-		{"/v1/journal", entry(`"reference":null,"id":"p",`), nil, false},
-		{"/v1/journal", null, []string{"Idempotency-Key: k1"}, false},
-		{"/v1/batches", batchOf(null), []string{"Idempotency-Key: k2"}, false},
-	} {
-		got := s.ask("POST", c.path, c.body, c.headers...).Body.String()
-		if !strings.Contains(got, `"applied"`) ||
-			strings.Contains(got, `"warnings":["reference is null`) != c.warns {
-			t.Errorf("%+v: %s", c, got)
-		}
 	}
 }
 

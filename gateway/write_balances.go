@@ -3,9 +3,12 @@ package gateway
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
+	"strings"
 
 	"juno"
 	"juno/internal/command/typed"
@@ -27,15 +30,22 @@ func wantsBalances(values url.Values) (bool, error) {
 	return wanted, nil
 }
 
-// checkWriteParameters refuses a typed write with any other parameter, which would be ignored.
-func checkWriteParameters(r *http.Request) error {
+// checkWriteParameters refuses a write with a parameter that would be ignored. Every write takes
+// balances, and more lists the other parameters of its route.
+func checkWriteParameters(r *http.Request, more ...string) error {
 	if r.URL.RawQuery == "" {
 		return nil
 	}
 	values, err := url.ParseQuery(r.URL.RawQuery)
-	if err != nil || len(values) != 1 || !values.Has("balances") {
-		return bad("This route takes no parameters in the URL but balances",
-			"They belong in the body.")
+	if err != nil {
+		return bad("The parameters cannot be read: "+err.Error(), "Percent-encode values.")
+	}
+	names := append(more, "balances")
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		if !slices.Contains(names, name) {
+			return bad("This route takes no parameters in the URL but "+strings.Join(names, ", "),
+				"There is no parameter "+clip(name)+". The fields of a write belong in the body.")
+		}
 	}
 	_, err = wantsBalances(values)
 	return err

@@ -87,9 +87,9 @@ func TestWritesAndTheFeedHaveTheBalancesThatAnEntryLeft(t *testing.T) {
 		s.leaves(w.want, "POST "+w.path, w.body, key)
 		s.leaves(w.want, fmt.Sprint("GET /v1/entries/", indexes[i]), "")
 	}
-	if refused := s.leaves("", "POST /v1/journal",
-		paying("x", ofAlice(`"version":0`))); refused.Balances != nil {
-		t.Error("a refusal has balances")
+	refused := s.outcomeOf("POST", "/v1/journal?balances=1", paying("x", ofAlice(`"version":0`)))
+	if refused.Status != statusRefused || refused.Balances != nil {
+		t.Errorf("got %+v, want a refusal without balances", refused)
 	}
 
 	// Replays and refusals have no balances in the feed.

@@ -46,10 +46,14 @@ func (g *Gateway) writing(typeName string) func(http.ResponseWriter, *http.Reque
 	}
 }
 
-// validWrite returns the command of a body, if it has a valid one.
-func validWrite(body writeJSON) (typed.Write, error) {
+// validWrite returns the command of a body, if it has a valid one. keyed says that the request has
+// an Idempotency-Key.
+func validWrite(body writeJSON, keyed bool) (typed.Write, error) {
 	write, err := body.write()
 	if err != nil {
+		return write, err
+	}
+	if err := checkIdentified(body, keyed); err != nil {
 		return write, err
 	}
 	if c, ok := body.(conditional); ok {
@@ -60,16 +64,6 @@ func validWrite(body writeJSON) (typed.Write, error) {
 		write = write.Expect(conditions)
 	}
 	return write, write.Err()
-}
-
-// retryWarnings returns the warnings of a body that comes without an Idempotency-Key. A null
-// reference is most likely an unset variable, but programs also send it on purpose.
-func retryWarnings(body writeJSON) []string {
-	if h, ok := body.(interface{ hasUnsetReference() bool }); !ok || !h.hasUnsetReference() {
-		return nil
-	}
-	return []string{"reference is null, so a retry would be executed again: " +
-		"give a reference or an Idempotency-Key, or leave the field out"}
 }
 
 // decodeEntry decodes an entry of a batch.

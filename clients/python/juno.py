@@ -131,6 +131,11 @@ class Problem(Exception):
     retry_after = 0.0  # the seconds of the header Retry-After
 
 
+def is_logged_refusal(err: BaseException | None) -> bool:
+    """Says whether a gateway's problem is the outcome of a command that is in the log."""
+    return isinstance(err, Problem) and err.status == 422 and "index" in err.details
+
+
 def coded_problem(status: int, code: str, title: str) -> Problem:
     """Returns a problem that the library has found, in the form of a gateway's."""
     problem = Problem(f"{status}: {title}")
@@ -139,8 +144,10 @@ def coded_problem(status: int, code: str, title: str) -> Problem:
 
 
 class Declined(Problem):
-    """The ledger's rules have refused a write, which has changed nothing. It needs the option
-    raise_on_refusal. details has the outcome, or the gateway's problem if nothing was logged."""
+    """The ledger's rules have refused a write, which has changed nothing. details has the outcome,
+    or the gateway's problem if nothing was logged."""
+
+    status = 422
 
     def __init__(self, details: Mapping[str, Any]) -> None:
         super().__init__(details)
@@ -2014,6 +2021,8 @@ Status = Literal["open", "blocked", "frozen", "closed"]
 Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
 Ceiling = Literal["none"] | Mapping[str, Amount]
 Currencies = Literal["any"] | Sequence[str]
+# A reference, a payment id or an idempotency key. The default ... tells an absent one from None.
+Identifier = str | None | EllipsisType
 
 
 @dataclass(frozen=True)
@@ -2059,13 +2068,13 @@ class NewEntry:
 
     postings: Sequence[Posting]
     _: KW_ONLY
-    id: str | None = None
-    reference: str | None = None
+    id: Identifier = ...
+    reference: Identifier = ...
     date: datetime.date | str | None = None
     memo: str | None = None
     tags: Mapping[str, str] | None = None
     force: bool = False
-    expect: Sequence[Condition] | None = None
+    expect: Sequence[Condition] = ()
 
 
 @dataclass(frozen=True)
@@ -2730,7 +2739,8 @@ class Failover:
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
         url, step, repeated = self._answer(exchange)
-        if repeated and writes and isinstance(step.error, Problem):
+        turned_away = isinstance(step.error, Problem) and not is_logged_refusal(step.error)
+        if repeated and writes and turned_away:
             raise Unavailable(f"{url} refuses a write that another may execute") from step.error
         return result_of(step)
 
@@ -2872,6 +2882,7 @@ class Failover:
 
 
 SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
+PROBLEM_BYTES_MAX = 1 << 20  # a refusal has its message of up to 64 KiB twice, with JSON's escapes
 
 Fetched = TypeVar("Fetched")
 
@@ -2926,13 +2937,19 @@ class Gateway:
             return cast(BinaryIO, failover.send(exchange, writes))
         return cast(BinaryIO, failover.read(exchange))
 
-    def ask_write(
+    def _ask_write(
         self, path: str, body: object, method: str | None = None, key: str | None = None
     ) -> Any:
-        """Is ask for a write. It asks for the resulting balances too, if they are wanted."""
-        if not self._wants_balances:
-            return self.ask(path, body, method, key)
-        answer = self.ask(path + ("&" if "?" in path else "?") + "balances=1", body, method, key)
+        """Is ask for a write. It asks for the resulting balances too, if they are wanted. It
+        returns a logged refusal as an outcome, because that may belong to another command."""
+        if self._wants_balances:
+            path += ("&" if "?" in path else "?") + "balances=1"
+        try:
+            answer = self.ask(path, body, method, key)
+        except Problem as err:
+            if not is_logged_refusal(err):
+                raise
+            return {k: v for k, v in err.details.items() if k != "title"} | {"status": "refused"}
         for outcome in answer.get("outcomes", [answer]):
             if "balances" in outcome:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
@@ -2977,7 +2994,8 @@ class Gateway:
         except urllib.error.HTTPError as err:
             self._note_unfit(url, err.headers)
             with err:
-                problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
+                text = err.read(PROBLEM_BYTES_MAX).decode(errors="replace")
+            problem = problem_of(err.code, text)
             problem.retry_after = retry_after_of(err.headers["Retry-After"])
             raise problem from None
         self._note_unfit(url, response.headers)
@@ -3097,7 +3115,7 @@ def declare_times(sql: str, args: tuple[object, ...]) -> str:
 
 def problem_of(status: int, text: str) -> Problem:
     kind = Unavailable if status in (408, 429) or status >= 500 else Problem
-    problem = kind(f"{status}: {text}")
+    problem = kind(f"{status}: {text[:4096]}")
     problem.status = status
     with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
         problem.details = dict(json.loads(text))
@@ -3163,8 +3181,10 @@ CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
 TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
 
+Given = TypeVar("Given")
 
-@dataclass(frozen=True)
+
+@dataclasses.dataclass(frozen=True)
 class Write:
     text: str  # if the client signs
     method: str  # if the gateway signs
@@ -3172,6 +3192,8 @@ class Write:
     body: dict[str, Any]
     needs: str = ""  # names the clause that needs the rules version in rules
     rules: int = RULES_ATOMIC
+    pays_again: bool = False  # if it is sent twice without an idempotency key
+    unset: str = ""  # names the option, reference or id, that was given as None
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
@@ -3223,9 +3245,24 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
-def check_idempotency_key(key: str | None) -> None:
-    if key is not None:
-        bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+def key_of(key: Identifier, writes: Sequence[Write]) -> str | None:
+    """Returns the idempotency key of a call. A key, a reference or an id that is None most likely
+    comes from a missing field, so it is an error if a retry would then pay again."""
+    if key is not None and key is not ...:
+        valid = "an idempotency key: 1 to 200 visible ASCII characters"
+        return bare_word(key, "[!-~]{1,200}", valid)
+    for write in writes:
+        if write.pays_again and (write.unset or key is None):
+            name = write.unset or "idempotency_key"
+            raise TypeError(f"{name} is None, so a retry would pay again: set it, or leave it out")
+    return None
+
+
+def unless_none(value: Given | EllipsisType, name: str, otherwise: str) -> Given | None:
+    """Returns an option whose absence widens a call, or None if it was left out."""
+    if value is None:
+        raise TypeError(f"{name} is None: set it, or leave it out {otherwise}")
+    return None if isinstance(value, EllipsisType) else value
 
 
 def date_text(date: datetime.date | str) -> str:
@@ -3246,6 +3283,12 @@ class Clauses:
 
     def write(self, method: str, path: str) -> Write:
         return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
+
+    def payment(self, path: str, id: Identifier, reference: Identifier) -> Write:
+        """Is write for a command that is applied again unless it has a reference or an id."""
+        pays_again = "id" not in self.body and "reference" not in self.body
+        unset = "reference" if reference is None else "id" if id is None else ""
+        return dataclasses.replace(self.write("POST", path), pays_again=pays_again, unset=unset)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -3278,15 +3321,15 @@ class Clauses:
 
     def header(
         self,
-        id: str | None,
-        reference: str | None,
+        id: Identifier,
+        reference: Identifier,
         date: datetime.date | str | None,
         memo: str | None,
         tags: Mapping[str, str] | None,
     ) -> None:
-        if id is not None:
+        if id is not None and id is not ...:
             self.name("id", "id", id)
-        if reference is not None:
+        if reference is not None and reference is not ...:
             self.name("ref", "reference", reference)
         if date is not None:
             self.body["date"] = date_text(date)
@@ -3424,11 +3467,11 @@ def entry_write(e: NewEntry) -> Write:
     c.header(e.id, e.reference, e.date, e.memo, e.tags)
     c.force(e.force)
     c.postings(e.postings)
-    return c.write("POST", "/v1/journal")
+    return c.payment("/v1/journal", e.id, e.reference)
 
 
 def text_write(text: str) -> Write:
-    return Write(text, "POST", "/v1/commands", {"text": text})
+    return Write(text, "POST", "/v1/commands", {"text": text}, pays_again=not is_idempotent(text))
 
 
 # --- calls ----------------------------------------------------------------------------------------
@@ -3453,6 +3496,7 @@ class Template:
 
     def __init__(self, text: str, args: Sequence[object]) -> None:
         self.text, self.at, self.args = text, 0, collections.deque(args)
+        self.unset = ""  # as in Write
 
     def peek(self) -> str:
         found = CALL_TOKEN.search(self.text, self.at)
@@ -3478,6 +3522,10 @@ class Template:
             if is_value(token):
                 value = self.value(token)
                 if value is None and words[-1] in OMITTED_BY_NONE and words[-2] != "Reverse":
+                    if words[-1] == "until" and "pending" in words:
+                        raise TypeError("until is None: set it, or leave it out for no deadline")
+                    if words[-1] in ("id", "ref"):
+                        self.unset = words[-1]
                     del words[-1], shape[-1]
                     continue
                 words.append(field_text(" ".join(shape[-4:]), value))
@@ -3486,6 +3534,8 @@ class Template:
             else:
                 raise ValueError(f"syntax error near {token[:80]!r}; a parameter is ?")
             shape.append("?" if is_value(token) or token[0] == '"' else token)
+        if any(w in ("id", "ref", "key") and v != "Reverse" for v, w in itertools.pairwise(words)):
+            self.unset = ""  # another clause makes a retry safe
         return "".join(word if word in ",;" else " " + word for word in words).lstrip()
 
     def program(self) -> str:
@@ -3523,15 +3573,15 @@ class Template:
         return f"({' '.join(parts)})"
 
 
-def bind_command(text: str, args: Sequence[object]) -> str:
-    """Returns a command with an argument in the place of each ?."""
+def bind_command(text: str, args: Sequence[object]) -> Write:
+    """Returns the write of a command with an argument in the place of each ?."""
     t = Template(text, args)
     bound = t.journal() if JOURNAL_VERB.match(t.peek()) else t.program()
     if t.peek():
         raise ValueError(f"syntax error near {t.peek()[:80]!r}")
     if t.args:
         raise ValueError("there are more arguments than parameters; none is inside (…) or quotes")
-    return bound
+    return dataclasses.replace(text_write(bound), unset=t.unset)
 
 
 def is_value(token: str) -> bool:
@@ -3639,14 +3689,14 @@ def unused_id(id: str) -> str:
     return f' expect {quote(id)} state "id:{digest[:20].hex()}"'
 
 
-def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
+def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
     precondition of the group, and the bounds become one program after the write."""
-    if isinstance(expect, Condition):
-        raise TypeError("expect is a list of conditions")
+    if expect is None or isinstance(expect, Condition):
+        raise TypeError("expect is a list of conditions: for none, leave it out")
     conditions: list[dict[str, Any]] = []
     preconditions, forms = "", []
-    for i, given in enumerate(() if expect is None else expect):
+    for i, given in enumerate(expect):
         try:
             c = condition_json(given)
         except (TypeError, ValueError) as err:
@@ -3679,50 +3729,42 @@ def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
 Written = TypeVar("Written")
 
 
-def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
-    """Warns of an explicit None, unless something else makes the call safe to repeat."""
-    if reference is None and not repeatable:
-        warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
-    return None if isinstance(reference, EllipsisType) else reference
-
-
 class Commands(Generic[Written]):
     """Checks the arguments of each kind of write, and passes its command to _write."""
 
     @abc.abstractmethod
-    def _write(self, write: Write, key: str | None) -> Written: ...
+    def _write(self, write: Write, key: Identifier) -> Written: ...
 
     def post(
         self,
         postings: Iterable[Posting],
         *,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome.
         force passes the floor and the status blocked of the debited accounts. The entry is refused
         unless all conditions in expect hold."""
-        own = given_reference(reference, id or idempotency_key)
         e = NewEntry(
-            list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
+            list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags, force=force
         )
         write = with_conditions(entry_write(e), expect)
         return self._write(write, idempotency_key)
 
-    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
+    def call(self, text: str, *args: object, idempotency_key: Identifier = ...) -> Written:
         """Sends a journal command or calls a function, with an argument in the place of each ?.
 
         ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
         """
-        return self._write(text_write(bind_command(text, args)), idempotency_key)
+        return self._write(bind_command(text, args), idempotency_key)
 
-    def command(self, text: str, *, idempotency_key: str | None = None) -> Written:
+    def command(self, text: str, *, idempotency_key: Identifier = ...) -> Written:
         """Sends a command of any language as it is written. Values belong in call."""
         quote(text)  # refuses what no command can hold
         text = text.lstrip(" \t\r\n") if only_language_of(text) == 3 else text
@@ -3741,7 +3783,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
@@ -3765,14 +3807,14 @@ class Commands(Generic[Written]):
         amount: Amount | None = None,
         currency: str | None = None,
         postings: Iterable[Posting] | None = None,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
         entry is named as for reverse."""
@@ -3780,11 +3822,11 @@ class Commands(Generic[Written]):
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
         c.index(index)
-        c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
-        write = with_conditions(c.write("POST", "/v1/journal/refunds"), expect)
+        write = with_conditions(c.payment("/v1/journal/refunds", id, reference), expect)
         return self._write(write, idempotency_key)
 
     def tag(
@@ -3814,11 +3856,11 @@ class Commands(Generic[Written]):
         reference: str,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
+        until: datetime.datetime | str | None | EllipsisType = ...,
+        duration: datetime.timedelta | str | None | EllipsisType = ...,
         holder: str | None = None,
         scheduled: bool = False,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Reserves the money of an entry for its holder, by default this client. At a deadline,
@@ -3829,8 +3871,11 @@ class Commands(Generic[Written]):
         c.needs = "a pending entry"
         c.header(None, reference, None, memo, tags)
         c.words.append("pending")
-        if not c.deadline(until, duration) and scheduled:
-            raise ValueError("a scheduled payment needs until or duration")
+        if not c.deadline(None if until is ... else until, None if duration is ... else duration):
+            if scheduled:
+                raise ValueError("a scheduled payment needs until or duration")
+            for name, deadline in ("until", until), ("duration", duration):
+                unless_none(deadline, name, "to reserve the money without a deadline")
         if holder is not None:
             c.name("holder", "holder", holder)
         c.flag("then capture", "scheduled", scheduled)
@@ -3847,22 +3892,21 @@ class Commands(Generic[Written]):
         currency: str | None = None,
         postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
         entry is its reference, and of the client that placed it, by default this one. force also
         takes more than is pending, or an entry that has expired."""
         c = amendment("Capture", entry)
         c.of(of)
-        repeatable = id or idempotency_key or not (keep or force)
-        c.header(id, given_reference(reference, repeatable), date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         if amount is None or postings is None:  # most likely unset, and it would take everything
             raise TypeError("amount and postings cannot be None: leave them out")
         part = None if amount is ... else amount, currency, None if postings is ... else postings
@@ -3870,8 +3914,9 @@ class Commands(Generic[Written]):
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
-        write = with_conditions(c.write("POST", "/v1/pending/captures"), expect)
-        return self._write(write, idempotency_key)
+        path = "/v1/pending/captures"
+        write = c.payment(path, id, reference) if keep or force else c.write("POST", path)
+        return self._write(with_conditions(write, expect), idempotency_key)
 
     def adjust(
         self,
@@ -3885,7 +3930,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         reference: str | None = None,
         memo: str | None = None,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Sets what is pending of an entry from now on, its deadline, or both."""
@@ -3906,7 +3951,7 @@ class Commands(Generic[Written]):
         index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Releases all that is left of a pending entry."""
@@ -3924,8 +3969,8 @@ class Commands(Generic[Written]):
         kind: Kind | None = None,
         owner: str | None = None,
         floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
+        ceiling: Ceiling | EllipsisType = ...,
+        currencies: Currencies | EllipsisType = ...,
         tags: Mapping[str, str] | None = None,
         if_not_exists: bool = False,
         idempotency_key: str | None = None,
@@ -3936,7 +3981,9 @@ class Commands(Generic[Written]):
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, currencies, tags)
+        most: Ceiling | None = unless_none(ceiling, "ceiling", "for an account without one")
+        codes = unless_none(currencies, "currencies", "for an account that takes any")
+        c.settings(kind, floor, most, codes, tags)
         c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
@@ -3967,10 +4014,10 @@ class Commands(Generic[Written]):
 class ForwardedCommands(Commands[Written]):
     """Passes each command to a function."""
 
-    def __init__(self, to: Callable[[Write, str | None], Written]) -> None:
+    def __init__(self, to: Callable[[Write, Identifier], Written]) -> None:
         self._to = to
 
-    def _write(self, write: Write, key: str | None) -> Written:
+    def _write(self, write: Write, key: Identifier) -> Written:
         return self._to(write, key)
 
 
@@ -4046,7 +4093,7 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
     outcome: Outcome | None = None
     try:
-        answer = gateway.ask_write("/v1/commands?confirm=1", {"command": command})
+        answer = gateway._ask_write("/v1/commands?confirm=1", {"command": command})
         confirmed, outcome = answer.pop("payload_hash", None) == sha256(payload).hex(), answer
     except Problem as err:
         if request is None or err.status != 409:
@@ -4109,8 +4156,8 @@ class Batch(Commands[None]):
     def __len__(self) -> int:
         return len(self._writes)
 
-    def _write(self, write: Write, key: str | None) -> None:
-        if key is not None:
+    def _write(self, write: Write, key: Identifier) -> None:
+        if key not in (None, ...):
             raise TypeError("only the whole batch has an idempotency_key")
         size = self._size + len(write.text.encode())
         if len(self) == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
@@ -5320,7 +5367,7 @@ def first_command(payload: bytes) -> bytes:
 
 def post_batch(gateway: Gateway, path: str, payload: bytes) -> Any:
     try:
-        return gateway.ask_write(path, {"batch": base64.b64encode(payload).decode()})
+        return gateway._ask_write(path, {"batch": base64.b64encode(payload).decode()})
     except Problem as err:
         first = tagged_request(first_command(payload)) if err.status == 409 else None
         if first is None:
@@ -5473,14 +5520,12 @@ WriteArguments = ParamSpec("WriteArguments")
 def declinable(
     method: Callable[Concatenate["Ledger", WriteArguments], Outcome],
 ) -> Callable[Concatenate["Ledger", WriteArguments], Outcome]:
-    """Applies raise_on_refusal to a write. The writes that it is made of return their refusals."""
+    """Makes a write raise its refusal. The private methods that it calls return refusals."""
 
     @functools.wraps(method)
     def write(self: "Ledger", /, *args: Any, **options: Any) -> Outcome:
-        if not self._raises:
-            return method(self, *args, **options)
         try:
-            outcome = method(self._returning(), *args, **options)
+            outcome = method(self, *args, **options)
         except Problem as err:
             if str(err.details.get("code")).startswith("E-") and not isinstance(err, LOST):
                 raise Declined(err.details) from err
@@ -5495,7 +5540,7 @@ def declinable(
 class Ledger(Gateway, Commands[Outcome]):
     """A ledger behind a gateway (juno gateway DIR). Threads may share one.
 
-    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key", raise_on_refusal=True)
+    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
     ledger.post([debit("alice", 10, "USD"), credit("bob", 10, "USD")], reference="order-17")
     ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
     """
@@ -5505,16 +5550,18 @@ class Ledger(Gateway, Commands[Outcome]):
         url: str | Sequence[str],
         key: str | os.PathLike[str] | None = None,
         token: str | None = None,
-        pinned: bytes | None = None,
+        pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: bool = False,
+        raise_on_refusal: Literal[True] = True,
     ) -> None:
         """url is one gateway or several. key is a file with the client's key; pinned is the
         ledger's hash, if you know it. timeout limits each call, with its retries, in seconds.
-        raise_on_refusal makes a refused write raise Declined, except in apply_each and dry_run."""
+        A refused write raises Declined, except in apply_each and dry_run."""
+        if raise_on_refusal is not True:
+            raise ValueError("a refused write always raises: catch Declined, or use apply_each")
+        wanted = unless_none(pinned, "pinned", "to let the gateway choose the ledger")
         super().__init__(url, token, timeout)
-        self._raises = raise_on_refusal
         self.key = read_key(key) if key else None
         self._cosigners: list[tuple[Any, bytes]] = []  # in the order of their key ids
         self._numbers, self._turns = RequestNumbers(), Turns()
@@ -5524,7 +5571,7 @@ class Ledger(Gateway, Commands[Outcome]):
             genesis = base64.b64decode(self._get("/v1/genesis")["genesis"])
             self._genesis = whole(genesis, read_genesis)
             self.hash: bytes = self._genesis.ledger
-            want(pinned in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
+            want(wanted in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
             if self.key:
                 with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
                     known = self._get(f"/v1/keys/{self.key[1].hex()}")
@@ -5557,11 +5604,6 @@ class Ledger(Gateway, Commands[Outcome]):
             raise ValueError(f"want at most {COSIGNERS_MAX} different cosigners besides the sender")
         return other
 
-    def _returning(self) -> "Ledger":
-        other = copy.copy(self)
-        other._raises = False
-        return other
-
     def __enter__(self) -> "Ledger":
         return self
 
@@ -5582,9 +5624,19 @@ class Ledger(Gateway, Commands[Outcome]):
         self._numbers.skip_used(self.ask(f"/v1/keys/{id.hex()}"), lag)
 
     def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
-        """Returns the bytes of a command. They can be submitted again and again, and run once."""
+        """Returns the bytes of a command. They can be submitted again and again, and run once.
+        expires is the last log index at which the command may execute."""
         if not self.key:
             raise TypeError("a command has to be signed: open the ledger with a key")
+        # An expiry takes the place of the tag that tells this call from an equal one of another
+        # program with the same key, so something else has to identify the call.
+        if expires is None:
+            raise TypeError("expires is None: set it, or leave it out for a command without expiry")
+        if expires and not self._numbers.explicit and not is_idempotent(text):
+            raise ValueError(
+                'a command that expires needs a reference: write Post ref "NAME" …, or '
+                'Group ref "NAME" { … }'
+            )
         secret, id = self.key
         language = only_language_of(text) if language is None else language
         rest = uvarint(expires or (0 if self._numbers.explicit else new_call_tag()))
@@ -5600,8 +5652,11 @@ class Ledger(Gateway, Commands[Outcome]):
 
     @declinable
     def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
-        """Returns what became of a signed command, batch or deal: its status is applied or refused.
-        Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
+        """Returns the outcome of a signed command, batch or deal. Raises Declined if it is refused,
+        another Problem if it is not in the log, and Unknown if nobody answers in time."""
+        return self._submit(payload, tries)
+
+    def _submit(self, payload: bytes, tries: int | None = None) -> Outcome:
         if read_proposal(payload):
             return self._submit_deal(payload, tries)
         taken = functools.partial(prove_taken, self, self.hash, payload)
@@ -5624,7 +5679,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout), self._turns.take(alone=False):
             # A reference makes it safe to sign again, so it can risk a number that is too old.
             asks = not (self.next and is_idempotent(text))
-            return self._renumbering(text, lambda: self.submit(self.sign(text), tries), asks)
+            return self._renumbering(text, lambda: self._submit(self.sign(text), tries), asks)
 
     def _renumbering(self, text: str, attempt: Callable[[], Fetched], asks: bool = True) -> Fetched:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
@@ -5645,7 +5700,6 @@ class Ledger(Gateway, Commands[Outcome]):
 
     def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
         """Is send for an atomic batch."""
-        check_idempotency_key(key)
         explicit = self._numbers.explicit  # then the same numbers and texts are a retry
         if key or not explicit:
             texts = keyed_texts(texts, key or secrets.token_hex(16))
@@ -5656,7 +5710,7 @@ class Ledger(Gateway, Commands[Outcome]):
                 self._skip_used_numbers(signer[1])
             first = far_ahead(self.next) if long else self._numbers.take(len(texts))
             tag = 0 if explicit else new_call_tag()
-            outcome = self.submit(sign_batch(signer, self.hash, first, tag, texts))
+            outcome = self._submit(sign_batch(signer, self.hash, first, tag, texts))
             # Only now: a later number in the log would outdate the batch.
             self._numbers.skip_to(first + len(texts))
             return outcome
@@ -5709,7 +5763,7 @@ class Ledger(Gateway, Commands[Outcome]):
             if self.key and not self.next:
                 self._skip_used_numbers(self.key[1])
             try:
-                return self.submit(self._dealer.numbered(file, self._numbers.take(1)), tries)
+                return self._submit(self._dealer.numbered(file, self._numbers.take(1)), tries)
             except Problem as err:
                 if err.status != NumberUsed.status or self._numbers.explicit:
                     raise
@@ -5741,7 +5795,7 @@ class Ledger(Gateway, Commands[Outcome]):
             outcomes += known
             most = 2 * len(known)
         for text in texts[len(outcomes) :]:
-            outcomes.append(self.send(text))
+            outcomes.append(self._send(text))
 
     def _require_rules(self, what: str, least: int) -> None:
         if what and least not in self._rules and require_atomic(self, what, least):
@@ -5752,12 +5806,15 @@ class Ledger(Gateway, Commands[Outcome]):
             self._require_rules(needs, rules)
 
     @declinable
-    def _write(self, write: Write, key: str | None) -> Outcome:
-        check_idempotency_key(key)
+    def _write(self, write: Write, key: Identifier) -> Outcome:
+        warn_of_empty_group(write.text)
+        return self._send_write(write, key_of(key, [write]))
+
+    def _send_write(self, write: Write, key: str | None) -> Outcome:
         with deadline_after(self._timeout):
             self._require_rules(write.needs, write.rules)
             if self.key:
-                return self.send(write.with_key(key) if key else write.text)
+                return self._send(write.with_key(key) if key else write.text)
             outcome: Outcome = self._have_signed(write.method, write.path, write.body, key)
             return outcome
 
@@ -5766,7 +5823,7 @@ class Ledger(Gateway, Commands[Outcome]):
         if len(self._addresses.urls) > 1:  # under earlier rules each gateway has its own keys
             self._require_rules("an unsigned write through several gateways", RULES_JOURNAL)
         key = key or secrets.token_hex(16)
-        attempt = functools.partial(self.ask_write, path, body, method, key)
+        attempt = functools.partial(self._ask_write, path, body, method, key)
         return until_known(attempt, None, Unknown(b"", key))
 
     @property
@@ -5777,8 +5834,8 @@ class Ledger(Gateway, Commands[Outcome]):
         """
         return ForwardedCommands(self._try)
 
-    def _try(self, write: Write, key: str | None) -> Trial:
-        if key is not None:
+    def _try(self, write: Write, key: Identifier) -> Trial:
+        if key not in (None, ...):
             raise TypeError("a dry run takes no idempotency_key")
         signers = [self.key, *self._cosigners] if self.key else []
         with deadline_after(self._timeout):
@@ -5786,39 +5843,38 @@ class Ledger(Gateway, Commands[Outcome]):
             return try_command(self, [id for _, id in signers], write)
 
     def post_all(
-        self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
+        self, entries: Iterable[NewEntry], *, idempotency_key: Identifier = ...
     ) -> Outcome:
-        """Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry
-        is its place."""
+        """Posts up to 110,000 journal entries, all or none. If one is refused, the details of
+        Declined have its place in entry."""
         return self._apply_all(entry_writes(entries), idempotency_key, as_group=True)
 
-    def apply_all(self, batch: Batch, *, idempotency_key: str | None = None) -> Outcome:
+    def apply_all(self, batch: Batch, *, idempotency_key: Identifier = ...) -> Outcome:
         """Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
-        outcome's entry is its place."""
+        details of Declined have its place in entry."""
         return self._apply_all(writes_of(batch), idempotency_key, as_group=bool(self._cosigners))
 
     @declinable
-    def _apply_all(self, writes: list[Write], key: str | None, as_group: bool) -> Outcome:
+    def _apply_all(self, writes: list[Write], given: Identifier, as_group: bool) -> Outcome:
         """as_group signs the writes as one command if they fit."""
         if not writes:
             raise ValueError("a batch has no entries")
+        key = key_of(given, writes)
         with deadline_after(self._timeout):
             self._require_rules_of(writes)
             if not self.key:
-                return self._write(batch_write(writes), key)
+                return self._send_write(batch_write(writes), key)
             if as_group and fits_group(writes):
-                return name_refused_entry(self._write(batch_write(writes), key), len(writes))
+                return name_refused_entry(self._send_write(batch_write(writes), key), len(writes))
             if self._cosigners:
                 raise ValueError("a cosigned batch is one Group: at most 65,000 bytes, no groups")
             return self._send_batch(self.key, [w.text for w in writes], key)
 
-    def apply_each(self, batch: Batch, *, idempotency_key: str | None = None) -> list[Outcome]:
+    def apply_each(self, batch: Batch, *, idempotency_key: Identifier = ...) -> list[Outcome]:
         """Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop
         the others. After Unknown, some may have been applied."""
-        if self._raises:
-            return self._returning().apply_each(batch, idempotency_key=idempotency_key)
-        check_idempotency_key(idempotency_key)
-        writes, key = writes_of(batch), idempotency_key or secrets.token_hex(16)
+        writes = writes_of(batch)
+        key = key_of(idempotency_key, writes) or secrets.token_hex(16)
         if len(writes) > EACH_ENTRIES_MAX:
             raise ValueError(f"apply_each takes at most {EACH_ENTRIES_MAX} commands")
         outcomes: list[Outcome] = []
@@ -5829,7 +5885,7 @@ class Ledger(Gateway, Commands[Outcome]):
                 return list(answer["outcomes"])
             try:
                 if writes:  # use the key itself too, so that apply_all cannot also pay under it
-                    claim = self.send(in_group(f"Group key {quote(key)}", "(now)"))
+                    claim = self._send(in_group(f"Group key {quote(key)}", "(now)"))
                     if claim.get("code") == "E-IDEMPOTENCY":
                         return [claim] * len(writes)
                 # No key of a caller has a space.
@@ -5861,25 +5917,26 @@ class Ledger(Gateway, Commands[Outcome]):
 
     def balances(
         self,
-        account: str | None = None,
+        account: str | EllipsisType = ...,
         *,
         date: datetime.date | str | None = None,
         at: int | None = None,
     ) -> list[Balance]:
         """Returns the balances of one account or of all, through a date and at a log index.
         Warns of an account that does not exist."""
-        if account == "":
+        name = unless_none(account, "account", "for the balances of all accounts")
+        if name == "":
             raise ValueError("account is empty")
         day, after, found = None if date is None else date_text(date), None, []
         with deadline_after(self._timeout):
             while True:
-                page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
+                page = self._get("/v1/balances", account=name, date=day, at=at, after=after)
                 found += [balance_of(b) for b in page["balances"]]
                 at, after = page["index"], page["next"]  # every page shows the same state
                 if after is None:
                     break
-            if account and not found and not self.query(ACCOUNT_SQL, account):
-                warn_caller(f"there is no account {account!r}")
+            if name and not found and not self.query(ACCOUNT_SQL, name):
+                warn_caller(f"there is no account {name!r}")
         return found
 
     def postings(
@@ -5893,12 +5950,13 @@ class Ledger(Gateway, Commands[Outcome]):
         return open_holds_of(self, account, at)
 
     def lookup(
-        self, reference: str, *, client: str | None = None, at: int | None = None
+        self, reference: str, *, client: str | EllipsisType = ..., at: int | None = None
     ) -> list[JournalEntry]:
         """Returns the entries that have a reference, or whose group has it. Raises
         PendingReference if only a pending entry has it."""
+        of = unless_none(client, "client", "to search the references of all clients")
         try:
-            found = self._get("/v1/journal", reference=reference, client=client, at=at)
+            found = self._get("/v1/journal", reference=reference, client=of, at=at)
         except Problem as err:
             if err.status != PendingReference.status:
                 raise
@@ -5908,12 +5966,13 @@ class Ledger(Gateway, Commands[Outcome]):
         return [journal_entry_of(e) for e in found["entries"]]
 
     def lookup_pending(
-        self, reference: str, *, client: str | None = None, at: int | None = None
+        self, reference: str, *, client: str | EllipsisType = ..., at: int | None = None
     ) -> list[PendingEntry]:
         """Returns the pending entries that have a reference, in any state."""
+        of = unless_none(client, "client", "to search the references of all clients")
         with deadline_after(self._timeout):
             self._require_rules("a pending entry", RULES_ATOMIC)
-            found = self._get("/v1/pending", reference=reference, client=client, at=at)
+            found = self._get("/v1/pending", reference=reference, client=of, at=at)
         return [pending_entry_of(e) for e in found["entries"]]
 
     def receipt(self, index: int) -> bytes:
@@ -6055,7 +6114,7 @@ def as_async_generator(
 class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     """Has the methods of Ledger as coroutines, and its iterators for async for.
 
-    async with await AsyncLedger.open(urls, key="alice.key", raise_on_refusal=True) as ledger:
+    async with await AsyncLedger.open(urls, key="alice.key") as ledger:
         await ledger.post(postings, reference="order-17")
 
     Cancelling a task ends its call. The outcome of a cancelled write is unknown.
@@ -6072,10 +6131,10 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         url: str | Sequence[str],
         key: str | os.PathLike[str] | None = None,
         token: str | None = None,
-        pinned: bytes | None = None,
+        pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: bool = False,
+        raise_on_refusal: Literal[True] = True,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
@@ -6112,7 +6171,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     async def _run(self, call: Callable[[], Awaited]) -> Awaited:
         return await run_in_thread(self._threads, self._ledger._timeout, call)
 
-    async def _write(self, write: Write, key: str | None) -> Outcome:
+    async def _write(self, write: Write, key: Identifier) -> Outcome:
         return await self._run(lambda: self._ledger._write(write, key))
 
     @property
@@ -6154,7 +6213,7 @@ class Scratch:
     """A new ledger behind a gateway, with a clock that moves only when the test advances it.
 
     with Scratch("bank", "alice") as scratch:
-        scratch.ledger("bank", raise_on_refusal=True).command("CreateCurrency USD 2")
+        scratch.ledger("bank").command("CreateCurrency USD 2")
         scratch.advance("7 days")
     """
 
@@ -6181,7 +6240,7 @@ class Scratch:
             raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
         return os.path.join(self._directory, "keys", client + ".key")
 
-    def ledger(self, client: str, *, raise_on_refusal: bool = False) -> Ledger:
+    def ledger(self, client: str, *, raise_on_refusal: Literal[True] = True) -> Ledger:
         """Connects with the key of a client."""
         return Ledger(self.url, key=self.key(client), raise_on_refusal=raise_on_refusal)
 

@@ -57,7 +57,7 @@ class Wallets:
 
 def main(url: str, key: str, ledger_hash: str) -> None:
     pinned = bytes.fromhex(ledger_hash)
-    wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned, raise_on_refusal=True))
+    wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned))
     wallets.open(CUSTOMER)
     wallets.open(SHOP)
 
@@ -78,7 +78,7 @@ def main(url: str, key: str, ledger_hash: str) -> None:
 def main_on_scratch() -> None:
     """Runs main as a test would, and then lets an authorization expire without waiting a week."""
     with juno.Scratch("bank") as scratch:
-        ledger = scratch.ledger("bank", raise_on_refusal=True)
+        ledger = scratch.ledger("bank")
         ledger.command("CreateCurrency USD 2")
         main(scratch.url, scratch.key("bank"), ledger.hash.hex())
 

@@ -118,18 +118,6 @@ export interface Balance {
 	/** Counts the changes of balance. */
 	version?: number;
 }
-/** The value of a parameter. A number is an integer. In the call of a function a string is a text,
- * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
-export type Argument = string | bigint | number | boolean | null | Date | Uint8Array | {
-	type: "amount";
-	value: Amount;
-};
-/** A command with a ? for each argument. */
-export interface Call {
-	text: string;
-	/** A call that repeats this key returns the first outcome. */
-	idempotencyKey?: string;
-}
 interface Deadline {
 	/** A string has its zone: "2027-01-08T12:00:00Z". */
 	until?: Date | string;
@@ -208,7 +196,19 @@ interface Write {
 	needs?: string;
 	rules?: number;
 	paysAgain?: boolean;
-	unsetReference?: boolean;
+	unset?: string;
+}
+/** The value of a parameter. A number is an integer. In the call of a function a string is a text,
+ * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
+export type Argument = string | bigint | number | boolean | null | Date | Uint8Array | {
+	type: "amount";
+	value: Amount;
+};
+/** A command with a ? for each argument. */
+export interface Call {
+	text: string;
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
 }
 declare abstract class Commands<T> {
 	/** make checks the arguments. It is called here, so that an asynchronous method can reject. */
@@ -254,13 +254,14 @@ export declare class Problem extends Error {
 	/** The milliseconds of the header Retry-After. */
 	retryAfter: number;
 }
-/** The ledger's rules have refused a write, which has changed nothing. It needs the option
- * raiseOnRefusal. details has the outcome, or the gateway's problem if nothing was logged. */
+/** The ledger's rules have refused a write, which has changed nothing. details has the outcome, or
+ * the gateway's problem if nothing was logged. */
 export declare class Declined extends Problem {
 	details: Problem["details"] & {
 		message?: string;
 		index?: number;
 	};
+	status: number;
 	readonly code: string;
 	constructor(details: Problem["details"] & {
 		message?: string;
@@ -995,8 +996,8 @@ export interface Options {
 	ledger?: Hex;
 	/** Limits each call, with its retries, in milliseconds. */
 	timeout?: number;
-	/** Makes a refused write throw Declined, except in applyEach and dryRun. */
-	raiseOnRefusal?: boolean;
+	/** Changes nothing: a refused write always throws Declined, except in applyEach and dryRun. */
+	raiseOnRefusal?: true;
 }
 export interface CallOptions extends Pick<Options, "timeout"> {
 	/** Ends calls. A write that may have been sent then throws Unknown. */
@@ -1006,6 +1007,14 @@ export interface CallOptions extends Pick<Options, "timeout"> {
 	/** Gives an applied outcome the balances that its write left. */
 	balances?: boolean;
 }
+type BalanceOptions = {
+	date?: string;
+	at?: number;
+};
+type LookupOptions = {
+	client?: string;
+	at?: number;
+};
 export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly gateway;
 	private readonly key;
@@ -1016,7 +1025,6 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly outcomes;
 	private readonly turns;
 	private cosigners;
-	private raises;
 	private constructor();
 	/** Connects to a gateway, such as http://127.0.0.1:7180, or to any of several. */
 	static open(url: string | readonly string[], options?: Options): Promise<Ledger>;
@@ -1026,17 +1034,19 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	 * enough for a single call. */
 	withOptions(options: CallOptions): Ledger;
 	private withLimit;
-	/** Returns the ledger with the deadline of a call that begins now. It returns refusals. */
+	/** Returns the ledger with the deadline of a call that begins now. */
 	private started;
-	/** Applies raiseOnRefusal to a write. */
-	private declinable;
 	/** Continues after the client's highest number, if that is at least lag ahead. */
 	private skipUsedNumbers;
-	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
-	sign(text: string, language?: number, expires?: number): Uint8Array;
-	/** Returns what became of a signed command, batch or deal. Throws Problem if it is not in the
-	 * log, and Unknown if nobody answers in time. */
+	/** Returns the bytes of a command. They can be submitted again and again, and run once.
+	 * expires is the last log index at which the command may execute. */
+	sign(text: string, language?: number, ...expiry: [
+		expires?: number
+	]): Uint8Array;
+	/** Returns the outcome of a signed command, batch or deal. Throws Declined if it is refused,
+	 * another Problem if it is not in the log, and Unknown if nobody answers in time. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
+	private sendPayload;
 	private remember;
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
@@ -1073,11 +1083,11 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Has the typed writes, which here change nothing and return the result they would have:
 	 * `(await ledger.dryRun.capture("auth-1")).status`. */
 	get dryRun(): Commands<Promise<Trial>>;
-	/** Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry is
-	 * its place. */
+	/** Posts up to 110,000 journal entries, all or none. If one is refused, the details of
+	 * Declined have its place in entry. */
 	postAll(entries: readonly NewEntry[], options?: Keyed): Promise<Outcome>;
 	/** Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
-	 * outcome's entry is its place. */
+	 * details of Declined have its place in entry. */
 	applyAll(batch: Batch, options?: Keyed): Promise<Outcome>;
 	/** asGroup signs the writes as one command if they fit. */
 	private sendAll;
@@ -1089,12 +1099,16 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	balance(account: string, currency: string, options?: {
 		at?: number;
 	}): Promise<Balance>;
-	/** Returns the balances of one account or of all, through a date and at a log index. Warns of an
-	 * account that does not exist. */
-	balances(account?: string, options?: {
-		date?: string;
-		at?: number;
-	}): Promise<Balance[]>;
+	/** Returns the balances of one account through a date and at a log index, or without arguments
+	 * those of all accounts. Warns of an account that does not exist. */
+	balances(...args: [
+	] | [
+		account: string,
+		options?: BalanceOptions
+	]): Promise<Balance[]>;
+	/** Returns the balances of all accounts, through a date and at a log index. */
+	allBalances(options?: BalanceOptions): Promise<Balance[]>;
+	private readBalances;
 	/** Yields the postings of an account from the log index start through at, oldest first. */
 	postings(account: string, options?: {
 		start?: number;
@@ -1106,15 +1120,9 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	}): AsyncGenerator<OpenHold, void>;
 	/** Returns the entries that have a reference, or whose group has it. Throws PendingReference if
 	 * only a pending entry has it. */
-	lookup(reference: string, { client, at }?: {
-		client?: string;
-		at?: number;
-	}): Promise<PostedEntry[]>;
+	lookup(reference: string, options?: LookupOptions): Promise<PostedEntry[]>;
 	/** Returns the pending entries that have a reference, in any state. */
-	lookupPending(reference: string, { client, at }?: {
-		client?: string;
-		at?: number;
-	}): Promise<PendingEntry[]>;
+	lookupPending(reference: string, options?: LookupOptions): Promise<PendingEntry[]>;
 	/** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
 	query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]>;
 	/** Is query, with each row as an object by column name. */
@@ -1135,7 +1143,7 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	 * `journal: "all"`, every entry that moved money has its postings. `pending: "all"` includes
 	 * that, and adds pending_changes: every change of a pending entry, with its amounts. With
 	 * balances, an entry has the balances that it left, which are taken on trust. */
-	follow(index?: number, { journal, pending, balances }?: {
+	follow(index?: number, options?: {
 		journal?: "all";
 		pending?: "all";
 		balances?: boolean;
@@ -1188,7 +1196,7 @@ export declare class Scratch {
 	private constructor();
 	/** Starts the program juno. The first client is the operator, as whom the gateway signs for
 	 * callers without a key. */
-	static start(clients?: readonly string[], { program }?: {
+	static start(clients?: readonly string[], options?: {
 		program?: string;
 	}): Promise<Scratch>;
 	get url(): string;

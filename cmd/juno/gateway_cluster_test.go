@@ -169,7 +169,7 @@ func TestGatewayOfCluster(t *testing.T) {
 	other := v.signed("alice", 2, "transfer(alice->bob, 1%1)")
 	v.want(409, "another command", "/v1/commands", other)
 	other = v.signed("bob", 2, "transfer(bob->alice, 99%1)")
-	v.want(200, `"code":"E-FUNDS"`, "/v1/commands", other)
+	v.want(422, `"code":"E-FUNDS"`, "/v1/commands", other)
 	for how, vouchers := range map[string]string{
 		"": "agree", "&read=quorum": "agree", "&read=local": "",
 	} {

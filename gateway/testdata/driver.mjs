@@ -52,8 +52,7 @@ async function call(ledger, method, args, options) {
     }
     case "open": {
       const key = options.key && readKey(options.key);
-      const raiseOnRefusal = options.raise_on_refusal;
-      return ledgers.push(await juno.Ledger.open(args[0], { ...options, key, raiseOnRefusal })) - 1;
+      return ledgers.push(await juno.Ledger.open(args[0], { ...camelKeys(options), key })) - 1;
     }
     case "follow":
       for await (const entry of ledger.follow(args[0], options)) {
@@ -102,7 +101,7 @@ async function call(ledger, method, args, options) {
   if (options.postings) options.postings = postings(options.postings);
   if (options.until) options.until = argument(options.until);
   const named = Object.entries(withExpect(options)).map(([name, value]) => [camel(name), value]);
-  if (method === "balances" && named.length) args = [args[0] ?? undefined];
+  if (method === "balances" && named.length && !args.length) method = "all_balances";
   if (named.length || method === "set_account") args.push(Object.fromEntries(named));
   return ledger[camel(method)](...args);
 }
@@ -121,7 +120,10 @@ for await (const line of createInterface({ input: process.stdin })) {
   const { ledger, method, args, options } = JSON.parse(line);
   const answer = await call(ledgers[ledger], method, args, options).then(
     (result) => ({ result }),
-    (err) => ({ error: `${kindOf(err)}: ${err.message}` }),
+    (err) => ({
+      error: `${kindOf(err)}: ${err.message}`,
+      result: err instanceof juno.Declined ? err.details : undefined,
+    }),
   );
   console.log(JSON.stringify(answer));
 }

@@ -134,6 +134,8 @@ def main() -> None:
             answer: dict[str, Any] = {"result": result}
         except (TypeError, ValueError) as err:
             answer = {"error": f"Invalid: {err}"}
+        except juno.Declined as err:
+            answer = {"error": f"Declined: {err}", "result": err.details}
         except (juno.Refused, juno.Problem, juno.Unknown, TimeoutError) as err:
             answer = {"error": f"{type(err).__name__}: {err}"}
         print(json.dumps(answer, default=plain), flush=True)

@@ -63,7 +63,7 @@ func TestFullBookRefusesOnlyNewWrites(t *testing.T) {
 	} {
 		h.want(h.ask("north", "POST /north/v1/"+request), "429", `"code":"E-FULL"`, "!"+h.root)
 	}
-	h.want(h.ask("north", "POST /north/v1/batches "+batch("e", "a")), "200", `"refused"`)
+	h.want(h.ask("north", "POST /north/v1/batches "+batch("e", "a")), "422", `"index":`)
 	writes(`"replayed":true`)
 	h.want(h.sql(north, invoice("first", 1)), "23505")
 	h.want(h.sql(north, payments), before)

@@ -38,7 +38,7 @@ func TestWritesAreLogged(t *testing.T) {
 		"COPY accounts (name) FROM STDIN")
 	w.must(err)
 	want("token=till port=postgres outcome=applied")
-	w.wantHTTP("shop", "CreateAccount a", http.StatusOK)
+	w.wantHTTP("shop", "CreateAccount a", http.StatusUnprocessableEntity)
 	want("token=shop outcome=refused code=E-ACCT-EXISTS")
 
 	key, err := w.ledger.Directory().ClientKey("alice")

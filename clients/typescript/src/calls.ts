@@ -7,7 +7,8 @@ import { hex } from "./bytes.ts";
 import { untilText } from "./deadlines.ts";
 import type { Amount } from "./journal.ts";
 import { JOURNAL_VERB } from "./language.ts";
-import { bareWord, CURRENCY, dateText, KINDS, quote, STATUSES } from "./writes.ts";
+import { bareWord, command, CURRENCY, dateText, KINDS, quote, STATUSES } from "./writes.ts";
+import type { Write } from "./writes.ts";
 
 /** The value of a parameter. A number is an integer. In the call of a function a string is a text,
  * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
@@ -38,6 +39,8 @@ const isValue = (token: string) => token === "?" || (token.length > 1 && token[0
 
 /** The text of a command and its arguments, both of which are read from the front. */
 class Template {
+  unset?: string; // as in Write
+
   constructor(
     private rest: string,
     readonly args: Argument[],
@@ -68,8 +71,12 @@ class Template {
         const value = this.value(token);
         const optional = OMITTED_BY_NULL.includes(words.at(-1)!) && words.at(-2) !== "Reverse";
         if (value === null && optional) {
-          words.pop();
+          const omitted = words.pop();
           shape.pop();
+          if (omitted === "until" && words.includes("pending")) {
+            throw new TypeError("until is null: set it, or leave it out for no deadline");
+          }
+          if (omitted === "id" || omitted === "ref") this.unset = omitted;
           continue;
         }
         words.push(fieldText(shape.slice(-4).join(" "), value));
@@ -80,6 +87,9 @@ class Template {
       }
       shape.push(isValue(token) || token[0] === '"' ? "?" : token);
     }
+    const identifies = (word: string, i: number) =>
+      ["id", "ref", "key"].includes(word) && words[i - 1] !== "Reverse";
+    if (words.some(identifies)) this.unset = undefined; // another clause makes a retry safe
     return words.reduce((text, word) => text + (",;".includes(word) ? "" : " ") + word);
   }
 
@@ -122,15 +132,15 @@ class Template {
   }
 }
 
-/** Returns a command with an argument in the place of each ?. */
-export function bindCommand(text: string, args: readonly Argument[]): string {
+/** Returns the write of a command with an argument in the place of each ?. */
+export function bindCommand(text: string, args: readonly Argument[]): Write {
   const t = new Template(text, [...args]);
   const bound = JOURNAL_VERB.test(t.peek()) ? t.journal() : t.program();
   if (t.peek()) throw new RangeError(`syntax error near ${t.peek().slice(0, 80)}`);
   if (t.args.length) {
     throw new RangeError("there are more arguments than parameters; none is inside (…) or quotes");
   }
-  return bound;
+  return { ...command(bound), unset: t.unset };
 }
 
 function numberText(value: Argument): string {

@@ -24,7 +24,7 @@ export abstract class Commands<T> {
     const given: Call = typeof command === "string" ? { text: command } : command;
     return this.write(given, () => {
       writes.checkOptions(given, ["text"]);
-      return writes.command(bindCommand(given.text, args));
+      return bindCommand(given.text, args);
     });
   }
 

@@ -4,7 +4,7 @@ import { amountText } from "./amounts.ts";
 import { hash, sized, utf8 } from "./bytes.ts";
 import type { Condition, Conditional } from "./journal.ts";
 import { RULES_PAYMENTS } from "./rules.ts";
-import { bareWord, checkNames, CURRENCY, quote, quoteName, type Write } from "./writes.ts";
+import { bareWord, checkNames, CURRENCY, quote, quoteName, refuseUnset, type Write } from "./writes.ts";
 
 // The option, field, test and refusal of each bound. The texts must never change, and the gateway
 // writes the same ones: the ledger recognizes a retry by comparing them with the first attempt's.
@@ -54,7 +54,9 @@ function unusedID(id: string): string {
 
 /** Returns a write as a group that is refused unless all conditions hold. A version becomes a
  * precondition of the group, and the bounds become one program after the write. */
-export function withConditions(write: Write, { expect = [] }: Conditional): Write {
+export function withConditions(write: Write, options: Conditional): Write {
+  refuseUnset(options, "expect", "for a write without conditions");
+  const { expect = [] } = options;
   if (!Array.isArray(expect)) throw new TypeError("expect is a list of conditions");
   const all = Array.from(expect, (c: Condition, i) => {
     try {

@@ -10,9 +10,10 @@ export class Problem extends Error {
   retryAfter = 0;
 }
 
-/** The ledger's rules have refused a write, which has changed nothing. It needs the option
- * raiseOnRefusal. details has the outcome, or the gateway's problem if nothing was logged. */
+/** The ledger's rules have refused a write, which has changed nothing. details has the outcome, or
+ * the gateway's problem if nothing was logged. */
 export class Declined extends Problem {
+  override status = 422;
   readonly code: string;
 
   constructor(override details: Problem["details"] & { message?: string; index?: number }) {
@@ -70,6 +71,10 @@ export function problemOf(status: number, text: string): Problem {
   }
   return problem;
 }
+
+/** Says whether a gateway's problem is the outcome of a command that is in the log. */
+export const isLoggedRefusal = (err: unknown): boolean =>
+  err instanceof Problem && err.status === 422 && "index" in err.details;
 
 /** Returns a problem that the library has found, in the form of a gateway's. */
 export function codedProblem(status: number, code: string, title: string): Problem {

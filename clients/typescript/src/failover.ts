@@ -5,7 +5,7 @@
 // also overtake the request that it repeats.
 
 import type { Addresses } from "./addresses.ts";
-import { isLost, Problem, Unavailable } from "./errors.ts";
+import { isLoggedRefusal, isLost, Problem, Unavailable } from "./errors.ts";
 import { isOverload, Limit, requestedPause } from "./retries.ts";
 
 const CHECK_MILLIS = 500; // Most responses arrive sooner, and cost no probe.
@@ -51,7 +51,7 @@ export class Failover {
   /** Returns the first response that exchange gets from an address. */
   async send<T>(exchange: Exchange<T>, writes: boolean): Promise<T> {
     const { attempt, error, repeated } = await this.answer(exchange);
-    if (repeated && writes && error instanceof Problem) {
+    if (repeated && writes && error instanceof Problem && !isLoggedRefusal(error)) {
       const message = `${attempt.url} refuses a write that another may execute`;
       throw new Unavailable(message, { cause: error });
     }

@@ -1,7 +1,7 @@
 // HTTP requests to a gateway. fetch keeps the connections open for further requests.
 
 import type { Addresses } from "./addresses.ts";
-import { isLost, Problem, problemOf } from "./errors.ts";
+import { isLoggedRefusal, isLost, Problem, problemOf } from "./errors.ts";
 import { Failover, type Exchange } from "./failover.ts";
 import { isOverload, retryAfterOf, type Limit } from "./retries.ts";
 
@@ -69,10 +69,18 @@ export class Gateway {
     return JSON.parse((await this.send(path, body, method, key)).text);
   }
 
-  /** Is ask for a write. It asks for the resulting balances too, if they are wanted. */
-  askWrite<T>(path: string, body: unknown, method = "POST", key?: string): Promise<T> {
+  /** Is ask for a write. It asks for the resulting balances too, if they are wanted. It returns a
+   * logged refusal as an outcome, because that may belong to another command. */
+  async askWrite<T>(path: string, body: unknown, method = "POST", key?: string): Promise<T> {
     const parameter = this.wantsBalances ? `${path.includes("?") ? "&" : "?"}balances=1` : "";
-    return this.ask<T>(path + parameter, body, method, key);
+    try {
+      return await this.ask<T>(path + parameter, body, method, key);
+    } catch (err) {
+      if (!isLoggedRefusal(err)) throw err;
+      const outcome = { ...(err as Problem).details, status: "refused" };
+      delete outcome.title;
+      return outcome as T;
+    }
   }
 
   /** Restricts an exchange to gateways that may stand in for each other. */

@@ -3,6 +3,7 @@
 import { durationText } from "./deadlines.ts";
 import { Ledger, type Options } from "./ledger.ts";
 import { readKey, type Key } from "./signatures.ts";
+import { checkNames } from "./writes.ts";
 
 /** A line of juno gateway --scratch. */
 interface Reply {
@@ -50,8 +51,10 @@ export class Scratch {
    * callers without a key. */
   static async start(
     clients: readonly string[] = ["operator"],
-    { program = "juno" }: { program?: string } = {},
+    options: { program?: string } = {},
   ): Promise<Scratch> {
+    checkNames(options, ["program"]);
+    const { program = "juno" } = options;
     if (!Array.isArray(clients) || !clients.length) throw new TypeError("want a list of clients");
     const words = ["gateway", "--scratch", clients.join(","), "--sign-as", clients[0]];
     const gateway = spawnGateway(program, words);

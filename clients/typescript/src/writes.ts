@@ -20,7 +20,7 @@ export interface Write {
   needs?: string; // names the clause that needs the rules version in rules
   rules?: number; // by default 4
   paysAgain?: boolean; // if it is sent twice without an idempotency key
-  unsetReference?: boolean; // the option is there, and undefined
+  unset?: string; // names the option, reference or id, that is there but has no value
 }
 
 export const CURRENCY = "[A-Z][A-Z0-9]{0,31}";
@@ -66,17 +66,24 @@ export function checkNames(options: object, known: string[]) {
 export const checkOptions = (options: object, known: string[]) =>
   checkNames(options, [...known, "idempotencyKey"]);
 
-/** Returns the idempotency key of a call. An undefined key or reference most likely comes from a
- * missing field, so it gives a warning if a retry would then pay again. */
+/** Returns the idempotency key of a call. An undefined key, reference or id most likely comes from
+ * a missing field, so it is an error if a retry would then pay again. */
 export function keyOf(options: Keyed, all: readonly Write[]): string | undefined {
   const key = options.idempotencyKey;
   const valid = "an idempotency key: 1 to 200 visible ASCII characters";
   if (key !== undefined) return bareWord(key, "[!-~]{1,200}", valid);
-  const unsafe = all.find((w) => w.paysAgain && (w.unsetReference || "idempotencyKey" in options));
+  const unsafe = all.find((w) => w.paysAgain && (w.unset || "idempotencyKey" in options));
   if (!unsafe) return undefined;
-  const name = unsafe.unsetReference ? "reference" : "idempotencyKey";
-  console.warn(`juno: ${name} is undefined, so a retry would pay again: set it, or leave it out`);
-  return undefined;
+  const name = unsafe.unset ?? "idempotencyKey";
+  throw new TypeError(`${name} has no value, so a retry would pay again: set it, or leave it out`);
+}
+
+/** Refuses an option that is there without a value, if its absence widens the call. */
+export function refuseUnset(options: object, name: string, otherwise: string): void {
+  const value = (options as Record<string, unknown>)[name];
+  if (name in options && (value === undefined || value === null)) {
+    throw new TypeError(`${name} is ${value}: set it, or leave it out ${otherwise}`);
+  }
 }
 
 const NAME_BYTES_MAX = 256;
@@ -131,8 +138,8 @@ class Clauses {
   /** Is write for a command that only its reference or its id keeps from being applied twice. */
   payment(path: string, options: EntryOptions): Write {
     const paysAgain = options.reference === undefined && options.id === undefined;
-    const unsetReference = "reference" in options && options.reference === undefined;
-    return { ...this.write("POST", path), paysAgain, unsetReference };
+    const unset = paysAgain ? ["reference", "id"].find((name) => name in options) : undefined;
+    return { ...this.write("POST", path), paysAgain, unset };
   }
 
   /** Is flag for words that a rules version adds. */
@@ -348,8 +355,9 @@ export function postPending(postings: readonly Posting[], options: PendingOption
   c.needs = "a pending entry";
   c.header(options);
   c.word("pending");
-  if (!c.deadline(options) && options.scheduled) {
-    throw new RangeError("a scheduled payment needs until or duration");
+  if (!c.deadline(options)) {
+    if (options.scheduled) throw new RangeError("a scheduled payment needs until or duration");
+    for (const name of DEADLINE) refuseUnset(options, name, "to reserve the money without a deadline");
   }
   if (options.holder !== undefined) c.name("holder", "holder", options.holder);
   c.flag("then capture", "scheduled", options.scheduled);
@@ -398,6 +406,8 @@ export function openAccount(name: string, options: NewAccount): Write {
   const c = new Clauses("Open", options, [...SETTINGS, "owner", "ifNotExists"]);
   c.name("", "name", name);
   if (options.owner !== undefined) c.name("owner", "owner", options.owner);
+  refuseUnset(options, "ceiling", "for an account without one");
+  refuseUnset(options, "currencies", "for an account that takes any");
   c.settings(options);
   c.laterFlag("if not exists", "if_not_exists", options.ifNotExists, RULES_PARTIES);
   return c.write("POST", "/v1/accounts");

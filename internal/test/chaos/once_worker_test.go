@@ -121,7 +121,8 @@ func (s *session) write(
 	return a
 }
 
-// post sends JSON, and decodes a response with status 200. The status is 0 if the connection broke.
+// post sends JSON, and decodes a response with status 200, or the logged refusal of a command. The
+// status is 0 if the connection broke.
 func (s *session) post(ctx context.Context, path, key string, in, out any) (status int, sent bool) {
 	body, _ := json.Marshal(in)
 	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+s.gateway.http+path,
@@ -142,6 +143,10 @@ func (s *session) post(ctx context.Context, path, key string, in, out any) (stat
 	}
 	switch response.StatusCode {
 	case http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+	case http.StatusUnprocessableEntity:
+		if o, ok := out.(*outcome); !ok || json.Unmarshal(body, o) != nil || o.Index == 0 {
+			s.fail("POST %s %v: %s: %s", path, in, response.Status, body)
+		}
 	default:
 		if response.StatusCode != http.StatusOK || json.Unmarshal(body, out) != nil {
 			s.fail("POST %s %v: %s: %s", path, in, response.Status, body)
@@ -152,7 +157,7 @@ func (s *session) post(ctx context.Context, path, key string, in, out any) (stat
 
 // outcome is the response to a command. It is zero if there was none.
 type outcome struct {
-	Status   string
+	Status   any // "applied", or the number 422 in a refusal
 	Index    juno.Index
 	Replayed bool
 }
@@ -182,7 +187,7 @@ func (k *worker) sendKeyed(
 ) (got outcome) {
 	k.retry(ctx, o, func() bool {
 		got, _ = pick().send(ctx, key, text)
-		return got.Status != ""
+		return got.Status != nil
 	})
 	if got.Replayed {
 		k.count(keyReplayed)

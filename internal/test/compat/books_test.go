@@ -51,8 +51,8 @@ func keepsIdempotencyKeys(t *testing.T, url string) {
 	t.Helper()
 	for _, c := range []struct{ key, amount, want string }{
 		{"paid", "2", "applied true"},
-		{"refused", "99999", "refused true"},
-		{"paid", "3", "422"},
+		{"refused", "99999", "422 422 true"},
+		{"paid", "3", "422 422 <nil>"},
 	} {
 		body := `{"text": "transfer(alice->trip, ` + c.amount + ` USD)"}`
 		postWithKey(t, url+"/v1/commands", c.key, body, c.want)

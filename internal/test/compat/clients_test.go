@@ -60,7 +60,7 @@ func TestReleasedLibrariesOnNewRules(t *testing.T) {
 	for _, dir := range newRulesLedgers(t) {
 		url, key := current(t).gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
 		got := runIn(t, source, "python", "python3", script, url, key)
-		if !strings.HasPrefix(got, "applied\nrefused\n") ||
+		if !strings.HasPrefix(got, "applied\nE-FUNDS\n") ||
 			!strings.HasSuffix(got, "proven\ntransfer(alice->bob, 1 USD)\n") {
 			t.Errorf("Python on %s:\n%s", dir, got)
 		}

@@ -37,7 +37,8 @@ func TestPayments(t *testing.T) {
 		verifies(t, dir, want.Ledger, "")
 		now.run(t, "upgrade", dir)
 		url := now.gateway(t, dir, "--sign-as", "ann")
-		for key, want := range map[string]string{"applied": "applied true", "refused": "refused"} {
+		wants := map[string]string{"applied": "applied true", "refused": "422 422 true"}
+		for key, want := range wants {
 			body, err := os.ReadFile(filepath.Join(dir, key+".json"))
 			check(t, err)
 			postWithKey(t, url+"/v1/batches", key, string(body), want)

@@ -101,10 +101,10 @@ func drainWallet(t *testing.T, killNode func(), ledger ...string) {
 }
 
 type walletOutcome struct {
-	Status, Code string
-	Index        juno.Index
-	Replayed     bool
-	Balances     json.RawMessage // absent if a kill has interrupted their query
+	Code     string // empty if it was applied
+	Index    juno.Index
+	Replayed bool
+	Balances json.RawMessage // absent if a kill has interrupted their query
 }
 
 // walletPayment is an applied payment with its request.
@@ -146,7 +146,7 @@ func (w walletGateway) pay(payer int, applied chan<- walletPayment) {
 			"expect": []map[string]any{{"account": wallet, "currency": "USD", field: value}},
 		}}
 		switch w.ask(payPath, p.body, &p.walletOutcome); {
-		case p.Status == "applied" && n < walletOpening:
+		case p.Code == "" && p.Index != 0 && n < walletOpening:
 			applied <- p
 			n++
 		case p.Code == "E-REQUIRE":
@@ -158,7 +158,7 @@ func (w walletGateway) pay(payer int, applied chan<- walletPayment) {
 	}
 }
 
-// ask repeats a request until it gets status 200. A body makes it a POST.
+// ask repeats a request until it gets status 200, or 422 for a refusal. A body makes it a POST.
 func (w walletGateway) ask(path string, body, into any) {
 	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Timeout)
 	defer cancel()
@@ -184,7 +184,9 @@ func (w walletGateway) try(ctx context.Context, path string, body, into any) err
 		return err
 	}
 	defer response.Body.Close()
-	if text, err = io.ReadAll(response.Body); err != nil || response.StatusCode != http.StatusOK {
+	status := response.StatusCode
+	answered := status == http.StatusOK || status == http.StatusUnprocessableEntity
+	if text, err = io.ReadAll(response.Body); err != nil || !answered {
 		return fmt.Errorf("%s %s: %v", response.Status, text, err)
 	}
 	return json.Unmarshal(text, into)

@@ -66,6 +66,8 @@ func httpAnswer(status int, text []byte, rows bool) answer {
 	case status == http.StatusUnprocessableEntity &&
 		strings.Contains(reply.Title, "Idempotency-Key"):
 		return answer{text: reused}
+	case status == http.StatusUnprocessableEntity && reply.Index != 0:
+		return written(reply.Index, reply.Code, reply.Replayed)
 	case status != http.StatusOK && reply.Code != "":
 		return answer{text: invalid + " " + reply.Code}
 	case status != http.StatusOK:
@@ -73,7 +75,8 @@ func httpAnswer(status int, text []byte, rows bool) answer {
 	case rows:
 		return rowsAnswer(reply.Rows, reply.Lacks)
 	}
-	return written(reply.Index, reply.Code, reply.Replayed)
+	// A program that checks only the status must see a refusal.
+	return written(reply.Index, "", reply.Replayed)
 }
 
 // keyHeader returns a header with an Idempotency-Key, or with none if key is empty.

@@ -31,11 +31,11 @@ func (f funds) String() string {
 
 // typedOutcome is the response to a typed write, or a line of the feed.
 type typedOutcome struct {
-	Status, Code string
-	Index        uint64
-	Replayed     bool
-	Balances     []funds
-	Warnings     []string
+	Code     string
+	Index    uint64
+	Replayed bool
+	Balances []funds
+	Warnings []string
 }
 
 // conditional sends writes with conditions between two balances.
@@ -66,7 +66,7 @@ func (w *world) checkConditions() {
 		w.observe(w.nodes[0], 1, []string{"SELECT count(*) FROM accounts_history"})
 	}
 	for i, write := range writes {
-		again := c.post(write)
+		again := must(c.post(write))
 		if !again.Replayed || again.Index != firsts[i].Index {
 			conditions.failf("%v\nhas the outcome %+v, and then %+v", write.body, firsts[i], again)
 		}
@@ -158,12 +158,12 @@ func (c conditional) send(write typedWrite) typedOutcome {
 		code = "E-CONFLICT"
 	}
 	write.body["expect"] = []object{failing}
-	if got := c.post(write); got.Code != code || got.Balances != nil {
+	if got, err := c.post(write); err == nil || got.Code != code || got.Balances != nil {
 		conditions.failf("%v\nhas the outcome %+v, want %s", write.body, got, code)
 	}
 	write.body["expect"] = []object{holding}
-	got := c.post(write)
-	if got.Status != "applied" || got.Replayed {
+	got, err := c.post(write)
+	if err != nil || got.Replayed {
 		conditions.failf("%v\nhas the outcome %+v, want it applied", write.body, got)
 	}
 	var want []funds
@@ -178,10 +178,10 @@ func (c conditional) send(write typedWrite) typedOutcome {
 	return got
 }
 
-func (c conditional) post(write typedWrite) (o typedOutcome) {
-	body := must(json.Marshal(write.body))
-	check(json.Unmarshal(c.request(operator, http.MethodPost, write.path+"?balances=1", body), &o))
-	return o
+func (c conditional) post(write typedWrite) (o typedOutcome, _ error) {
+	text, err := c.write(operator, write.path+"?balances=1", write.body)
+	check(json.Unmarshal(text, &o))
+	return o, err
 }
 
 func (c conditional) fundsIn(m *model, key balanceKey) funds {

@@ -84,13 +84,21 @@ func runHTTP(w *world, client string, texts []string) ([][]string, error) {
 		}
 		path, body = "/v1/batches", map[string]any{"entries": entries}
 	}
-	var outcome struct{ Code, Message string }
-	response := w.request(client, http.MethodPost, path, must(json.Marshal(body)))
-	check(json.Unmarshal(response, &outcome))
-	if outcome.Code != "" {
-		return nil, reported(outcome.Code + " " + outcome.Message)
+	_, err := w.write(client, path, body)
+	return nil, err
+}
+
+// write posts a body, and returns the body of the response. Only the HTTP status decides whether
+// there is an error.
+func (w *world) write(client, path string, body any) ([]byte, error) {
+	response, text := w.respond(w.gateway(client), http.MethodPost, path, must(json.Marshal(body)))
+	switch response.StatusCode {
+	case http.StatusOK:
+		return text, nil
+	case http.StatusUnprocessableEntity:
+		return text, reported(string(text))
 	}
-	return nil, nil
+	return text, fmt.Errorf("POST %s: %s: %s", path, response.Status, text)
 }
 
 func (w *world) request(client, method, path string, body []byte) []byte {

@@ -1,7 +1,6 @@
 package metamorphic
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -156,7 +155,7 @@ func (w *world) httpPayer(ports *serve.Server) payer {
 		text := paymentText(operator, reference)
 		body := must(json.Marshal(map[string]string{"text": text}))
 		response, got := w.respond(ports, http.MethodPost, "/v1/commands", body)
-		return toldBy(bytes.Contains(got, []byte(`"status":"applied"`)),
+		return toldBy(response.StatusCode == http.StatusOK,
 			response.StatusCode == http.StatusGatewayTimeout), string(got)
 	}
 }

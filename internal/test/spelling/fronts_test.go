@@ -163,11 +163,17 @@ func (w *world) httpWays(keyed bool) []way {
 			header.Set("Idempotency-Key", p.reference)
 		}
 		text, err := w.request(http.MethodPost, path, header, body)
-		var outcome struct{ Code, Message string }
-		if err := errors.Join(err, json.Unmarshal(text, &outcome)); err != nil {
+		if err == nil {
+			return verdict{}
+		}
+		var refusal struct {
+			Index         int
+			Code, Message string
+		}
+		if json.Unmarshal(text, &refusal) != nil || refusal.Index == 0 {
 			return failure(err)
 		}
-		return verdict{juno.Code(outcome.Code), outcome.Message}
+		return verdict{juno.Code(refusal.Code), refusal.Message}
 	}
 	journalEntry := func(p *payment) object {
 		return object{"reference": p.reference, "memo": p.memo, "postings": []object{

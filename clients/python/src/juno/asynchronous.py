@@ -7,9 +7,10 @@ import functools
 import os
 from collections.abc import AsyncGenerator, Callable, Coroutine, Iterator, Sequence
 from types import EllipsisType
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
 
 from .commands import Commands, ForwardedCommands
+from .journal import Identifier
 from .ledger import Ledger
 from .submission import Outcome
 from .timeouts import CALL_CANCELLATION, Cancellation, deadline_after
@@ -77,7 +78,7 @@ def as_async_generator(
 class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     """Has the methods of Ledger as coroutines, and its iterators for async for.
 
-    async with await AsyncLedger.open(urls, key="alice.key", raise_on_refusal=True) as ledger:
+    async with await AsyncLedger.open(urls, key="alice.key") as ledger:
         await ledger.post(postings, reference="order-17")
 
     Cancelling a task ends its call. The outcome of a cancelled write is unknown.
@@ -94,10 +95,10 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         url: str | Sequence[str],
         key: str | os.PathLike[str] | None = None,
         token: str | None = None,
-        pinned: bytes | None = None,
+        pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: bool = False,
+        raise_on_refusal: Literal[True] = True,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
@@ -134,7 +135,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     async def _run(self, call: Callable[[], Awaited]) -> Awaited:
         return await run_in_thread(self._threads, self._ledger._timeout, call)
 
-    async def _write(self, write: Write, key: str | None) -> Outcome:
+    async def _write(self, write: Write, key: Identifier) -> Outcome:
         return await self._run(lambda: self._ledger._write(write, key))
 
     @property

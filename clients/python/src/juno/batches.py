@@ -6,7 +6,7 @@ from typing import Any
 
 from .commands import Commands
 from .conditions import with_conditions
-from .journal import NewEntry
+from .journal import Identifier, NewEntry
 from .submission import Outcome
 from .writes import Write, as_statement, entry_write, is_group
 
@@ -31,8 +31,8 @@ class Batch(Commands[None]):
     def __len__(self) -> int:
         return len(self._writes)
 
-    def _write(self, write: Write, key: str | None) -> None:
-        if key is not None:
+    def _write(self, write: Write, key: Identifier) -> None:
+        if key not in (None, ...):
             raise TypeError("only the whole batch has an idempotency_key")
         size = self._size + len(write.text.encode())
         if len(self) == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:

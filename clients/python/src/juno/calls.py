@@ -5,7 +5,9 @@ is quoted, or checked against the pattern of its place, so none is read as synta
 """
 
 import collections
+import dataclasses
 import datetime
+import itertools
 import re
 from collections.abc import Sequence
 from decimal import Decimal
@@ -16,7 +18,7 @@ from .amounts import AMOUNT_PATTERN, amount_text
 from .deadlines import until_text
 from .journal import Kind, Status
 from .language import JOURNAL_VERB
-from .writes import CURRENCY_PATTERN, bare_word, date_text, quote
+from .writes import CURRENCY_PATTERN, Write, bare_word, date_text, quote, text_write
 
 CALL_TOKEN = re.compile(
     r""""(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S""", re.DOTALL | re.ASCII
@@ -33,6 +35,7 @@ class Template:
 
     def __init__(self, text: str, args: Sequence[object]) -> None:
         self.text, self.at, self.args = text, 0, collections.deque(args)
+        self.unset = ""  # as in Write
 
     def peek(self) -> str:
         found = CALL_TOKEN.search(self.text, self.at)
@@ -58,6 +61,10 @@ class Template:
             if is_value(token):
                 value = self.value(token)
                 if value is None and words[-1] in OMITTED_BY_NONE and words[-2] != "Reverse":
+                    if words[-1] == "until" and "pending" in words:
+                        raise TypeError("until is None: set it, or leave it out for no deadline")
+                    if words[-1] in ("id", "ref"):
+                        self.unset = words[-1]
                     del words[-1], shape[-1]
                     continue
                 words.append(field_text(" ".join(shape[-4:]), value))
@@ -66,6 +73,8 @@ class Template:
             else:
                 raise ValueError(f"syntax error near {token[:80]!r}; a parameter is ?")
             shape.append("?" if is_value(token) or token[0] == '"' else token)
+        if any(w in ("id", "ref", "key") and v != "Reverse" for v, w in itertools.pairwise(words)):
+            self.unset = ""  # another clause makes a retry safe
         return "".join(word if word in ",;" else " " + word for word in words).lstrip()
 
     def program(self) -> str:
@@ -103,15 +112,15 @@ class Template:
         return f"({' '.join(parts)})"
 
 
-def bind_command(text: str, args: Sequence[object]) -> str:
-    """Returns a command with an argument in the place of each ?."""
+def bind_command(text: str, args: Sequence[object]) -> Write:
+    """Returns the write of a command with an argument in the place of each ?."""
     t = Template(text, args)
     bound = t.journal() if JOURNAL_VERB.match(t.peek()) else t.program()
     if t.peek():
         raise ValueError(f"syntax error near {t.peek()[:80]!r}")
     if t.args:
         raise ValueError("there are more arguments than parameters; none is inside (…) or quotes")
-    return bound
+    return dataclasses.replace(text_write(bound), unset=t.unset)
 
 
 def is_value(token: str) -> bool:

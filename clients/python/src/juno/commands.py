@@ -10,59 +10,69 @@ from typing import Generic, TypeVar, get_args
 from .amounts import Amount
 from .calls import bind_command
 from .conditions import with_conditions
-from .errors import warn_caller
-from .journal import Ceiling, Condition, Currencies, Floor, Kind, NewEntry, Posting, Status
+from .journal import (
+    Ceiling,
+    Condition,
+    Currencies,
+    Floor,
+    Identifier,
+    Kind,
+    NewEntry,
+    Posting,
+    Status,
+)
 from .language import only_language_of
 from .rules import RULES_PARTIES
-from .writes import Clauses, Write, amendment, entry_write, quote, quote_name, text_write
+from .writes import (
+    Clauses,
+    Write,
+    amendment,
+    entry_write,
+    quote,
+    quote_name,
+    text_write,
+    unless_none,
+)
 
 Written = TypeVar("Written")
-
-
-def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
-    """Warns of an explicit None, unless something else makes the call safe to repeat."""
-    if reference is None and not repeatable:
-        warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
-    return None if isinstance(reference, EllipsisType) else reference
 
 
 class Commands(Generic[Written]):
     """Checks the arguments of each kind of write, and passes its command to _write."""
 
     @abc.abstractmethod
-    def _write(self, write: Write, key: str | None) -> Written: ...
+    def _write(self, write: Write, key: Identifier) -> Written: ...
 
     def post(
         self,
         postings: Iterable[Posting],
         *,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome.
         force passes the floor and the status blocked of the debited accounts. The entry is refused
         unless all conditions in expect hold."""
-        own = given_reference(reference, id or idempotency_key)
         e = NewEntry(
-            list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
+            list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags, force=force
         )
         write = with_conditions(entry_write(e), expect)
         return self._write(write, idempotency_key)
 
-    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
+    def call(self, text: str, *args: object, idempotency_key: Identifier = ...) -> Written:
         """Sends a journal command or calls a function, with an argument in the place of each ?.
 
         ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
         """
-        return self._write(text_write(bind_command(text, args)), idempotency_key)
+        return self._write(bind_command(text, args), idempotency_key)
 
-    def command(self, text: str, *, idempotency_key: str | None = None) -> Written:
+    def command(self, text: str, *, idempotency_key: Identifier = ...) -> Written:
         """Sends a command of any language as it is written. Values belong in call."""
         quote(text)  # refuses what no command can hold
         text = text.lstrip(" \t\r\n") if only_language_of(text) == 3 else text
@@ -81,7 +91,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
@@ -105,14 +115,14 @@ class Commands(Generic[Written]):
         amount: Amount | None = None,
         currency: str | None = None,
         postings: Iterable[Posting] | None = None,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
         entry is named as for reverse."""
@@ -120,11 +130,11 @@ class Commands(Generic[Written]):
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
         c.index(index)
-        c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
-        write = with_conditions(c.write("POST", "/v1/journal/refunds"), expect)
+        write = with_conditions(c.payment("/v1/journal/refunds", id, reference), expect)
         return self._write(write, idempotency_key)
 
     def tag(
@@ -154,11 +164,11 @@ class Commands(Generic[Written]):
         reference: str,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
+        until: datetime.datetime | str | None | EllipsisType = ...,
+        duration: datetime.timedelta | str | None | EllipsisType = ...,
         holder: str | None = None,
         scheduled: bool = False,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Reserves the money of an entry for its holder, by default this client. At a deadline,
@@ -169,8 +179,11 @@ class Commands(Generic[Written]):
         c.needs = "a pending entry"
         c.header(None, reference, None, memo, tags)
         c.words.append("pending")
-        if not c.deadline(until, duration) and scheduled:
-            raise ValueError("a scheduled payment needs until or duration")
+        if not c.deadline(None if until is ... else until, None if duration is ... else duration):
+            if scheduled:
+                raise ValueError("a scheduled payment needs until or duration")
+            for name, deadline in ("until", until), ("duration", duration):
+                unless_none(deadline, name, "to reserve the money without a deadline")
         if holder is not None:
             c.name("holder", "holder", holder)
         c.flag("then capture", "scheduled", scheduled)
@@ -187,22 +200,21 @@ class Commands(Generic[Written]):
         currency: str | None = None,
         postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
-        id: str | None = None,
-        reference: str | None | EllipsisType = ...,
+        id: Identifier = ...,
+        reference: Identifier = ...,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
-        expect: Iterable[Condition] | None = None,
-        idempotency_key: str | None = None,
+        expect: Iterable[Condition] = (),
+        idempotency_key: Identifier = ...,
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
         entry is its reference, and of the client that placed it, by default this one. force also
         takes more than is pending, or an entry that has expired."""
         c = amendment("Capture", entry)
         c.of(of)
-        repeatable = id or idempotency_key or not (keep or force)
-        c.header(id, given_reference(reference, repeatable), date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         if amount is None or postings is None:  # most likely unset, and it would take everything
             raise TypeError("amount and postings cannot be None: leave them out")
         part = None if amount is ... else amount, currency, None if postings is ... else postings
@@ -210,8 +222,9 @@ class Commands(Generic[Written]):
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
-        write = with_conditions(c.write("POST", "/v1/pending/captures"), expect)
-        return self._write(write, idempotency_key)
+        path = "/v1/pending/captures"
+        write = c.payment(path, id, reference) if keep or force else c.write("POST", path)
+        return self._write(with_conditions(write, expect), idempotency_key)
 
     def adjust(
         self,
@@ -225,7 +238,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         reference: str | None = None,
         memo: str | None = None,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Sets what is pending of an entry from now on, its deadline, or both."""
@@ -246,7 +259,7 @@ class Commands(Generic[Written]):
         index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
-        expect: Iterable[Condition] | None = None,
+        expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
         """Releases all that is left of a pending entry."""
@@ -264,8 +277,8 @@ class Commands(Generic[Written]):
         kind: Kind | None = None,
         owner: str | None = None,
         floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
+        ceiling: Ceiling | EllipsisType = ...,
+        currencies: Currencies | EllipsisType = ...,
         tags: Mapping[str, str] | None = None,
         if_not_exists: bool = False,
         idempotency_key: str | None = None,
@@ -276,7 +289,9 @@ class Commands(Generic[Written]):
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, currencies, tags)
+        most: Ceiling | None = unless_none(ceiling, "ceiling", "for an account without one")
+        codes = unless_none(currencies, "currencies", "for an account that takes any")
+        c.settings(kind, floor, most, codes, tags)
         c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
@@ -307,8 +322,8 @@ class Commands(Generic[Written]):
 class ForwardedCommands(Commands[Written]):
     """Passes each command to a function."""
 
-    def __init__(self, to: Callable[[Write, str | None], Written]) -> None:
+    def __init__(self, to: Callable[[Write, Identifier], Written]) -> None:
         self._to = to
 
-    def _write(self, write: Write, key: str | None) -> Written:
+    def _write(self, write: Write, key: Identifier) -> Written:
         return self._to(write, key)

@@ -60,14 +60,14 @@ def unused_id(id: str) -> str:
     return f' expect {quote(id)} state "id:{digest[:20].hex()}"'
 
 
-def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
+def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
     precondition of the group, and the bounds become one program after the write."""
-    if isinstance(expect, Condition):
-        raise TypeError("expect is a list of conditions")
+    if expect is None or isinstance(expect, Condition):
+        raise TypeError("expect is a list of conditions: for none, leave it out")
     conditions: list[dict[str, Any]] = []
     preconditions, forms = "", []
-    for i, given in enumerate(() if expect is None else expect):
+    for i, given in enumerate(expect):
         try:
             c = condition_json(given)
         except (TypeError, ValueError) as err:

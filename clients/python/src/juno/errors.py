@@ -57,6 +57,11 @@ class Problem(Exception):
     retry_after = 0.0  # the seconds of the header Retry-After
 
 
+def is_logged_refusal(err: BaseException | None) -> bool:
+    """Says whether a gateway's problem is the outcome of a command that is in the log."""
+    return isinstance(err, Problem) and err.status == 422 and "index" in err.details
+
+
 def coded_problem(status: int, code: str, title: str) -> Problem:
     """Returns a problem that the library has found, in the form of a gateway's."""
     problem = Problem(f"{status}: {title}")
@@ -65,8 +70,10 @@ def coded_problem(status: int, code: str, title: str) -> Problem:
 
 
 class Declined(Problem):
-    """The ledger's rules have refused a write, which has changed nothing. It needs the option
-    raise_on_refusal. details has the outcome, or the gateway's problem if nothing was logged."""
+    """The ledger's rules have refused a write, which has changed nothing. details has the outcome,
+    or the gateway's problem if nothing was logged."""
+
+    status = 422
 
     def __init__(self, details: Mapping[str, Any]) -> None:
         super().__init__(details)

@@ -14,7 +14,7 @@ from typing import Any
 
 from .addresses import Addresses
 from .background import BackgroundStep, BackgroundSteps, start_daemon
-from .errors import Problem, Unavailable
+from .errors import Problem, Unavailable, is_logged_refusal
 from .retries import LOST, is_overload, requested_pause
 from .timeouts import deadline_after, on_cancellation, seconds_left, seconds_to_wait
 
@@ -48,7 +48,8 @@ class Failover:
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
         url, step, repeated = self._answer(exchange)
-        if repeated and writes and isinstance(step.error, Problem):
+        turned_away = isinstance(step.error, Problem) and not is_logged_refusal(step.error)
+        if repeated and writes and turned_away:
             raise Unavailable(f"{url} refuses a write that another may execute") from step.error
         return result_of(step)
 

@@ -16,13 +16,14 @@ from typing import Any, BinaryIO, TypeVar, cast
 from .addresses import Addresses
 from .amounts import amount_text
 from .connections import BufferedResponse, ConnectionPool, PooledResponse
-from .errors import Problem, Unavailable, warn_caller
+from .errors import Problem, Unavailable, is_logged_refusal, warn_caller
 from .failover import Failover
 from .journal import balance_of
 from .retries import LOST, back_off, is_overload, retry_after_of
 from .timeouts import checked_timeout, deadline_after, seconds_left, seconds_to_wait
 
 SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
+PROBLEM_BYTES_MAX = 1 << 20  # a refusal has its message of up to 64 KiB twice, with JSON's escapes
 
 Fetched = TypeVar("Fetched")
 
@@ -77,13 +78,19 @@ class Gateway:
             return cast(BinaryIO, failover.send(exchange, writes))
         return cast(BinaryIO, failover.read(exchange))
 
-    def ask_write(
+    def _ask_write(
         self, path: str, body: object, method: str | None = None, key: str | None = None
     ) -> Any:
-        """Is ask for a write. It asks for the resulting balances too, if they are wanted."""
-        if not self._wants_balances:
-            return self.ask(path, body, method, key)
-        answer = self.ask(path + ("&" if "?" in path else "?") + "balances=1", body, method, key)
+        """Is ask for a write. It asks for the resulting balances too, if they are wanted. It
+        returns a logged refusal as an outcome, because that may belong to another command."""
+        if self._wants_balances:
+            path += ("&" if "?" in path else "?") + "balances=1"
+        try:
+            answer = self.ask(path, body, method, key)
+        except Problem as err:
+            if not is_logged_refusal(err):
+                raise
+            return {k: v for k, v in err.details.items() if k != "title"} | {"status": "refused"}
         for outcome in answer.get("outcomes", [answer]):
             if "balances" in outcome:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
@@ -128,7 +135,8 @@ class Gateway:
         except urllib.error.HTTPError as err:
             self._note_unfit(url, err.headers)
             with err:
-                problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
+                text = err.read(PROBLEM_BYTES_MAX).decode(errors="replace")
+            problem = problem_of(err.code, text)
             problem.retry_after = retry_after_of(err.headers["Retry-After"])
             raise problem from None
         self._note_unfit(url, response.headers)
@@ -248,7 +256,7 @@ def declare_times(sql: str, args: tuple[object, ...]) -> str:
 
 def problem_of(status: int, text: str) -> Problem:
     kind = Unavailable if status in (408, 429) or status >= 500 else Problem
-    problem = kind(f"{status}: {text}")
+    problem = kind(f"{status}: {text[:4096]}")
     problem.status = status
     with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
         problem.details = dict(json.loads(text))

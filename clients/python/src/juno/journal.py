@@ -15,6 +15,8 @@ Status = Literal["open", "blocked", "frozen", "closed"]
 Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
 Ceiling = Literal["none"] | Mapping[str, Amount]
 Currencies = Literal["any"] | Sequence[str]
+# A reference, a payment id or an idempotency key. The default ... tells an absent one from None.
+Identifier = str | None | EllipsisType
 
 
 @dataclass(frozen=True)
@@ -60,13 +62,13 @@ class NewEntry:
 
     postings: Sequence[Posting]
     _: KW_ONLY
-    id: str | None = None
-    reference: str | None = None
+    id: Identifier = ...
+    reference: Identifier = ...
     date: datetime.date | str | None = None
     memo: str | None = None
     tags: Mapping[str, str] | None = None
     force: bool = False
-    expect: Sequence[Condition] | None = None
+    expect: Sequence[Condition] = ()
 
 
 @dataclass(frozen=True)

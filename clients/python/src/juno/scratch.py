@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 import tempfile
-from typing import IO, Any, cast
+from typing import IO, Any, Literal, cast
 
 from .deadlines import duration_text
 from .ledger import Ledger
@@ -16,7 +16,7 @@ class Scratch:
     """A new ledger behind a gateway, with a clock that moves only when the test advances it.
 
     with Scratch("bank", "alice") as scratch:
-        scratch.ledger("bank", raise_on_refusal=True).command("CreateCurrency USD 2")
+        scratch.ledger("bank").command("CreateCurrency USD 2")
         scratch.advance("7 days")
     """
 
@@ -43,7 +43,7 @@ class Scratch:
             raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
         return os.path.join(self._directory, "keys", client + ".key")
 
-    def ledger(self, client: str, *, raise_on_refusal: bool = False) -> Ledger:
+    def ledger(self, client: str, *, raise_on_refusal: Literal[True] = True) -> Ledger:
         """Connects with the key of a client."""
         return Ledger(self.url, key=self.key(client), raise_on_refusal=raise_on_refusal)
 

@@ -90,7 +90,7 @@ def first_command(payload: bytes) -> bytes:
 
 def post_batch(gateway: Gateway, path: str, payload: bytes) -> Any:
     try:
-        return gateway.ask_write(path, {"batch": base64.b64encode(payload).decode()})
+        return gateway._ask_write(path, {"batch": base64.b64encode(payload).decode()})
     except Problem as err:
         first = tagged_request(first_command(payload)) if err.status == 409 else None
         if first is None:

@@ -3,24 +3,27 @@
 Every value in a text is either quoted or checked against a pattern, so none is read as syntax.
 """
 
+import dataclasses
 import datetime
 import re
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
-from typing import Any, cast, get_args
+from collections.abc import Iterable, Mapping, Sequence
+from types import EllipsisType
+from typing import Any, TypeVar, cast, get_args
 
 from .amounts import Amount, amount_text
 from .deadlines import duration_text, until_text
-from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting
-from .language import language_of
+from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting
+from .language import is_idempotent, language_of
 from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
 TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
 
+Given = TypeVar("Given")
 
-@dataclass(frozen=True)
+
+@dataclasses.dataclass(frozen=True)
 class Write:
     text: str  # if the client signs
     method: str  # if the gateway signs
@@ -28,6 +31,8 @@ class Write:
     body: dict[str, Any]
     needs: str = ""  # names the clause that needs the rules version in rules
     rules: int = RULES_ATOMIC
+    pays_again: bool = False  # if it is sent twice without an idempotency key
+    unset: str = ""  # names the option, reference or id, that was given as None
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
@@ -79,9 +84,24 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
-def check_idempotency_key(key: str | None) -> None:
-    if key is not None:
-        bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+def key_of(key: Identifier, writes: Sequence[Write]) -> str | None:
+    """Returns the idempotency key of a call. A key, a reference or an id that is None most likely
+    comes from a missing field, so it is an error if a retry would then pay again."""
+    if key is not None and key is not ...:
+        valid = "an idempotency key: 1 to 200 visible ASCII characters"
+        return bare_word(key, "[!-~]{1,200}", valid)
+    for write in writes:
+        if write.pays_again and (write.unset or key is None):
+            name = write.unset or "idempotency_key"
+            raise TypeError(f"{name} is None, so a retry would pay again: set it, or leave it out")
+    return None
+
+
+def unless_none(value: Given | EllipsisType, name: str, otherwise: str) -> Given | None:
+    """Returns an option whose absence widens a call, or None if it was left out."""
+    if value is None:
+        raise TypeError(f"{name} is None: set it, or leave it out {otherwise}")
+    return None if isinstance(value, EllipsisType) else value
 
 
 def date_text(date: datetime.date | str) -> str:
@@ -102,6 +122,12 @@ class Clauses:
 
     def write(self, method: str, path: str) -> Write:
         return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
+
+    def payment(self, path: str, id: Identifier, reference: Identifier) -> Write:
+        """Is write for a command that is applied again unless it has a reference or an id."""
+        pays_again = "id" not in self.body and "reference" not in self.body
+        unset = "reference" if reference is None else "id" if id is None else ""
+        return dataclasses.replace(self.write("POST", path), pays_again=pays_again, unset=unset)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -134,15 +160,15 @@ class Clauses:
 
     def header(
         self,
-        id: str | None,
-        reference: str | None,
+        id: Identifier,
+        reference: Identifier,
         date: datetime.date | str | None,
         memo: str | None,
         tags: Mapping[str, str] | None,
     ) -> None:
-        if id is not None:
+        if id is not None and id is not ...:
             self.name("id", "id", id)
-        if reference is not None:
+        if reference is not None and reference is not ...:
             self.name("ref", "reference", reference)
         if date is not None:
             self.body["date"] = date_text(date)
@@ -280,8 +306,8 @@ def entry_write(e: NewEntry) -> Write:
     c.header(e.id, e.reference, e.date, e.memo, e.tags)
     c.force(e.force)
     c.postings(e.postings)
-    return c.write("POST", "/v1/journal")
+    return c.payment("/v1/journal", e.id, e.reference)
 
 
 def text_write(text: str) -> Write:
-    return Write(text, "POST", "/v1/commands", {"text": text})
+    return Write(text, "POST", "/v1/commands", {"text": text}, pays_again=not is_idempotent(text))

@@ -12,7 +12,7 @@ import subprocess
 import sys
 from asyncio import StreamReader as Reader
 from asyncio import StreamWriter as Writer
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from decimal import Decimal
 from typing import Any
 
@@ -30,6 +30,15 @@ def pay(payer: str, payee: str, amount: int) -> list[juno.Posting]:
 def applied(*outcomes: juno.Outcome) -> None:
     for outcome in outcomes:
         assert outcome["status"] == "applied", outcome
+
+
+async def declined(code: str, write: Awaitable[juno.Outcome]) -> None:
+    try:
+        outcome = await write
+    except juno.Declined as refusal:
+        assert refusal.code == code, refusal
+    else:
+        raise AssertionError(f"want {code}, not {outcome}")
 
 
 def card(n: int) -> str:
@@ -142,8 +151,7 @@ async def authorize(bank: juno.AsyncLedger) -> None:
     for postings, name in holds[SINGLY:]:
         batch.post_pending(postings, reference=name, duration="7 days")
     applied(await bank.apply_all(batch))
-    declined = await bank.post_pending(pay(card(0), "network", 701), reference="too much")
-    assert declined.get("code") == "E-FUNDS", declined
+    await declined("E-FUNDS", bank.post_pending(pay(card(0), "network", 701), reference="too much"))
 
 
 async def tip(bank: juno.AsyncLedger) -> None:
@@ -158,7 +166,7 @@ async def settle_late(bank: juno.AsyncLedger, mirror: Mirror) -> None:
     room = pay("guest", "network", 120)
     applied(await bank.post_pending(room, reference="hotel", duration="1 second"))
     await mirror.until(lambda: ("expired", "hotel") in mirror.events)
-    assert (await bank.capture("hotel", reference="stay")).get("code") == "E-DEADLINE"
+    await declined("E-DEADLINE", bank.capture("hotel", reference="stay"))
     applied(await bank.capture("hotel", reference="stay", force=True))
     applied(await bank.post_pending(pay("guest", "network", 10), reference="minibar"))
     applied(await bank.adjust("minibar", amount=30, currency="USD"))

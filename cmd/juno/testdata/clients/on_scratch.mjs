@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { Batch, credit, debit, Scratch } from "../../../../clients/typescript/juno.js";
+import { Batch, credit, debit, Ledger, Scratch } from "../../../../clients/typescript/juno.js";
 
 const scratch = await Scratch.start(["bank", "ann"]);
 const bank = await scratch.ledger("bank");
@@ -28,7 +28,7 @@ test("the test advances the clock", async () => {
   await assert.rejects(Scratch.start(["ann"], { program: "./absent" }), /ENOENT/);
 });
 
-test("an unset option is an error or a warning", async (t) => {
+test("an unset option is an error", async () => {
   await bank.postPending(sale, { reference: "auth" });
   const [event, part] = [{}, { amount: "1", currency: "USD" }];
   for (const call of [
@@ -41,18 +41,46 @@ test("an unset option is an error or a warning", async (t) => {
     await assert.rejects(call, TypeError, String(call));
   }
   assert.equal(await sales(), "10");
-  const warn = t.mock.method(console, "warn", () => {});
-  const absent = { ...part, reference: event.id };
   const batch = new Batch();
-  batch.refund("absent", absent);
-  await bank.capture("absent", { ...absent, keep: true });
-  await bank.refund("absent", { ...part, idempotencyKey: event.id });
-  await bank.applyEach(batch);
+  batch.post(sale, { reference: event.id });
+  for (const call of [
+    () => bank.post(sale, { reference: event.id }),
+    () => bank.post(sale, { id: event.id }),
+    () => bank.post(sale, { reference: "r", expect: event.conditions }),
+    () => bank.capture("auth", { ...part, reference: event.id, keep: true }),
+    () => bank.refund("rent", { ...part, idempotencyKey: event.id }),
+    () => bank.postAll([{ postings: sale, reference: event.id }]),
+    () => bank.applyEach(batch),
+    () => bank.postPending(sale, { reference: "p", until: event.until }),
+    () => bank.openAccount("a", { ceiling: event.ceiling }),
+    () => bank.openAccount("a", { currencies: event.currencies }),
+    () => bank.balances(event.account),
+    () => bank.balances(event.account, { date: "2020-01-01" }),
+    () => bank.balances(null),
+    () => bank.lookup("rent", { client: event.client }),
+    () => bank.lookupPending("auth", { client: event.client }),
+    async () => bank.sign('Void "auth" ref "v"', 3, event.expires),
+    () => Ledger.open(scratch.url, { ledger: event.hash }),
+  ]) {
+    await assert.rejects(call, { name: "TypeError", message: /: set it, or / }, String(call));
+  }
   await bank.post(sale, { reference: event.id, memo: event.memo, idempotencyKey: "k" });
   await bank.capture("auth", { ...part, postings: event.postings, reference: event.id });
-  await bank.balances(event.account);
-  assert.equal(warn.mock.callCount(), 4);
   assert.equal(await sales(), "21");
+  assert.deepEqual(await bank.allBalances(), await bank.balances());
+});
+
+test("a misspelled option is an error", async () => {
+  for (const call of [
+    () => Ledger.open(scratch.url, { timeOut: 1000 }),
+    () => bank.balances("shop", { day: "2020-01-01" }),
+    () => bank.lookup("rent", { of: "bank" }),
+    () => bank.lookupPending("auth", { of: "bank" }),
+    async () => bank.follow(1, { journals: "all" }),
+    () => Scratch.start(["ann"], { programme: "./absent" }),
+  ]) {
+    await assert.rejects(call, /there is no option/, String(call));
+  }
 });
 
 test("balances warns of an unknown account", async (t) => {

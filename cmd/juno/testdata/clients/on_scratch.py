@@ -8,7 +8,8 @@ import pickle
 import socket
 import unittest
 import urllib.request
-from typing import Any
+from collections.abc import Callable
+from typing import Any, cast
 
 import juno
 
@@ -43,9 +44,46 @@ class OnScratch(unittest.IsolatedAsyncioTestCase):
         with self.assertWarnsRegex(UserWarning, "no account 'typo'") as caught:
             self.assertEqual(self.bank.balances("typo"), [])
         self.assertEqual(caught.filename, __file__)
-        with self.assertWarnsRegex(UserWarning, "reference is None"):
-            self.bank.post(SALE, reference=None)
         self.assertEqual(self.bank.balances("shop", date="2020-01-01"), [])
+
+    def test_none_never_widens_a_call(self) -> None:
+        bank: Any = self.bank
+        part: dict[str, Any] = {"amount": 1, "currency": "USD"}
+        bank.post_pending(SALE, reference="auth", until=None, duration="1 day")
+        batch = juno.Batch()
+        batch.post(SALE, reference=None)
+        calls: list[Callable[[], object]] = [
+            lambda: bank.post(SALE, reference=None),
+            lambda: bank.post(SALE, id=None),
+            lambda: bank.post(SALE, idempotency_key=None),
+            lambda: bank.post(SALE, reference="r", expect=None),
+            lambda: bank.refund("sale", reference=None, **part),
+            lambda: bank.capture("auth", reference=None, keep=True, **part),
+            lambda: bank.command("transfer(buyer->shop, 1 USD)", idempotency_key=None),
+            lambda: bank.post_all([juno.NewEntry(SALE, reference=None)]),
+            lambda: bank.apply_all(batch),
+            lambda: bank.apply_each(batch),
+            lambda: bank.post_pending(SALE, reference="p", until=None),
+            lambda: bank.post_pending(SALE, reference="p", duration=None),
+            lambda: bank.open_account("a", ceiling=None),
+            lambda: bank.open_account("a", currencies=None),
+            lambda: bank.balances(None),
+            lambda: bank.lookup("auth", client=None),
+            lambda: bank.lookup_pending("auth", client=None),
+            lambda: bank.sign('Void "auth" ref "v"', expires=None),
+            lambda: juno.Ledger(self.scratch.url, pinned=cast(Any, None)),
+        ]
+        for i, call in enumerate(calls):
+            with self.subTest(i), self.assertRaisesRegex(TypeError, "leave it out"):
+                call()
+        self.assertEqual(bank.balance("shop", "USD").balance, 0)
+
+        bank.post(SALE, reference=None, id="1")
+        bank.post(SALE, reference="2", id=None, idempotency_key=None, memo=None, expect=[])
+        bank.post(SALE, reference=None, idempotency_key="3")
+        bank.apply_each(batch, idempotency_key="4")
+        bank.capture("auth", reference=None)
+        self.assertEqual(bank.balance("shop", "USD").balance, 50)
 
     def test_copies_and_openers(self) -> None:
         ledger, seen = juno.Ledger(self.scratch.url), []
@@ -79,7 +117,7 @@ class OnScratch(unittest.IsolatedAsyncioTestCase):
 
     def test_asyncio_has_every_call(self) -> None:
         lacking = {name for name in dir(juno.Ledger) if name[0] != "_"} - {*dir(juno.AsyncLedger)}
-        self.assertEqual(lacking, {"ask", "ask_write", "next", "url"})
+        self.assertEqual(lacking, {"ask", "next", "url"})
 
 
 unittest.main(warnings="error")

@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import { credit, debit, Ledger } from "../../../../clients/typescript/juno.js";
 
 const [name, ...urls] = process.argv.slice(2);
-const ledger = await Ledger.open(urls, { raiseOnRefusal: true });
+const ledger = await Ledger.open(urls);
 
 async function follow() {
   for await (const entry of ledger.follow(1)) console.log(`entry ${entry.index}`);

@@ -7,7 +7,7 @@ import threading
 import juno
 
 name, *urls = sys.argv[1:]
-ledger = juno.Ledger(urls, raise_on_refusal=True)
+ledger = juno.Ledger(urls)
 
 
 def report(text: str) -> None:

@@ -9,7 +9,10 @@ def main(url: str, key: str) -> None:
     ledger = juno.Ledger(url, key=key)
     paid = ledger.send("transfer(alice->bob, 1 USD)")
     print(paid["status"])
-    print(ledger.send("transfer(alice->bob, 99999 USD)")["status"])
+    try:
+        ledger.send("transfer(alice->bob, 99999 USD)")
+    except juno.Problem as problem:
+        print(problem.details["code"])
     print(ledger.query("SELECT balance FROM accounts WHERE name = ? AND currency = 'USD'", "bob"))
     print(juno.verify(ledger.receipt(paid["index"]), ledger.hash)[3].partition(":")[0])
     print(next(ledger.follow(paid["index"]))["command"]["text"])
