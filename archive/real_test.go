@@ -28,7 +28,7 @@ func (l realLedger) Send(ctx context.Context, text string) ([]juno.Outcome, erro
 	if err != nil {
 		return nil, err
 	}
-	return bank.Submit(ctx, []string{text}, juno.Single, nil)
+	return bank.SubmitEach(ctx, []string{text}, juno.Single, nil)
 }
 
 func (l realLedger) options() embedded.ImportOptions {

@@ -17,7 +17,7 @@ func queryWorld(t *testing.T) (*world, *Client, context.Context) {
 	c := w.open()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	t.Cleanup(cancel)
-	outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+	outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 	wantSums(t, outcomes, err, 5)
 	synctest.Wait()
 	return w, c, ctx

@@ -26,7 +26,7 @@ func BenchmarkSubmit(b *testing.B) {
 			texts := adds(bench.n)
 			b.ResetTimer()
 			for b.Loop() {
-				outcomes, err := c.Submit(context.Background(), texts, bench.mode, nil)
+				outcomes, err := c.SubmitEach(context.Background(), texts, bench.mode, nil)
 				if err != nil || outcomes[bench.n-1].Err != nil {
 					b.Fatal(err, outcomes[bench.n-1].Err)
 				}

@@ -24,7 +24,7 @@ func TestRefusedCommandStaysOutAfterResume(t *testing.T) {
 			w.change(4, func(n *fakeNode) { n.delay, n.dead = hedgeMax/8, silent })
 			halt(true)
 			began := time.Now()
-			o, err := c.Submit(t.Context(), adds(1), juno.Single, nil)
+			o, err := c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 			if err != nil || !errors.Is(o[0].Err, juno.ErrHalted) {
 				t.Fatalf("%+v, %v", o, err)
 			}
@@ -33,7 +33,7 @@ func TestRefusedCommandStaysOutAfterResume(t *testing.T) {
 			}
 			halt(false)
 			<-time.After(hedgeMax)
-			o, err = c.Submit(t.Context(), adds(1), juno.Single, nil)
+			o, err = c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 			wantSums(t, o, err, 1)
 		})
 	}
@@ -44,7 +44,7 @@ func TestHaltRefusesOnlyWithoutCopies(t *testing.T) {
 	inDoubt := outcome.InDoubt(juno.ErrHalted)
 	submit := func(count int, mode juno.Mode) func(*testing.T, *Client) error {
 		return func(t *testing.T, c *Client) error {
-			o, err := c.Submit(t.Context(), adds(count), mode, nil)
+			o, err := c.SubmitEach(t.Context(), adds(count), mode, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -37,7 +37,7 @@ func withDistant(t *testing.T, test func(*testing.T, distant)) {
 
 func (d distant) pay(c *Client) {
 	d.t.Helper()
-	o, err := c.Submit(d.t.Context(), adds(1), juno.Single, nil)
+	o, err := c.SubmitEach(d.t.Context(), adds(1), juno.Single, nil)
 	if err != nil || o[0].Err != nil || o[0].Replayed {
 		d.t.Fatalf("%+v, %v", o, err)
 	}

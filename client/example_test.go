@@ -23,12 +23,9 @@ func Example() {
 	if err := c.Await(ctx); err != nil {
 		log.Fatal(err) // which nodes cannot be reached, and why
 	}
-	outcomes, err := c.Submit(ctx, []string{"transfer(alice->bob, 1%1)"}, juno.Single, nil)
+	_, err = c.Submit(ctx, []string{"transfer(alice->bob, 1%1)"}, juno.Single, nil)
 	if err != nil {
-		log.Fatal(err)
-	}
-	if o := outcomes[0]; o.Err != nil {
-		log.Fatal(o.Err) // juno.ErrUnknown: it may be in the log; Client.Ask tells later
+		log.Fatal(err) // after juno.ErrUnknown it may be in the log; Client.Ask tells later
 	}
 	rows, err := c.Query(ctx, juno.Query{
 		Text: "SELECT balance FROM accounts WHERE name = 'bob'",

@@ -77,10 +77,10 @@ func operate(t *testing.T, c *Client, id int, dice *rand.Rand) porcupine.Operati
 		by := dice.IntN(9) + 1
 		op.Input = by
 		value, err = one(
-			c.Submit(ctx, []string{"add " + strconv.Itoa(by)}, juno.Mode(dice.IntN(2)), nil),
+			c.SubmitEach(ctx, []string{"add " + strconv.Itoa(by)}, juno.Mode(dice.IntN(2)), nil),
 		)
 	case 1:
-		value, err = one(c.Submit(ctx, []string{"get"}, juno.Single, nil))
+		value, err = one(c.SubmitEach(ctx, []string{"get"}, juno.Single, nil))
 	default:
 		var r *Rows
 		how := Consistency(dice.IntN(2)) // Quorum or Ordered
@@ -134,7 +134,7 @@ func TestHistoryOfSharedReads(t *testing.T) {
 			history[i] = op
 		}
 		add := func() (string, error) {
-			return one(writer.Submit(t.Context(), []string{"add 1"}, juno.Single, nil))
+			return one(writer.SubmitEach(t.Context(), []string{"add 1"}, juno.Single, nil))
 		}
 		read := func() (string, error) {
 			r, err := reader.Query(t.Context(), juno.Query{Text: "SELECT 1"}, Quorum)

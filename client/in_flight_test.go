@@ -10,8 +10,9 @@ import (
 	"juno"
 )
 
-// submitting calls SubmitAt, or Submit if first is 0, in the background. It returns once the call
-// has come as far as it can without the next commit, with a function that waits for the outcomes.
+// submitting calls SubmitEachAt, or SubmitEach if first is 0, in the background. It returns once
+// the call has come as far as it can without the next commit, with a function that waits for the
+// outcomes.
 func submitting(
 	ctx context.Context, t *testing.T, c *Client, first juno.RequestID, texts ...string,
 ) func() []juno.Outcome {
@@ -61,7 +62,7 @@ func TestNumberInFlight(t *testing.T) {
 					!c.reused && (o.Err != nil || o.Result.Value != "1") {
 					t.Errorf("the later call: %+v", o)
 				}
-				sum, err := client.Submit(t.Context(), []string{"get"}, juno.Single, nil)
+				sum, err := client.SubmitEach(t.Context(), []string{"get"}, juno.Single, nil)
 				if err != nil || sum[0].Result.Value != "1" {
 					t.Errorf("the sum: %+v, %v", sum, err)
 				}

@@ -31,7 +31,7 @@ func withSlowFollower(t *testing.T, slow juno.NodeID, dead bool) {
 	w.change(slow, func(n *fakeNode) { n.stuck, n.dead = true, dead })
 	ctx, cancel := context.WithTimeout(t.Context(), hedgeMin-time.Millisecond)
 	defer cancel()
-	outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+	outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 	wantSums(t, outcomes, err, 5)
 	k := juno.Command{Request: 9000, Text: "add 1"}
 	k.Sign(clientKey, w.cluster)
@@ -66,7 +66,7 @@ func TestLocalReadLeavesStaleNode(t *testing.T) {
 		w.elect(4)
 		w.change(1, func(n *fakeNode) { n.stuck = true })
 		c := w.open()
-		outcomes, err := c.Submit(t.Context(), adds(5), juno.Batch, nil)
+		outcomes, err := c.SubmitEach(t.Context(), adds(5), juno.Batch, nil)
 		wantSums(t, outcomes, err, 5)
 		<-time.After(helloEvery + time.Second)
 		r, err := c.Query(t.Context(), juno.Query{Text: "SELECT 3"}, Local)
@@ -86,7 +86,7 @@ func TestQueuedNumberIsNotFinal(t *testing.T) {
 			w.change(id, func(n *fakeNode) { n.queued = true })
 		}
 		c := w.open()
-		outcomes, err := c.Submit(t.Context(), adds(1), juno.Single, nil)
+		outcomes, err := c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 		wantSums(t, outcomes, err, 1)
 		k := juno.Command{Request: 9000, Text: "add 1"}
 		k.Sign(clientKey, w.cluster)

@@ -62,7 +62,7 @@ func TestALargeBatchIsSentOnceOverASlowLink(t *testing.T) {
 			t.Fatal(err)
 		}
 		texts := longAdds()
-		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+		outcomes, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		wantSums(t, outcomes, err, len(texts))
 		if most := int64(len(texts) * len(texts[0]) * 11 / 10); sent.Load() > most {
 			t.Errorf("%d bytes were sent, want at most %d", sent.Load(), most)
@@ -77,7 +77,7 @@ func TestALargeBatchGoesToAllIfTheLeaderDropsIt(t *testing.T) {
 		c := w.open()
 		w.change(1, func(n *fakeNode) { n.drops = 1 })
 		texts := longAdds()
-		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+		outcomes, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		wantSums(t, outcomes, err, len(texts))
 		w.wantAsked(1, 1, 1, 2, 3, 4)
 	})
@@ -98,7 +98,7 @@ func TestLostResultsOfALargeBatchAreAskedFor(t *testing.T) {
 		w := newWorld(t, 4)
 		texts := longAdds()
 		c := w.open(tap(func(Node, []byte) {}, firstSheet(true)))
-		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+		outcomes, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		wantSums(t, outcomes, err, len(texts))
 		w.wantAsked(0, 0, 2, 3, 4)
 	})
@@ -110,7 +110,7 @@ func TestOutcomesOfAnAtomicBatchAreAllKnownOrAllUnknown(t *testing.T) {
 		c := newWorld(t, 4).open(tap(func(Node, []byte) {}, firstSheet(false)))
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()
-		outcomes, err := c.Submit(ctx, longAdds(), juno.Atomic, nil)
+		outcomes, err := c.SubmitEach(ctx, longAdds(), juno.Atomic, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,7 +133,7 @@ func TestALongBatchTakesItsTurnAmongOtherCalls(t *testing.T) {
 			others.Go(func() {
 				<-time.After(time.Duration(i) * 300 * time.Microsecond)
 				for !stop.Load() {
-					outcomes, err := c.Submit(t.Context(), []string{"get"}, juno.Single, nil)
+					outcomes, err := c.SubmitEach(t.Context(), []string{"get"}, juno.Single, nil)
 					if err != nil || outcomes[0].Err != nil {
 						t.Errorf("another call: %v, %+v", err, outcomes)
 						return
@@ -143,7 +143,7 @@ func TestALongBatchTakesItsTurnAmongOtherCalls(t *testing.T) {
 		}
 		<-time.After(20 * time.Millisecond)
 		texts := longAdds()
-		outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+		outcomes, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		<-time.After(20 * time.Millisecond)
 		stop.Store(true)
 		others.Wait()

@@ -19,7 +19,7 @@ func TestNumbersOfTwoPrograms(t *testing.T) {
 		w := newWorld(t, 4)
 		pay := func(c *Client) {
 			t.Helper()
-			outcomes, err := c.Submit(t.Context(), []string{"add 1"}, juno.Single, nil)
+			outcomes, err := c.SubmitEach(t.Context(), []string{"add 1"}, juno.Single, nil)
 			if err != nil || outcomes[0].Err != nil {
 				t.Errorf("%+v, %v", outcomes, err)
 			}
@@ -46,7 +46,7 @@ func TestNumbersOfTwoPrograms(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := first.SubmitAt(t.Context(), number, []string{"add 1"}, juno.Single,
+		if _, err := first.SubmitEachAt(t.Context(), number, []string{"add 1"}, juno.Single,
 			nil); err != nil {
 			t.Error(err)
 		}
@@ -79,9 +79,9 @@ func TestReservedNumbers(t *testing.T) {
 		pay := func(c *Client, first juno.RequestID) {
 			t.Helper()
 			texts := []string{"add 1"}
-			outcomes, err := c.Submit(t.Context(), texts, juno.Single, nil)
+			outcomes, err := c.SubmitEach(t.Context(), texts, juno.Single, nil)
 			if first != 0 {
-				outcomes, err = c.SubmitAt(t.Context(), first, texts, juno.Single, nil)
+				outcomes, err = c.SubmitEachAt(t.Context(), first, texts, juno.Single, nil)
 				paid++
 			}
 			if err != nil || outcomes[0].Err != nil {
@@ -152,7 +152,7 @@ func TestNumbersOfBusyPrograms(t *testing.T) {
 			c := open()
 			all.Go(func() {
 				for range payments {
-					o, err := c.Submit(t.Context(), texts, juno.Single, nil)
+					o, err := c.SubmitEach(t.Context(), texts, juno.Single, nil)
 					want(o, err, false)
 					begun <- true
 				}
@@ -167,7 +167,7 @@ func TestNumbersOfBusyPrograms(t *testing.T) {
 			t.Fatal(err)
 		}
 		all.Wait()
-		o, err := other.SubmitAt(t.Context(), noted, texts, juno.Single, nil)
+		o, err := other.SubmitEachAt(t.Context(), noted, texts, juno.Single, nil)
 		want(o, err, false)
 		w.mu.Lock()
 		if got := len(w.entries); got != programs*payments+1 {
@@ -188,7 +188,7 @@ func TestReplayedOfAnotherProgram(t *testing.T) {
 		}
 		texts := []string{"add 1"}
 		for _, c := range []*Client{first, second} {
-			o, err := c.SubmitAt(t.Context(), 7, texts, juno.Single, nil)
+			o, err := c.SubmitEachAt(t.Context(), 7, texts, juno.Single, nil)
 			if err != nil || o[0].Err != nil || o[0].Replayed != (c == second) {
 				t.Errorf("%+v, %v; want replayed: %t", o, err, c == second)
 			}

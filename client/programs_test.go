@@ -51,10 +51,10 @@ func testPrograms(t *testing.T) {
 		}
 	}
 	for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
-		outcomes, err := c.Submit(ctx, texts, mode, nil)
+		outcomes, err := c.SubmitEach(ctx, texts, mode, nil)
 		check(fmt.Sprint(mode), outcomes, err)
 		first := outcomes[0].Request
-		again, err := c.SubmitAt(ctx, first, texts, mode, nil)
+		again, err := c.SubmitEachAt(ctx, first, texts, mode, nil)
 		check("sent again", again, err)
 		for i, o := range outcomes {
 			asked, err := c.Ask(ctx, o.Request)
@@ -97,7 +97,7 @@ func testWorstPrograms(t *testing.T) {
 	for i := range texts {
 		texts[i] = worstProgram
 	}
-	outcomes, err := c.Submit(ctx, texts, juno.Batch, nil)
+	outcomes, err := c.SubmitEach(ctx, texts, juno.Batch, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ func TestReadAtAChangeOfMembers(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					w := newWorld(t, 4)
 					c := w.open()
-					outcomes, err := c.Submit(context.Background(), adds(1), juno.Single, nil)
+					outcomes, err := c.SubmitEach(context.Background(), adds(1), juno.Single, nil)
 					wantSums(t, outcomes, err, 1)
 					for id := range juno.NodeID(4) {
 						w.change(id+1, func(n *fakeNode) { n.slowSQL = 2 * after })

@@ -36,7 +36,7 @@ func TestQuery(t *testing.T) {
 				w := newWorld(t, 4)
 				c := w.open()
 				ctx := context.Background()
-				outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+				outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 				wantSums(t, outcomes, err, 5)
 				synctest.Wait()
 				for _, n := range []int{0, 1, 20_000} {
@@ -72,7 +72,7 @@ func TestQueryLocal(t *testing.T) {
 			w := newWorld(t, 4)
 			c := w.open()
 			ctx := context.Background()
-			outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+			outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 			wantSums(t, outcomes, err, 5)
 			r, err := c.Query(ctx, juno.Query{Text: "nodes"}, how)
 			if err != nil {
@@ -104,7 +104,7 @@ func TestQueryLocalSlow(t *testing.T) {
 			w := newWorld(t, 4)
 			c := w.open()
 			ctx := context.Background()
-			outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+			outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 			wantSums(t, outcomes, err, 5)
 			synctest.Wait()
 			for id := range juno.NodeID(4) {
@@ -158,7 +158,7 @@ func TestQueryFaults(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w := newWorld(t, 4)
 				c := w.open()
-				outcomes, err := c.Submit(context.Background(), adds(5), juno.Batch, nil)
+				outcomes, err := c.SubmitEach(context.Background(), adds(5), juno.Batch, nil)
 				wantSums(t, outcomes, err, 5)
 				w.change(1, f.what)
 				ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
@@ -195,7 +195,7 @@ func TestQueryAbandonedTail(t *testing.T) {
 				c := w.open()
 				ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 				defer cancel()
-				outcomes, err := c.Submit(ctx, adds(5), juno.Batch, nil)
+				outcomes, err := c.SubmitEach(ctx, adds(5), juno.Batch, nil)
 				wantSums(t, outcomes, err, 5)
 				synctest.Wait()
 				dropped := abandonedTail(w)
@@ -237,7 +237,7 @@ func TestQueryAlone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(5), juno.Batch, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(5), juno.Batch, nil)
 		wantSums(t, outcomes, err, 5)
 		w.change(1, func(n *fakeNode) { n.dead = true })
 		w.change(2, func(n *fakeNode) { n.dead = true })
@@ -262,10 +262,10 @@ func TestMembers(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()
 		ctx := context.Background()
-		outcomes, err := c.Submit(ctx, adds(1), juno.Single, nil)
+		outcomes, err := c.SubmitEach(ctx, adds(1), juno.Single, nil)
 		wantSums(t, outcomes, err, 1)
 		time.AfterFunc(500*commandTime, w.reconfigure)
-		outcomes, err = c.Submit(ctx, adds(1000), juno.Single, nil)
+		outcomes, err = c.SubmitEach(ctx, adds(1000), juno.Single, nil)
 		if err != nil || outcomes[999].Err != nil || outcomes[999].Result.Value != "1001" {
 			t.Fatalf("%+v, %v", outcomes[999], err)
 		}
@@ -282,7 +282,7 @@ func TestMembers(t *testing.T) {
 		// One that comes later and knows the genesis only follows the same proof.
 		c.Close()
 		late := w.open()
-		outcomes, err = late.Submit(ctx, adds(1), juno.Single, nil)
+		outcomes, err = late.SubmitEach(ctx, adds(1), juno.Single, nil)
 		if err != nil || outcomes[0].Err != nil || late.Members().Epoch != 1 {
 			t.Errorf("%+v, %v", outcomes, err)
 		}
@@ -309,7 +309,7 @@ func TestMembersUnproven(t *testing.T) {
 				w.mu.Unlock()
 				ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 				defer cancel()
-				outcomes, err := c.SubmitAt(ctx, 1, adds(1), juno.Single, nil)
+				outcomes, err := c.SubmitEachAt(ctx, 1, adds(1), juno.Single, nil)
 				if err != nil || !errors.Is(outcomes[0].Err, juno.ErrUnknown) {
 					t.Errorf("believed %+v, %v", outcomes, err)
 				}

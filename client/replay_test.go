@@ -22,7 +22,7 @@ func testRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 	c := w.client(ctx, "bank")
 	w.pay(ctx, c, 1, juno.Single)
 	const post = `Post ref "r" debit "000" 1 XXX, credit "001" 1 XXX`
-	outcomes, err := c.Submit(ctx, []string{post, post}, juno.Batch, nil)
+	outcomes, err := c.SubmitEach(ctx, []string{post, post}, juno.Batch, nil)
 	if err != nil || outcomes[0].Replayed || outcomes[0].Result.Status != juno.StatusOK {
 		t.Fatalf("%+v, %v", outcomes, err)
 	}

@@ -39,7 +39,7 @@ func namesOf(ctx context.Context, t *testing.T, c *client.Client, how client.Con
 
 func applied(ctx context.Context, t *testing.T, c *client.Client, text string) juno.Outcome {
 	t.Helper()
-	outcomes, err := c.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := c.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil || outcomes[0].Err != nil || outcomes[0].Result.Status != juno.StatusOK {
 		t.Fatalf("%s: %+v, %v", text, outcomes, err)
 	}

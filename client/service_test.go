@@ -22,6 +22,9 @@ type serviceClient interface {
 	Apply(context.Context, api.Command, ...juno.PrivateKey) (juno.Outcome, error)
 	ApplyAll(context.Context, []api.Command) ([]juno.Outcome, error)
 	ApplyEach(context.Context, []api.Command) ([]juno.Outcome, error)
+	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
+	SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
+		[]juno.Outcome, error)
 	DryRun(context.Context, api.Command, ...juno.PrivateKey) (api.Trial, error)
 	CapturePart(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	RefundAll(context.Context, string, juno.Amendment) (juno.Outcome, error)
@@ -122,6 +125,48 @@ func TestServiceWrites(t *testing.T) {
 		succeeds(c.Balance(ctx, "shop", "XXX"))
 		wantRefusal(t, juno.CodeAccount)(c.Balance(ctx, "typo", "USD"))
 		wantRefusal(t, juno.CodeCurrency)(c.Balance(ctx, "shop", "usd"))
+	})
+}
+
+// A caller that reads only the error must learn of a refusal, and must never conclude from it that
+// nothing was applied when something was.
+func TestSubmitReturnsRefusals(t *testing.T) {
+	eachServiceClient(t, func(t *testing.T, c serviceClient, _ juno.PrivateKey) {
+		const good, bad = "transfer(card->shop, 1 USD)", "transfer(card->nobody, 1 USD)"
+		ctx := t.Context()
+		for _, call := range []struct {
+			texts  []string
+			mode   juno.Mode
+			code   juno.Code
+			inPart bool
+		}{
+			{[]string{good}, juno.Single, "", false},
+			{[]string{good, good}, juno.Batch, "", false},
+			{[]string{bad}, juno.Single, juno.CodeAccount, false},
+			{[]string{bad, bad}, juno.Batch, juno.CodeAccount, false},
+			{[]string{good, bad}, juno.Atomic, juno.CodeAccount, false},
+			{[]string{good, bad}, juno.Single, juno.CodeAccount, true},
+			{[]string{bad, good}, juno.Batch, juno.CodeAccount, true},
+		} {
+			outcomes, err := c.Submit(ctx, call.texts, call.mode, nil)
+			wantRefusal(t, call.code)(outcomes, err)
+			if len(outcomes) != len(call.texts) || errors.Is(err, juno.ErrUnknown) != call.inPart {
+				t.Errorf("%+v: %+v, %v", call, outcomes, err)
+			}
+		}
+		const number = 1 << 40
+		for range 2 {
+			wantRefusal(t, juno.CodeAccount)(c.SubmitAt(ctx, number, []string{bad},
+				juno.Single, nil))
+		}
+		_, err := c.SubmitAt(ctx, number, []string{good}, juno.Single, nil)
+		if !errors.Is(err, juno.ErrReused) {
+			t.Errorf("another command under a used number: %v", err)
+		}
+		funds, err := c.Balance(ctx, "shop", "USD")
+		if err != nil || funds.Balance.String() != "5" {
+			t.Errorf("Balance: %+v, %v", funds, err)
+		}
 	})
 }
 

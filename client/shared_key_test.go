@@ -17,8 +17,8 @@ import (
 )
 
 type signer interface {
-	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
-	SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
+	SubmitEach(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
+	SubmitEachAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
 		[]juno.Outcome, error)
 }
 
@@ -75,7 +75,7 @@ func testSharedKey(t *testing.T) {
 				if len(texts) > 1 {
 					mode = juno.Batch
 				}
-				outcomes, err := programs[i%len(programs)].Submit(ctx, texts, mode, nil)
+				outcomes, err := programs[i%len(programs)].SubmitEach(ctx, texts, mode, nil)
 				if err != nil {
 					t.Error(err)
 				}
@@ -93,13 +93,14 @@ func testSharedKey(t *testing.T) {
 	workers.Wait()
 	later, retried := w.stranger(ctx), 0
 	for _, o := range paid {
-		again, err := []signer{later, inside}[retried%2].SubmitAt(ctx, o.Request, []string{text},
+
+		again, err := []signer{later, inside}[retried%2].SubmitEachAt(ctx, o.Request, []string{text},
 			juno.Single, nil)
 		if err != nil || again[0].Index != o.Index || !again[0].Replayed {
 			t.Errorf("request %d again: %+v, %v; want entry %d", o.Request, again, err, o.Index)
 		}
 		if retried++; retried == 8 {
-			again, err = later.SubmitAt(ctx, o.Request, []string{"other"}, juno.Single, nil)
+			again, err = later.SubmitEachAt(ctx, o.Request, []string{"other"}, juno.Single, nil)
 			if err != nil || !errors.Is(again[0].Err, juno.ErrReused) {
 				t.Errorf("another text under a chosen number: %+v, %v", again, err)
 			}
@@ -124,7 +125,7 @@ func testNumberTooOld(t *testing.T) {
 	c, other := w.stranger(ctx), w.stranger(ctx)
 	w.pay(ctx, c, 1, juno.Single)
 	for i, mode := range []juno.Mode{juno.Single, juno.Batch} {
-		o, err := other.SubmitAt(ctx, juno.RequestID(i+1)<<20, []string{"ObserveAccounts"},
+		o, err := other.SubmitEachAt(ctx, juno.RequestID(i+1)<<20, []string{"ObserveAccounts"},
 			juno.Single, nil)
 		if err != nil || o[0].Err != nil {
 			t.Fatal(o, err)

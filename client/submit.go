@@ -14,6 +14,7 @@ import (
 	"juno/internal/command/calltag"
 	"juno/internal/command/cost"
 	"juno/internal/command/submit"
+	"juno/internal/command/typed"
 	"juno/internal/keys/signing"
 )
 
@@ -31,21 +32,41 @@ const (
 	requestsAhead = 1 << 32
 )
 
-// Submit signs commands, sends them, and waits until each has an outcome. It returns one outcome
-// for each text, in the same order, even if ctx ends first. The commands enter the log in that
-// order, unless some have to be sent twice. An error means that nothing was sent.
+// Submit signs command texts, sends them, and waits for their outcomes. The error is nil only if
+// all were applied, and a *juno.RefusalError if the ledger refused one. If the error wraps
+// juno.ErrUnknown, some commands may have been applied, and the outcomes say which. After any other
+// error, none was.
 func (c *Client) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	outcomes, err := c.SubmitEach(ctx, texts, mode, progress)
+	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
+}
+
+// SubmitAt is like Submit, but uses the request numbers from first on, as SubmitEachAt does.
+func (c *Client) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	outcomes, err := c.SubmitEachAt(ctx, first, texts, mode, progress)
+	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
+}
+
+// SubmitEach is like Submit, but returns an error only if nothing was sent: check Err and Result of
+// each outcome. It returns one outcome for each text, in the same order, even if ctx ends first.
+// The commands enter the log in that order, unless some have to be sent twice.
+func (c *Client) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	return c.submit(ctx, 0, texts, mode, progress)
 }
 
-// SubmitAt is like Submit, but uses consecutive request numbers that begin with first, which is at
-// least 1. If a number was used before for the same command, that command's first outcome is
-// returned and nothing is executed. If it was used for another command, the outcome has
+// SubmitEachAt is like SubmitEach, but uses consecutive request numbers that begin with first,
+// which is at least 1. If a number was used before for the same command, that command's first
+// outcome is returned and nothing is executed. If it was used for another command, the outcome has
 // juno.ErrReused. If another call of this client is sending other commands under some of the
-// numbers, SubmitAt waits for their outcomes first.
-func (c *Client) SubmitAt(
+// numbers, SubmitEachAt waits for their outcomes first.
+func (c *Client) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
@@ -55,7 +76,7 @@ func (c *Client) SubmitAt(
 	return c.submit(ctx, first, texts, mode, progress)
 }
 
-// submit implements Submit and SubmitAt. A first of 0 lets the client choose the numbers.
+// submit implements SubmitEach and SubmitEachAt. A first of 0 lets the client choose the numbers.
 func (c *Client) submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,

@@ -75,7 +75,7 @@ func TestSubmit(t *testing.T) {
 					w := newWorld(t, 4)
 					c := w.open()
 					last := 0
-					outcomes, err := c.Submit(context.Background(), adds(n), mode,
+					outcomes, err := c.SubmitEach(context.Background(), adds(n), mode,
 						func(done, _ int) { last = done })
 					wantSums(t, outcomes, err, n)
 					if last != n {
@@ -108,13 +108,13 @@ func TestSubmitGoesOn(t *testing.T) {
 		w.each = 3 * time.Second
 		c := w.open()
 		n := int(2 * DefaultTimeout / w.each)
-		outcomes, err := c.Submit(context.Background(), adds(n), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(n), juno.Single, nil)
 		wantSums(t, outcomes, err, n)
 		for i := range juno.NodeID(4) {
 			w.change(i+1, func(n *fakeNode) { n.dead = true })
 		}
 		began := time.Now()
-		outcomes, err = c.Submit(context.Background(), adds(2), juno.Single, nil)
+		outcomes, err = c.SubmitEach(context.Background(), adds(2), juno.Single, nil)
 		took := time.Since(began)
 		if err != nil || !errors.Is(outcomes[1].Err, juno.ErrUnknown) ||
 			!errors.Is(outcomes[1].Err, context.DeadlineExceeded) || took > 2*DefaultTimeout {
@@ -128,12 +128,12 @@ func TestSubmitCancelled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()
-		outcomes, err := c.Submit(t.Context(), adds(1), juno.Single, nil)
+		outcomes, err := c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 		wantSums(t, outcomes, err, 1)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
-			outcomes, err := c.Submit(ctx, adds(3), mode, nil)
+			outcomes, err := c.SubmitEach(ctx, adds(3), mode, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -165,7 +165,7 @@ func TestRefusalsOfTheFewAreNotFinal(t *testing.T) {
 				w.change(4-id, func(n *fakeNode) { n.behind = true })
 			}
 			c := w.open()
-			outcomes, err := c.Submit(t.Context(), adds(1), juno.Single, nil)
+			outcomes, err := c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 			if behind == 2 {
 				wantSums(t, outcomes, err, 1)
 			} else if err != nil || !errors.Is(outcomes[0].Err, juno.ErrRefused) {
@@ -228,7 +228,7 @@ func TestSubmitFaults(t *testing.T) {
 					c := w.open()
 					const n = 1200
 					time.AfterFunc(n*commandTime/2, func() { f.during(w) })
-					outcomes, err := c.Submit(context.Background(), adds(n), mode, nil)
+					outcomes, err := c.SubmitEach(context.Background(), adds(n), mode, nil)
 					wantSums(t, outcomes, err, n)
 					synctest.Wait()
 					if f.fault == "" {
@@ -253,7 +253,7 @@ func TestQueue(t *testing.T) {
 		w := newWorld(t, 4)
 		w.each = 250 * time.Microsecond // so that a whole window takes a second
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(12000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(12000), juno.Single, nil)
 		wantSums(t, outcomes, err, 12000)
 		w.wantAsked(0, 0, 2, 3, 4)
 		w.wantAsked(12000, 12000, 1)
@@ -268,7 +268,7 @@ func TestSilentLeader(t *testing.T) {
 		w := newWorld(t, 4)
 		w.commit = hedgeMax + 700*time.Millisecond
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(4000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(4000), juno.Single, nil)
 		wantSums(t, outcomes, err, 4000)
 		w.wantAsked(1, 2*askedMax, 2, 3, 4)
 	})
@@ -287,7 +287,7 @@ func TestNewLeader(t *testing.T) {
 			w.elect(2)
 		})
 		begin := time.Now()
-		outcomes, err := c.Submit(context.Background(), adds(4000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(4000), juno.Single, nil)
 		wantSums(t, outcomes, err, 4000)
 		if took := time.Since(begin); took > 5*time.Second {
 			t.Errorf("it took %s", took)
@@ -305,7 +305,7 @@ func TestDrip(t *testing.T) {
 		w.change(1, func(n *fakeNode) { n.drops = 1 })
 		w.commit = 4800 * time.Millisecond
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(4000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(4000), juno.Single, nil)
 		wantSums(t, outcomes, err, 4000)
 	})
 }
@@ -322,7 +322,7 @@ func TestLeaderOutOfReach(t *testing.T) {
 		w.commit = 700 * time.Millisecond
 		c := w.open()
 		begin := time.Now()
-		outcomes, err := c.Submit(context.Background(), adds(12000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(12000), juno.Single, nil)
 		wantSums(t, outcomes, err, 12000)
 		if took := time.Since(begin); took > 25*time.Second {
 			t.Errorf("it took %s", took)
@@ -339,7 +339,7 @@ func TestBusyLiar(t *testing.T) {
 		w.change(3, func(n *fakeNode) { n.busy = 1 << 30 })
 		w.commit = hedgeMax + 700*time.Millisecond
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(4000), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(4000), juno.Single, nil)
 		wantSums(t, outcomes, err, 4000)
 		w.wantAsked(0, 16*askedMax, 4)
 	})
@@ -354,7 +354,7 @@ func TestCensor(t *testing.T) {
 		w.change(1, func(n *fakeNode) { n.drops = 3 })
 		c := w.open()
 		begin := time.Now()
-		outcomes, err := c.Submit(context.Background(), adds(1200), juno.Single, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(1200), juno.Single, nil)
 		if took := time.Since(begin); took > 2*latencyFirst+time.Second {
 			t.Errorf("it took %s", took)
 		}
@@ -371,7 +371,7 @@ func TestAgain(t *testing.T) {
 		c := w.open()
 		for _, replayed := range []bool{false, true} {
 			begin := time.Now()
-			outcomes, err := c.SubmitAt(context.Background(), 1, adds(300), juno.Single, nil)
+			outcomes, err := c.SubmitEachAt(context.Background(), 1, adds(300), juno.Single, nil)
 			wantSums(t, outcomes, err, 300)
 			if took := time.Since(begin); took > hedgeMin/2 || outcomes[0].Replayed != replayed {
 				t.Errorf("it took %s, replayed %v", took, outcomes[0].Replayed)
@@ -403,7 +403,7 @@ func TestOneVoice(t *testing.T) {
 				c := w.open()
 				ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 				defer cancel()
-				outcomes, err := c.SubmitAt(ctx, 1, adds(1), juno.Single, nil)
+				outcomes, err := c.SubmitEachAt(ctx, 1, adds(1), juno.Single, nil)
 				if err != nil || !errors.Is(outcomes[0].Err, juno.ErrUnknown) {
 					t.Errorf("believed %+v, %v", outcomes, err)
 				}
@@ -419,7 +419,7 @@ func TestUnknown(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()
 		ctx := context.Background()
-		first, err := c.Submit(ctx, adds(2), juno.Single, nil)
+		first, err := c.SubmitEach(ctx, adds(2), juno.Single, nil)
 		wantSums(t, first, err, 2)
 
 		w.mu.Lock()
@@ -427,7 +427,7 @@ func TestUnknown(t *testing.T) {
 		w.mu.Unlock()
 		short, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
-		lost, err := c.Submit(short, adds(1), juno.Single, nil)
+		lost, err := c.SubmitEach(short, adds(1), juno.Single, nil)
 		if err != nil || !errors.Is(lost[0].Err, juno.ErrUnknown) || lost[0].Request != 3 {
 			t.Fatalf("%+v, %v", lost, err)
 		}
@@ -443,11 +443,11 @@ func TestUnknown(t *testing.T) {
 		if asked, err = c.Ask(ctx, 3); err != nil || asked[0].Result.Value != "3" {
 			t.Errorf("%+v, %v", asked, err)
 		}
-		again, err := c.SubmitAt(ctx, 3, adds(1), juno.Batch, nil)
+		again, err := c.SubmitEachAt(ctx, 3, adds(1), juno.Batch, nil)
 		if err != nil || again[0].Err != nil || again[0].Result.Value != "3" || !again[0].Replayed {
 			t.Errorf("%+v, %v", again, err)
 		}
-		other, err := c.SubmitAt(ctx, 3, []string{"add 2"}, juno.Single, nil)
+		other, err := c.SubmitEachAt(ctx, 3, []string{"add 2"}, juno.Single, nil)
 		if err != nil || !errors.Is(other[0].Err, juno.ErrReused) {
 			t.Errorf("%+v, %v", other, err)
 		}
@@ -462,7 +462,7 @@ func TestAskOfBusyNodes(t *testing.T) {
 		const n = 2000
 		w := newWorld(t, 4)
 		c := w.open()
-		outcomes, err := c.Submit(t.Context(), adds(n), juno.Batch, nil)
+		outcomes, err := c.SubmitEach(t.Context(), adds(n), juno.Batch, nil)
 		wantSums(t, outcomes, err, n)
 		all := make([]juno.RequestID, n)
 		for i := range all {
@@ -490,7 +490,7 @@ func TestNext(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()
-		outcomes, err := c.Submit(context.Background(), adds(7), juno.Batch, nil)
+		outcomes, err := c.SubmitEach(context.Background(), adds(7), juno.Batch, nil)
 		wantSums(t, outcomes, err, 7)
 		c.Close()
 		w.change(2, func(n *fakeNode) { n.dead = true })
@@ -503,7 +503,8 @@ func TestNext(t *testing.T) {
 		alone := w.open()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		if _, err := alone.Submit(ctx, adds(1), juno.Single, nil); !errors.Is(err, ErrNoQuorum) {
+		_, err = alone.SubmitEach(ctx, adds(1), juno.Single, nil)
+		if !errors.Is(err, ErrNoQuorum) {
 			t.Errorf("two voters of four are enough: %v", err)
 		}
 	})

@@ -52,7 +52,7 @@ func (w *town) pay(ctx context.Context, c *client.Client, n int, mode juno.Mode)
 	for i := range texts {
 		texts[i] = "transfer(000->001, 1%1)"
 	}
-	outcomes, err := c.Submit(ctx, texts, mode, nil)
+	outcomes, err := c.SubmitEach(ctx, texts, mode, nil)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -230,7 +230,7 @@ func testHaltedLedgerRefuses(t *testing.T) {
 	w.mode(ctx, c, &juno.ModeChange{Halted: true, Nonce: 1, Reason: "test"})
 	for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
 		texts := []string{"transfer(000->001, 1%1)", "transfer(000->001, 1%1)"}
-		outcomes, err := c.Submit(ctx, texts, mode, nil)
+		outcomes, err := c.SubmitEach(ctx, texts, mode, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -31,7 +31,7 @@ func TestLeaderIsUnreachable(t *testing.T) {
 				}
 				for i, most := range []time.Duration{first, retryTick, retryTick} {
 					began := time.Now()
-					outcomes, err := c.Submit(t.Context(), adds(1), juno.Single, nil)
+					outcomes, err := c.SubmitEach(t.Context(), adds(1), juno.Single, nil)
 					if err != nil || outcomes[0].Err != nil {
 						t.Fatal(outcomes, err)
 					}

@@ -59,7 +59,7 @@ func openBooksWithRules(t *testing.T, rules uint8) *books {
 
 func (b *books) submit(texts ...string) {
 	b.t.Helper()
-	all, err := b.bank.Submit(b.t.Context(), texts, juno.Single, nil)
+	all, err := b.bank.SubmitEach(b.t.Context(), texts, juno.Single, nil)
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -51,7 +51,7 @@ func (b *books) post(n int, clause string) {
 		texts[i] = fmt.Sprintf(`Post ref "%d/%d" %s debit "alice" 1 XXX, credit "bob" 1 XXX`,
 			b.Head().Index, i, clause)
 	}
-	all, err := b.bank.Submit(b.t.Context(), texts, juno.Batch, nil)
+	all, err := b.bank.SubmitEach(b.t.Context(), texts, juno.Batch, nil)
 	if err != nil || all[n-1].Result.Status != juno.StatusOK {
 		b.t.Fatal(all, err)
 	}

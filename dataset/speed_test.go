@@ -76,7 +76,7 @@ func (b *books) transfer(count int) {
 			texts = append(texts, fmt.Sprintf("transfer(alice->a%d, %d%%100)", done*7%accounts,
 				done%9999+1))
 		}
-		all, err := b.bank.Submit(b.t.Context(), texts, juno.Batch, nil)
+		all, err := b.bank.SubmitEach(b.t.Context(), texts, juno.Batch, nil)
 		if err != nil {
 			b.t.Fatal(err)
 		}

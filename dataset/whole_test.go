@@ -12,7 +12,7 @@ func TestADatasetNeverEndsInsideAnAtomicBatch(t *testing.T) {
 	b := openBooks(t)
 	before := b.Head().Index
 	texts := slices.Repeat([]string{"transfer(alice->bob, 1%3)"}, 25)
-	if _, err := b.bank.Submit(t.Context(), texts, juno.Atomic, nil); err != nil {
+	if _, err := b.bank.SubmitEach(t.Context(), texts, juno.Atomic, nil); err != nil {
 		t.Fatal(err)
 	}
 	last := b.Head().Index

@@ -16,7 +16,7 @@ func BenchmarkAtomicWait(b *testing.B) {
 		c, err := l.Client(name)
 		var outcomes []juno.Outcome
 		if err == nil {
-			outcomes, err = c.Submit(b.Context(), texts, mode, nil)
+			outcomes, err = c.SubmitEach(b.Context(), texts, mode, nil)
 		}
 		if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 			b.Errorf("%s: %+v, %v", name, outcomes[:min(len(outcomes), 1)], err)

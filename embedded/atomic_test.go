@@ -37,7 +37,7 @@ func atomically(t *testing.T, l *Ledger, texts ...string) []juno.Outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+	outcomes, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestAtomicBatchPastTheLimit(t *testing.T) {
 		slices.Repeat([]string{"transfer(a->b, 1 XXX)"}, juno.AtomicCommandsMax+1),
 		slices.Repeat([]string{strings.Repeat("m", 60_000) + "##CODEtransfer(a->b, 1 XXX)"}, 300),
 	} {
-		_, err := c.Submit(t.Context(), texts, juno.Atomic, nil)
+		_, err := c.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		if r, ok := errors.AsType[*juno.RefusalError](err); !ok || r.Code != juno.CodeSize {
 			t.Errorf("%d commands: %v, want %s", len(texts), err, juno.CodeSize)
 		}

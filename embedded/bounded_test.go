@@ -24,7 +24,7 @@ func TestExpensiveBatchesAreExecutedInOrder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	chosen, err := eve.SubmitAt(t.Context(), 1, texts, juno.Batch, nil)
+	chosen, err := eve.SubmitEachAt(t.Context(), 1, texts, juno.Batch, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

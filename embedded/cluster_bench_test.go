@@ -29,7 +29,7 @@ func benchmarkCluster(b *testing.B, mode juno.Mode, size int) {
 	}
 	done, began := 0, time.Now()
 	for b.Loop() {
-		outcomes, err := w.client(lead).Submit(b.Context(), texts, mode, nil)
+		outcomes, err := w.client(lead).SubmitEach(b.Context(), texts, mode, nil)
 		if err != nil {
 			b.Fatal(err)
 		}

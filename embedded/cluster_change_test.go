@@ -312,8 +312,8 @@ func testHaltAndResume(t *testing.T) {
 	if err := w.Nodes[2].Admin(juno.KindMode, halt.Payload()); err != nil {
 		t.Errorf("the same halt at a node that has heard of it: %v", err)
 	}
-	outcomes, err := w.client(1).Submit(w.context(), []string{"transfer(a->b, 1%1)"}, juno.Single,
-		nil)
+	outcomes, err := w.client(1).SubmitEach(w.context(), []string{"transfer(a->b, 1%1)"},
+		juno.Single, nil)
 	if err != nil || outcomes[0].Err == nil {
 		t.Fatalf("a command while halted: %+v, %v", outcomes, err)
 	}

@@ -113,7 +113,7 @@ func (w *town) submit(id juno.NodeID, n int, mode juno.Mode) {
 	for i := range texts {
 		texts[i] = fmt.Sprintf("transfer(a%d->b%d, 1%%1)", id, id)
 	}
-	outcomes, err := w.client(id).Submit(w.context(), texts, mode, nil)
+	outcomes, err := w.client(id).SubmitEach(w.context(), texts, mode, nil)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -51,7 +51,7 @@ func TestADeadlineEndsInUnknown(t *testing.T) {
 	}
 	ask := func(ctx context.Context) juno.Outcome {
 		t.Helper()
-		outcomes, err := c.SubmitAt(ctx, 100, pay(1), juno.Single, nil)
+		outcomes, err := c.SubmitEachAt(ctx, 100, pay(1), juno.Single, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

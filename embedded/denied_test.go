@@ -27,7 +27,7 @@ func TestDeniedIsRemembered(t *testing.T) {
 	if _, err := bank.Revoke(t.Context(), carol.KeyID()); err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := carol.Submit(t.Context(), []string{"CreateAccount c"}, juno.Single, nil)
+	outcomes, err := carol.SubmitEach(t.Context(), []string{"CreateAccount c"}, juno.Single, nil)
 	if err != nil || !errors.Is(outcomes[0].Err, juno.ErrKeyNotValid) {
 		t.Fatalf("%+v, %v", outcomes, err)
 	}
@@ -82,7 +82,7 @@ func TestReusedNumberIsDenied(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, text := range []string{"CreateAccount a", "CreateAccount a", "CreateAccount b"} {
-		got, err := bank.SubmitAt(t.Context(), 7, []string{text}, juno.Single, nil)
+		got, err := bank.SubmitEachAt(t.Context(), 7, []string{text}, juno.Single, nil)
 		if err != nil || errors.Is(got[0].Err, juno.ErrReused) != (i == 2) {
 			t.Fatalf("%s: %+v, %v", text, got, err)
 		}

@@ -97,7 +97,7 @@ func TestDeviceFailedSync(t *testing.T) {
 	}
 	durable := l.Head().Index
 	free := v.fill()
-	outcomes, err := c.Submit(context.Background(), pay(500), juno.Batch, nil)
+	outcomes, err := c.SubmitEach(context.Background(), pay(500), juno.Batch, nil)
 	if err == nil {
 		err = outcomes[0].Err
 	}

@@ -23,7 +23,7 @@ func payUntilFailure(t *testing.T, l *Ledger) (acknowledged []juno.Pos, err erro
 		t.Fatal(err)
 	}
 	for range 10_000 {
-		outcomes, err := c.Submit(context.Background(), pay(20), juno.Batch, nil)
+		outcomes, err := c.SubmitEach(context.Background(), pay(20), juno.Batch, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -57,7 +57,7 @@ func afterFailure(
 	if errClient != nil {
 		t.Fatal(errClient)
 	}
-	outcomes, errSubmit := c.Submit(context.Background(), pay(1), juno.Single, nil)
+	outcomes, errSubmit := c.SubmitEach(context.Background(), pay(1), juno.Single, nil)
 	if errSubmit == nil {
 		errSubmit = outcomes[0].Err
 	}
@@ -170,7 +170,7 @@ func TestRequestNumbers(t *testing.T) {
 		first := juno.RequestID(100 * (1 + int(mode)))
 		var before []juno.Outcome
 		for try := range 2 {
-			got, err := c.SubmitAt(ctx, first, pay(5), mode, nil)
+			got, err := c.SubmitEachAt(ctx, first, pay(5), mode, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -189,11 +189,11 @@ func TestRequestNumbers(t *testing.T) {
 	if got, want := query(t, l, balances), "a 990\nb 10\n"; got != want {
 		t.Errorf("paid %q, want %q: nothing twice", got, want)
 	}
-	got, err := c.SubmitAt(ctx, 102, []string{"transfer(a->b, 7%1)"}, juno.Single, nil)
+	got, err := c.SubmitEachAt(ctx, 102, []string{"transfer(a->b, 7%1)"}, juno.Single, nil)
 	if err != nil || !errors.Is(got[0].Err, juno.ErrReused) {
 		t.Errorf("another command under a used number: %+v, %v", got, err)
 	}
-	if _, err := c.SubmitAt(ctx, 0, pay(1), juno.Single, nil); err == nil {
+	if _, err := c.SubmitEachAt(ctx, 0, pay(1), juno.Single, nil); err == nil {
 		t.Error("request number 0 was taken")
 	}
 	if o := must(t, l, "operator", pay(1)...)[0]; o.Request != 205 {

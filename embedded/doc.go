@@ -56,7 +56,7 @@
 // An acknowledged command is on disk and synced: killing the process, a crash of the machine or a
 // full disk loses nothing that was acknowledged. The outcome of a command that was not acknowledged
 // is unknown. Submitting it again with the same request number executes nothing twice, and normally
-// returns the first result if there is one; [Client.SubmitAt] has the exceptions.
+// returns the first result if there is one; [Client.SubmitEachAt] has the exceptions.
 //
 // # What it does not do
 //

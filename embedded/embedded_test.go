@@ -55,7 +55,7 @@ func submitTexts(
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := c.Submit(context.Background(), texts, mode, nil)
+	outcomes, err := c.SubmitEach(context.Background(), texts, mode, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -257,7 +257,7 @@ func TestKeysOfClients(t *testing.T) {
 	if _, err := bank.Revoke(ctx, carol.KeyID()); err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := carol.Submit(ctx, []string{"transfer(b->a, 1%1)"}, juno.Single, nil)
+	outcomes, err := carol.SubmitEach(ctx, []string{"transfer(b->a, 1%1)"}, juno.Single, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

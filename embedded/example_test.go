@@ -39,12 +39,9 @@ func Example() {
 	}
 	outcomes, err := bank.Submit(ctx, texts, juno.Single, nil)
 	if err != nil {
-		log.Fatal(err) // nothing was sent
+		log.Fatal(err) // after juno.ErrUnknown, some commands may have been applied
 	}
 	for i, o := range outcomes {
-		if o.Err != nil {
-			log.Fatal(o.Err) // juno.ErrUnknown: it may be in the log
-		}
 		fmt.Println(texts[i], "-", o.Result.Status)
 	}
 	for _, at := range []juno.Index{outcomes[2].Index, outcomes[3].Index} {

@@ -100,7 +100,7 @@ func TestAnExportReportsItsProgress(t *testing.T) {
 	for n := range accounts {
 		texts = append(texts, fmt.Sprint("CreateAccount a", n))
 	}
-	if _, err := client.Submit(t.Context(), texts, juno.Batch, nil); err != nil {
+	if _, err := client.SubmitEach(t.Context(), texts, juno.Batch, nil); err != nil {
 		t.Fatal(err)
 	}
 	for _, whole := range []bool{true, false} {

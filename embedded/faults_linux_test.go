@@ -53,7 +53,7 @@ func TestFaultyProcess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := c.Submit(t.Context(), faultTexts(0, 2*faultPayments), juno.Batch, nil)
+	outcomes, err := c.SubmitEach(t.Context(), faultTexts(0, 2*faultPayments), juno.Batch, nil)
 	for _, o := range outcomes {
 		err = errors.Join(err, o.Err)
 	}

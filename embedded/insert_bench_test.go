@@ -34,7 +34,7 @@ func BenchmarkInsert(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		outcomes, err := alice.Submit(b.Context(), w.Texts, juno.Batch, nil)
+		outcomes, err := alice.SubmitEach(b.Context(), w.Texts, juno.Batch, nil)
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -9,11 +9,10 @@ import (
 
 // Post posts a journal entry and waits for its outcome.
 //
-// Like Reverse, OpenAccount and SetAccount, and unlike Submit, it returns an error unless the
-// command was applied. The error is a *juno.RefusalError if the command is invalid or the ledger
-// refused it. After an error that wraps juno.ErrUnknown, the command may have been applied. An
-// entry with a Reference can always be posted again: it is applied once, and later outcomes are
-// marked Replayed.
+// It returns an error unless the command was applied. The error is a *juno.RefusalError if the
+// command is invalid or the ledger refused it. After an error that wraps juno.ErrUnknown, the
+// command may have been applied. An entry with a Reference can always be posted again: it is
+// applied once, and later outcomes are marked Replayed.
 func (c *Client) Post(ctx context.Context, entry juno.JournalEntry) (juno.Outcome, error) {
 	return c.sendTyped(ctx, typed.Post(entry))
 }

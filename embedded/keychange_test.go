@@ -139,7 +139,8 @@ func testKeyChangesWhileHalted(t *testing.T) {
 	if client.KeyID() == before {
 		t.Error("the client still signs with the old key")
 	}
-	outcomes, err := client.Submit(w.context(), []string{"transfer(a->b, 1%1)"}, juno.Single, nil)
+	outcomes, err := client.SubmitEach(w.context(), []string{"transfer(a->b, 1%1)"},
+		juno.Single, nil)
 	if err != nil || !errors.Is(outcomes[0].Err, juno.ErrHalted) {
 		t.Errorf("a command while halted: %+v, %v", outcomes, err)
 	}

@@ -36,7 +36,8 @@ func TestReservedNumbersOutliveTheProcess(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, first := range noted {
-		outcomes, err := operator.SubmitAt(t.Context(), first, []string{pay, pay}, juno.Single, nil)
+		outcomes, err := operator.SubmitEachAt(t.Context(), first, []string{pay, pay},
+			juno.Single, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -107,7 +108,7 @@ func TestNumbersOfOneDirectory(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, first := range noted {
-		o, err := operator.SubmitAt(t.Context(), first, []string{pay}, juno.Single, nil)
+		o, err := operator.SubmitEachAt(t.Context(), first, []string{pay}, juno.Single, nil)
 		if err != nil || o[0].Err != nil || o[0].Replayed {
 			t.Errorf("request %d: %+v, %v, want it executed", first, o, err)
 		}

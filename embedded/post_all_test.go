@@ -23,7 +23,7 @@ func TestPostAll(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = bank.Submit(t.Context(), []string{
+	_, err = bank.SubmitEach(t.Context(), []string{
 		"CreateCurrency USD 2", `Open "a"`, `Open "b"`, "AdjustAccount a 3 USD",
 	}, juno.Batch, nil)
 	if err != nil {

@@ -62,7 +62,8 @@ func TestNothingIsAcknowledgedWithoutLog(t *testing.T) {
 	if err = errors.Join(err, os.RemoveAll(l.dir.LogPath())); err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := c.Submit(context.Background(), []string{"CreateAccount a"}, juno.Single, nil)
+	outcomes, err := c.SubmitEach(context.Background(), []string{"CreateAccount a"},
+		juno.Single, nil)
 	if err == nil {
 		err = outcomes[0].Err
 	}

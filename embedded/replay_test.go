@@ -22,7 +22,7 @@ func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 		}
 	}
 	for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
-		outcomes, err := c.Submit(t.Context(), []string{post, post}, mode, nil)
+		outcomes, err := c.SubmitEach(t.Context(), []string{post, post}, mode, nil)
 		for _, o := range outcomes {
 			check("Submit", o, err)
 		}

@@ -157,7 +157,7 @@ func TestCopyOfAnOpenLedger(t *testing.T) {
 	go func() {
 		defer close(load)
 		for ctx.Err() == nil {
-			_, _ = client.Submit(ctx, pay(200), juno.Single, nil)
+			_, _ = client.SubmitEach(ctx, pay(200), juno.Single, nil)
 		}
 	}()
 	for range 5 {

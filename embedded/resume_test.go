@@ -51,7 +51,7 @@ func TestHeldDeadlines(t *testing.T) {
 		holds("lost", 1, until(1000*day+2000))[0]: "",
 		holds("past", 1, until(999*day))[0]:       juno.CodeDeadline,
 	} {
-		got, err := alice.Submit(t.Context(), []string{text}, juno.Single, nil)
+		got, err := alice.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || got[0].Result.Code != want {
 			t.Errorf("%s: %+v, %v; want %q", text, got, err, want)
 		}

@@ -34,7 +34,7 @@ func TestNumberTakenBeforeSending(t *testing.T) {
 		return err
 	})
 	for _, l.networked = range []bool{false, true} {
-		o, err := c.Submit(ctx, []string{text}, juno.Single, nil)
+		o, err := c.SubmitEach(ctx, []string{text}, juno.Single, nil)
 		if err != nil || !errors.Is(o[0].Err, juno.ErrReused) {
 			t.Errorf("with tags: %t: %+v, %v; want ErrReused", l.networked, o, err)
 		}

@@ -58,7 +58,8 @@ func TestClientWithAnExternalKey(t *testing.T) {
 	}
 	signer.broken.Store(true)
 	for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
-		outcomes, err := bank.Submit(ctx, slices.Repeat([]string{"CreateAccount b"}, 40), mode, nil)
+		outcomes, err := bank.SubmitEach(ctx, slices.Repeat([]string{"CreateAccount b"}, 40),
+			mode, nil)
 		if err != nil || len(outcomes) != 40 {
 			t.Fatal(err)
 		}

@@ -26,7 +26,7 @@ func shortRun(t *testing.T, path string, commands int) (head, certified juno.Ind
 	client, err := l.Client("operator")
 	if err == nil {
 		texts := slices.Repeat([]string{"transfer(a->b, 1%1)"}, commands)
-		_, err = client.Submit(t.Context(), texts, juno.Batch, nil)
+		_, err = client.SubmitEach(t.Context(), texts, juno.Batch, nil)
 	}
 	head, err = l.Head().Index, errors.Join(err, l.Close())
 	all, errList := snapshot.List(l.dir.SnapshotsPath(), nil)

@@ -27,7 +27,7 @@ func TestBackgroundFailureOfTheStateStopsTheNode(t *testing.T) {
 			t.Fatal(err)
 		}
 		// The outcome does not matter: the entry is in the log either way.
-		_, _ = c.Submit(t.Context(), []string{"CreateAccount b"}, juno.Single, nil)
+		_, _ = c.SubmitEach(t.Context(), []string{"CreateAccount b"}, juno.Single, nil)
 		testcluster.Await(t, "the failure of the state", func() bool { return l.db().Err() != nil })
 		if err := l.Internal().Verdict().Reads; !errors.Is(err, health.ErrStopped) {
 			t.Errorf("reads are refused with %v", err)

@@ -112,7 +112,7 @@ func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Ou
 	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
 		return make([]juno.Outcome, 1), tooLarge(err)
 	}
-	outcomes, err := signer.Submit(ctx, texts, juno.Atomic, nil)
+	outcomes, err := signer.SubmitEach(ctx, texts, juno.Atomic, nil)
 	if err != nil {
 		return make([]juno.Outcome, 1), err
 	}

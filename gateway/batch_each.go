@@ -56,7 +56,7 @@ func (g *Gateway) signEach(
 	if err := g.claimKey(r, key); err != nil {
 		return err
 	}
-	outcomes, err := g.options.Sign.Submit(r.Context(), all.Texts, juno.Batch, nil)
+	outcomes, err := g.options.Sign.SubmitEach(r.Context(), all.Texts, juno.Batch, nil)
 	if err == nil {
 		err = typed.Incomplete(outcomes)
 	}

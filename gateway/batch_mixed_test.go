@@ -46,10 +46,10 @@ func TestBatchOfEveryType(t *testing.T) {
 // interrupted is a signer that gets only the first three commands of a call into the log.
 type interrupted struct{ Signer }
 
-func (s interrupted) Submit(
+func (s interrupted) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.Signer.Submit(ctx, texts[:min(3, len(texts))], mode, progress)
+	outcomes, err := s.Signer.SubmitEach(ctx, texts[:min(3, len(texts))], mode, progress)
 	rest := slices.Repeat([]juno.Outcome{{Err: juno.ErrBusy}}, len(texts)-len(outcomes))
 	return append(outcomes, rest...), err
 }

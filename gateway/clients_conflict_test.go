@@ -77,7 +77,7 @@ func (s *site) receiptOf(index juno.Index) *juno.Receipt {
 func (s *site) submitAs(name string, number juno.RequestID) *juno.Receipt {
 	client, err := s.ledger.Client(name)
 	must(s.t, err)
-	outcomes, err := client.SubmitAt(s.t.Context(), number,
+	outcomes, err := client.SubmitEachAt(s.t.Context(), number,
 		[]string{"transfer(alice->bob, 1000 USD)"}, juno.Single, nil)
 	must(s.t, err)
 	return s.receiptOf(outcomes[0].Index)

@@ -89,7 +89,7 @@ func TestClientsIdleWorker(t *testing.T) {
 		s := newSite(t, Options{})
 		idle := d.open(s, s, true)
 		idle.applied("send", cent)
-		_, err := s.alice.SubmitAt(t.Context(), 10_000, []string{cent}, juno.Single, nil)
+		_, err := s.alice.SubmitEachAt(t.Context(), 10_000, []string{cent}, juno.Single, nil)
 		must(t, err)
 		if idle.applied("send", cent); s.count(countCents) != 3 {
 			t.Errorf("%d payments, want 3", s.count(countCents))
@@ -218,7 +218,7 @@ func TestClientsPayWithOneRequest(t *testing.T) {
 		if got := post("second"); got != 1 {
 			t.Errorf("a payment takes %d requests", got)
 		}
-		_, err := s.alice.SubmitAt(t.Context(), 10_000, []string{cent}, juno.Single, nil)
+		_, err := s.alice.SubmitEachAt(t.Context(), 10_000, []string{cent}, juno.Single, nil)
 		must(t, err)
 		post("under an outdated number")
 		s.wantCell("4", countCents)

@@ -26,7 +26,7 @@ func TestPaymentForms(t *testing.T) {
 	s := newSite(t, Options{})
 	datadriven.RunTest(t, "testdata/payment_forms.txt",
 		func(t *testing.T, d *datadriven.TestData) string {
-			outcomes, err := s.alice.Submit(t.Context(), []string{d.Input}, juno.Single, nil)
+			outcomes, err := s.alice.SubmitEach(t.Context(), []string{d.Input}, juno.Single, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

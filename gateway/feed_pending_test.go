@@ -50,7 +50,7 @@ func newPendingSite(t *testing.T) *site {
 			`debit "alice" 5 USD, credit "bob" 5 USD`)
 		client, err := s.ledger.Client(name)
 		must(t, err)
-		all, err := client.Submit(t.Context(), []string{text}, juno.Single, nil)
+		all, err := client.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		must(t, err)
 		if (all[0].Result.Code != "") != strings.Contains(text, "nothing") {
 			t.Fatalf("%s: %+v", text, all[0].Result)

@@ -52,7 +52,7 @@ func (s *site) follow(path string, headers ...string) (next func() string, stop 
 
 func (s *site) pay() {
 	s.t.Helper()
-	outcomes, err := s.alice.Submit(s.t.Context(), []string{"transfer(alice->bob, 1 USD)"},
+	outcomes, err := s.alice.SubmitEach(s.t.Context(), []string{"transfer(alice->bob, 1 USD)"},
 		juno.Single, nil)
 	if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 		s.t.Fatalf("%+v, %v", outcomes, err)

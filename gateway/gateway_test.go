@@ -117,7 +117,7 @@ func newSiteUnder(t *testing.T, rules uint8, o Options) *site {
 		"CreateCurrency USD 2", "CreateAccount alice", "CreateAccount bob",
 		"AdjustAccount alice 100 USD", "transfer(alice->bob, 12.50 USD)",
 	} {
-		outcomes, err := alice.Submit(t.Context(), []string{text}, juno.Single, nil)
+		outcomes, err := alice.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 			t.Fatalf("%s: %+v, %v", text, outcomes, err)
 		}

@@ -144,7 +144,7 @@ type delayed struct {
 	result juno.Result
 }
 
-func (d delayed) Submit(
+func (d delayed) SubmitEach(
 	_ context.Context, texts []string, _ juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
 	if *d.texts = append(*d.texts, texts...); d.result.Code != "" {
@@ -163,7 +163,7 @@ func TestRefusedKeyNeverPays(t *testing.T) {
 	}
 	refused := s.keyed("k", text)
 	s.keyed("more", "AdjustAccount alice 1000 USD")
-	late, err := s.alice.Submit(t.Context(), texts, juno.Single, nil)
+	late, err := s.alice.SubmitEach(t.Context(), texts, juno.Single, nil)
 	if err != nil || refused.Code != juno.CodeFunds {
 		t.Fatal(refused, err)
 	}

@@ -16,7 +16,7 @@ import (
 func (s *site) applyAs(t *testing.T, name string, texts ...string) {
 	client, err := s.ledger.Client(name)
 	must(t, err)
-	all, err := client.Submit(t.Context(), texts, juno.Batch, nil)
+	all, err := client.SubmitEach(t.Context(), texts, juno.Batch, nil)
 	must(t, err)
 	for i, o := range all {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {

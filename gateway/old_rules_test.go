@@ -62,7 +62,7 @@ func TestOldRulesTakeOnlyCommandTexts(t *testing.T) {
 // The ledger itself refuses an atomic batch of texts if its rules have none.
 func TestOldRulesRefuseAnAtomicBatchWhole(t *testing.T) {
 	s := newSiteUnder(t, juno.RulesJournal, Options{})
-	outcomes, err := s.alice.Submit(t.Context(), []string{payOne, payOne}, juno.Atomic, nil)
+	outcomes, err := s.alice.SubmitEach(t.Context(), []string{payOne, payOne}, juno.Atomic, nil)
 	if got := fmt.Sprint(err, juno.Unanswered(outcomes)); !strings.Contains(got, "juno upgrade") {
 		t.Errorf("got %s, want an error that names juno upgrade", got)
 	}
@@ -77,7 +77,7 @@ func TestKeyAndReferenceOfOldRulesStillCount(t *testing.T) {
 		`Group key "CQfsHQlS4TH3Omr-dRmwoQ" { Do "transfer(alice->bob, 1 USD)" }`,
 		`Post ref "r" debit "alice" 1 USD, credit "bob" 1 USD`,
 	} {
-		_, err := s.alice.Submit(t.Context(), []string{text}, juno.Single, nil)
+		_, err := s.alice.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		must(t, err)
 	}
 	s.wantCell("14.5", bobBalance)

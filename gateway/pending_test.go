@@ -125,7 +125,7 @@ func TestCapturesShareBatches(t *testing.T) {
 		for i := range texts {
 			texts[i] = fmt.Sprintf(format, i)
 		}
-		all, err := s.alice.Submit(t.Context(), texts, juno.Batch, func(int, int) { calls++ })
+		all, err := s.alice.SubmitEach(t.Context(), texts, juno.Batch, func(int, int) { calls++ })
 		must(t, err)
 		for i, o := range all {
 			if o.Err != nil || o.Result.Status != juno.StatusOK {

@@ -97,9 +97,9 @@ func submitText(ctx context.Context, signer Signer, number juno.RequestID, text 
 ) {
 	var outcomes []juno.Outcome
 	if number == 0 {
-		outcomes, err = signer.Submit(ctx, []string{text}, juno.Single, nil)
+		outcomes, err = signer.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	} else {
-		outcomes, err = signer.SubmitAt(ctx, number, []string{text}, juno.Single, nil)
+		outcomes, err = signer.SubmitEachAt(ctx, number, []string{text}, juno.Single, nil)
 	}
 	if err != nil {
 		return o, err

@@ -17,10 +17,10 @@ import (
 // forgetful executes what it is sent, and does not hear of the outcome, as after a timeout.
 type forgetful struct{ *embedded.Client }
 
-func (f forgetful) Submit(
+func (f forgetful) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := f.Client.Submit(ctx, texts, mode, progress)
+	outcomes, err := f.Client.SubmitEach(ctx, texts, mode, progress)
 	for i := range outcomes {
 		outcomes[i] = juno.Outcome{Request: outcomes[i].Request, Err: juno.ErrUnknown}
 	}

@@ -99,7 +99,7 @@ func TestTypedRetries(t *testing.T) {
 // silentSigner never learns an outcome.
 type silentSigner struct{ Signer }
 
-func (silentSigner) Submit(context.Context, []string, juno.Mode, juno.Progress) (
+func (silentSigner) SubmitEach(context.Context, []string, juno.Mode, juno.Progress) (
 	[]juno.Outcome, error,
 ) {
 	return []juno.Outcome{{Request: 7, Err: juno.ErrUnknown}}, nil
@@ -252,7 +252,7 @@ func TestBalancePageBoundary(t *testing.T) {
 			`Post date 2024-01-31 debit "alice" 0.01 USD, credit "x%04[1]d" 0.01 USD }`, i))
 	}
 	texts = append(texts, "AdjustAccount x0999 1 EUR")
-	if _, err := s.alice.Submit(t.Context(), texts, juno.Batch, nil); err != nil {
+	if _, err := s.alice.SubmitEach(t.Context(), texts, juno.Batch, nil); err != nil {
 		t.Fatal(err)
 	}
 	for parameters, want := range map[string]string{

@@ -38,16 +38,16 @@ type Ledger interface {
 type Signer interface {
 	// Name returns the client's name.
 	Name() string
-	// Submit signs and submits the commands, and waits for their outcomes. An outcome with the
+	// SubmitEach signs and submits the commands, and waits for their outcomes. An outcome with the
 	// error juno.ErrUnknown still has its request number.
-	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
+	SubmitEach(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
-	// SubmitAt is Submit with consecutive request numbers that begin at first. A command that the
-	// log holds under its number is not executed again. If the log holds another command under that
-	// number, the outcome has juno.ErrReused.
-	SubmitAt(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	// SubmitEachAt is SubmitEach with consecutive request numbers that begin at first. A command
+	// that the log holds under its number is not executed again. If the log holds another command
+	// under that number, the outcome has juno.ErrReused.
+	SubmitEachAt(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 		progress juno.Progress) ([]juno.Outcome, error)
-	// Reserve takes numbers for SubmitAt that nobody else gets, and returns the first.
+	// Reserve takes numbers for SubmitEachAt that nobody else gets, and returns the first.
 	Reserve(ctx context.Context, count int) (juno.RequestID, error)
 }
 

@@ -76,7 +76,7 @@ func (b books) send(t testing.TB, texts ...string) {
 		t.Fatal(err)
 	}
 	for _, text := range texts {
-		outcomes, err := alice.Submit(t.Context(), []string{text}, juno.Single, nil)
+		outcomes, err := alice.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 			t.Fatalf("%s: %+v, %v", text, outcomes, err)
 		}

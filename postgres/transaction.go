@@ -273,7 +273,7 @@ func (l signing) Submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 ) ([]juno.Outcome, error) {
 	if first == 0 {
-		return l.server.options.Sign.Submit(ctx, texts, mode, nil)
+		return l.server.options.Sign.SubmitEach(ctx, texts, mode, nil)
 	}
-	return l.server.options.Sign.SubmitAt(ctx, first, texts, mode, nil)
+	return l.server.options.Sign.SubmitEachAt(ctx, first, texts, mode, nil)
 }

@@ -225,7 +225,7 @@ func TestTrialTime(t *testing.T) {
 // deaf is a signer that hears no outcome, also of a resend.
 type deaf struct{ lost }
 
-func (deaf) SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
+func (deaf) SubmitEachAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
 	[]juno.Outcome, error,
 ) {
 	return nil, io.ErrClosedPipe
@@ -255,16 +255,16 @@ type overtaken struct {
 	times *atomic.Int32
 }
 
-func (o overtaken) Submit(
+func (o overtaken) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if o.times.Add(-1) >= 0 {
-		_, err := o.Signer.Submit(ctx, []string{"AdjustAccount bob 1 GOLD"}, mode, nil)
+		_, err := o.Signer.SubmitEach(ctx, []string{"AdjustAccount bob 1 GOLD"}, mode, nil)
 		if err != nil {
 			return nil, err
 		}
 	}
-	return o.Signer.Submit(ctx, texts, mode, progress)
+	return o.Signer.SubmitEach(ctx, texts, mode, progress)
 }
 
 func TestSerializableAttempts(t *testing.T) {

@@ -89,14 +89,14 @@ type parting struct {
 	apart bool
 }
 
-func (p *parting) Submit(
+func (p *parting) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if !p.apart {
-		return p.Signer.Submit(ctx, texts, mode, progress)
+		return p.Signer.SubmitEach(ctx, texts, mode, progress)
 	}
 	p.apart = false
-	outcomes, err := p.Signer.Submit(ctx, texts[:juno.BatchCommandsMax], mode, progress)
+	outcomes, err := p.Signer.SubmitEach(ctx, texts[:juno.BatchCommandsMax], mode, progress)
 	for range texts[juno.BatchCommandsMax:] {
 		outcomes = append(outcomes, juno.Outcome{Err: errors.New("not sent: canceled")})
 	}

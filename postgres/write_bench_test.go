@@ -122,7 +122,7 @@ func benchmarkCommands(b *testing.B, before, text string, size int) {
 	}
 	inBatches := func(text string) {
 		for batch := range slices.Chunk(numbered(text), 1000) {
-			outcomes, err := alice.Submit(b.Context(), batch, juno.Batch, nil)
+			outcomes, err := alice.SubmitEach(b.Context(), batch, juno.Batch, nil)
 			if err != nil || outcomes[len(batch)-1].Result.Status != juno.StatusOK {
 				b.Fatal("a batch is not applied: ", err)
 			}

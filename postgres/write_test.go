@@ -124,10 +124,10 @@ func TestReturning(t *testing.T) {
 // lost is a signer that does not hear what became of its commands.
 type lost struct{ Signer }
 
-func (l lost) Submit(
+func (l lost) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := l.Signer.Submit(ctx, texts, mode, progress)
+	outcomes, err := l.Signer.SubmitEach(ctx, texts, mode, progress)
 	for i := range outcomes {
 		outcomes[i] = juno.Outcome{Request: outcomes[i].Request, Err: juno.ErrUnknown}
 	}

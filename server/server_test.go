@@ -30,7 +30,7 @@ func (w *town) pay(ctx context.Context, id juno.NodeID, n int, mode juno.Mode) {
 	for i := range texts {
 		texts[i] = "transfer(000->001, 1%1)"
 	}
-	outcomes, err := client.Submit(ctx, texts, mode, nil)
+	outcomes, err := client.SubmitEach(ctx, texts, mode, nil)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -97,7 +97,7 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 		sent := t.sent
 		part := texts[:min(len(texts), b.count-sent)]
 		var outcomes []juno.Outcome
-		outcomes, err = s.ledger.Submit(ctx, part, mode, func(done, _ int) {
+		outcomes, err = s.ledger.SubmitEach(ctx, part, mode, func(done, _ int) {
 			bar.Report(sent+done, b.count)
 		})
 		if err == nil && len(outcomes) != len(part) {

@@ -29,7 +29,7 @@ type fakeLedger struct {
 	request  juno.RequestID // of the next command
 }
 
-// submission is a call of Submit.
+// submission is a call of SubmitEach.
 type submission struct {
 	texts []string
 	mode  juno.Mode
@@ -211,7 +211,7 @@ func (f *fakeLedger) Accounts(ctx context.Context, prefix string, limit int) ([]
 	return names, ctx.Err()
 }
 
-func (f *fakeLedger) Submit(
+func (f *fakeLedger) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	f.mutex.Lock()

@@ -12,8 +12,8 @@ import (
 // always the same one: the line editor calls it to complete names while nothing else runs.
 //
 // A method that takes a context returns soon after the context is done, with an error for which
-// errors.Is(err, ctx.Err()) holds. Only the commands of Submit may still take effect after that;
-// their outcomes then have juno.ErrUnknown.
+// errors.Is(err, ctx.Err()) holds. Only the commands of SubmitEach may still take effect after
+// that; their outcomes then have juno.ErrUnknown.
 type Ledger interface {
 	Text
 
@@ -28,11 +28,11 @@ type Ledger interface {
 	// Rows.Err.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
 
-	// Submit signs and sends commands, and waits for their outcomes. It returns one outcome for
+	// SubmitEach signs and sends commands, and waits for their outcomes. It returns one outcome for
 	// each text, in the same order, even if the context ends halfway. The error is for a failure of
 	// all commands before any was sent, such as a missing key or a text that is too long. progress
 	// may be nil.
-	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
+	SubmitEach(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 
 	// Accounts returns at most limit names of accounts that begin with prefix, ignoring case
@@ -124,8 +124,8 @@ type Text interface {
 
 // Detection is the result of Text.Detect.
 type Detection struct {
-	// Command is true if the text is a ledger command, for Submit. Otherwise it is SQL, or is not
-	// recognized.
+	// Command is true if the text is a ledger command, for SubmitEach. Otherwise it is SQL, or is
+	// not recognized.
 	Command  bool
 	Language juno.Language // the language of a command
 	// Open is true if the command continues in the next line, as a program with an open bracket

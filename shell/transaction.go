@@ -83,7 +83,7 @@ func (l signing) Submit(
 	if len(texts) > 1 {
 		progress = bar.Report
 	}
-	return l.s.ledger.Submit(ctx, texts, mode, progress)
+	return l.s.ledger.SubmitEach(ctx, texts, mode, progress)
 }
 
 func (s *session) nextRequest() juno.RequestID {
@@ -109,9 +109,9 @@ func (s *session) submit(
 	st := transaction.Statement{Write: w, Notes: notes, Mode: s.mode, Request: s.nextRequest()}
 	// Untried skips the dry run; see signingLedger.Cosigned.
 	st.Untried = s.cosigned()
-	// A trial needs a client. If there is none, only Submit can tell why.
+	// A trial needs a client. If there is none, only SubmitEach can tell why.
 	if s.ledger.Identity().Client == "" {
-		_, err := s.ledger.Submit(ctx, nil, juno.Batch, nil)
+		_, err := s.ledger.SubmitEach(ctx, nil, juno.Batch, nil)
 		return nil, cmp.Or(err, errors.New("no client signs in this shell"))
 	}
 	// Outside a block, the statement is a transaction of its own. The argument of Start is

@@ -143,7 +143,7 @@ func (n *node) submitAs(name string, mode juno.Mode, texts ...string) error {
 
 // submit fails unless every command is applied, and for the first time.
 func submit(client *embedded.Client, mode juno.Mode, texts []string) error {
-	outcomes, err := client.Submit(context.Background(), texts, mode, nil)
+	outcomes, err := client.SubmitEach(context.Background(), texts, mode, nil)
 	if err != nil {
 		return err
 	}

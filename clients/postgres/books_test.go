@@ -58,7 +58,7 @@ func makeLedger(
 		if err != nil {
 			t.Fatal(err)
 		}
-		outcomes, err := client.Submit(t.Context(), []string{s[1]}, juno.Single, nil)
+		outcomes, err := client.SubmitEach(t.Context(), []string{s[1]}, juno.Single, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -155,7 +155,7 @@ func fillSpeed(t *testing.T, dir string, accounts, rows int) juno.Index {
 	}
 	var half juno.Index
 	for done := 0; ; {
-		outcomes, err := client.Submit(t.Context(), texts, juno.Batch, nil)
+		outcomes, err := client.SubmitEach(t.Context(), texts, juno.Batch, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -170,7 +170,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if err != nil {
 		return err
 	}
-	// The client is empty if the session has no signer. Submit then reports that.
+	// The client is empty if the session has no signer. SubmitEach then reports that.
 	client := to.Identity().Client
 	if foreign := foreignVersion(before, client); foreign != "" && client != "" && !m.adopt {
 		return fmt.Errorf("%s. An upgrade keeps the module's rows and vaults: review them and "+
@@ -183,7 +183,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if len(before) > 0 && m.adopt {
 		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)
 	}
-	outcomes, err := to.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := to.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil {
 		return err
 	}

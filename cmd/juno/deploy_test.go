@@ -53,7 +53,7 @@ func (b releasedBooks) submit(client, text string) {
 	b.Helper()
 	d := b.open(client)
 	defer d.Close()
-	outcomes, err := d.Submit(b.Context(), []string{text}, juno.Single, nil)
+	outcomes, err := d.SubmitEach(b.Context(), []string{text}, juno.Single, nil)
 	if err == nil {
 		err = outcomeError(&outcomes[0])
 	}
@@ -80,7 +80,7 @@ type racing struct {
 	text  string
 }
 
-func (r *racing) Submit(
+func (r *racing) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if r.text != "" {
@@ -91,7 +91,7 @@ func (r *racing) Submit(
 		r.books.submit("carol", r.text)
 		r.Ledger = r.books.open(client)
 	}
-	return r.Ledger.Submit(ctx, texts, mode, progress)
+	return r.Ledger.SubmitEach(ctx, texts, mode, progress)
 }
 
 // deploy deploys as bank, and wants a text in the output or the error.

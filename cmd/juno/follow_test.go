@@ -54,7 +54,7 @@ func TestFollowedLedgerIsReplaced(t *testing.T) {
 		must(err)
 		bank, err := ledger.Client("bank")
 		must(err)
-		_, err = bank.Submit(t.Context(), []string{text}, juno.Single, nil)
+		_, err = bank.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		must(errors.Join(err, ledger.Close()))
 	}
 	create(path)

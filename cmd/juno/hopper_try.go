@@ -150,7 +150,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 		return err
 	}
 	d.Cosign = &t.Sender
-	outcomes, err := d.Submit(ctx, text, juno.Single, nil)
+	outcomes, err := d.SubmitEach(ctx, text, juno.Single, nil)
 	if err == nil {
 		err = outcomeError(&outcomes[0])
 	}

@@ -90,7 +90,7 @@ func (p *payments) loop(mode juno.Mode, random *rand.Rand) error {
 		for i := range texts {
 			texts[i] = "transfer(a->b, 1%1)"
 		}
-		outcomes, err := client.Submit(context.Background(), texts, mode, nil)
+		outcomes, err := client.SubmitEach(context.Background(), texts, mode, nil)
 		if err != nil {
 			return err
 		}
@@ -269,7 +269,7 @@ func (k *killing) submit(l *embedded.Ledger, texts ...string) {
 	if err != nil {
 		k.t.Fatal(err)
 	}
-	outcomes, err := client.Submit(context.Background(), texts, juno.Single, nil)
+	outcomes, err := client.SubmitEach(context.Background(), texts, juno.Single, nil)
 	for _, o := range outcomes {
 		err = errors.Join(err, o.Err)
 	}

@@ -28,7 +28,7 @@ func TestReceiptsOfCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer k.Close()
-	outcomes, err := k.Submit(t.Context(), []string{"transfer(a->b, 1%1)"}, juno.Single, nil)
+	outcomes, err := k.SubmitEach(t.Context(), []string{"transfer(a->b, 1%1)"}, juno.Single, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,7 +30,7 @@ func (w *watched) write(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	outcomes, err := c.Submit(ctx, []string{"CreateAccount a"}, juno.Single, nil)
+	outcomes, err := c.SubmitEach(ctx, []string{"CreateAccount a"}, juno.Single, nil)
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ func TestTheLargestAtomicBatchFitsABlock(t *testing.T) {
 		texts[i] = text + strings.Repeat(" ", juno.AtomicTextBytesMax/len(texts)-len(text))
 	}
 	for _, want := range []juno.Status{juno.StatusOK, juno.StatusRefused} {
-		outcomes, err := bank.Submit(t.Context(), texts, juno.Atomic, nil)
+		outcomes, err := bank.SubmitEach(t.Context(), texts, juno.Atomic, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -27,7 +27,7 @@ func TestDeadlinesPassOnAnIdleChain(t *testing.T) {
 		texts = append(texts, fmt.Sprintf(`Post ref "r%d" pending for 2 seconds %s `+
 			`debit "a" 1 XXX, credit "b" 1 XXX`, i, []string{"", "then capture"}[i/20]))
 	}
-	outcomes, err := bank.Submit(t.Context(), texts, juno.Batch, nil)
+	outcomes, err := bank.SubmitEach(t.Context(), texts, juno.Batch, nil)
 	if err != nil || outcomes[42].Result.Status != juno.StatusOK {
 		t.Fatalf("%+v, %v", outcomes, err)
 	}

@@ -20,8 +20,8 @@ func TestObserverFollows(t *testing.T) {
 	ledger, voter := runAlone(t, path, nil)
 	bank, err := ledger.Client("bank")
 	for i := 0; i < 3 && err == nil; i++ {
-		_, err = bank.Submit(t.Context(), []string{fmt.Sprint("CreateAccount a", i)}, juno.Single,
-			nil)
+		_, err = bank.SubmitEach(t.Context(), []string{fmt.Sprint("CreateAccount a", i)},
+			juno.Single, nil)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -60,7 +60,7 @@ func TestInterruptedHistory(t *testing.T) {
 	for i := range texts {
 		texts[i] = strings.Join([]string{rand.Text(), rand.Text(), rand.Text(), rand.Text()}, " ")
 	}
-	_, err = bank.Submit(t.Context(), texts, juno.Batch, nil)
+	_, err = bank.SubmitEach(t.Context(), texts, juno.Batch, nil)
 	check(err)
 	offered(t, first)
 

@@ -73,7 +73,7 @@ func (r *republic) say(texts ...string) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	outcomes, err := c.Submit(r.t.Context(), texts, juno.Single, nil)
+	outcomes, err := c.SubmitEach(r.t.Context(), texts, juno.Single, nil)
 	for _, o := range outcomes {
 		err = errors.Join(err, o.Err)
 	}

@@ -83,7 +83,7 @@ func TestNumberInsideABatchIsUsed(t *testing.T) {
 		{1, []string{"CreateAccount a", "CreateAccount other"}, juno.ErrReused},
 		{1, []string{"CreateAccount a", "CreateAccount b"}, juno.ErrUnknown},
 	} {
-		got, err := bank.SubmitAt(t.Context(), c.first, c.texts, juno.Batch, nil)
+		got, err := bank.SubmitEachAt(t.Context(), c.first, c.texts, juno.Batch, nil)
 		if err != nil || !errors.Is(got[0].Err, c.want) {
 			t.Errorf("%q: %+v, %v, want %v", c.texts, got, err, c.want)
 		}

@@ -127,13 +127,13 @@ func TestConsensusFailure(t *testing.T) {
 	within, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 	defer cancel()
 	for _, text := range []string{"CreateAccount a", "CreateAccount b"} {
-		out, err := bank.Submit(within, []string{text}, juno.Single, nil)
+		out, err := bank.SubmitEach(within, []string{text}, juno.Single, nil)
 		if err != nil || out[0].Err != nil {
 			t.Fatalf("without a file of heights: %v %v", out, err)
 		}
 	}
 	broken.Store(true)
-	go func() { _, _ = bank.Submit(within, []string{"CreateAccount c"}, juno.Single, nil) }()
+	go func() { _, _ = bank.SubmitEach(within, []string{"CreateAccount c"}, juno.Single, nil) }()
 	select {
 	case <-n.Failed():
 	case <-within.Done():
@@ -161,7 +161,7 @@ func TestTooManyHeights(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out, err := bank.Submit(t.Context(), []string{text}, juno.Single, nil)
+		out, err := bank.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || out[0].Err != nil {
 			t.Fatal(out, err)
 		}

@@ -82,7 +82,7 @@ func (s *speaker) say() {
 
 func (s *speaker) submit(client *embedded.Client, texts []string, mode juno.Mode) {
 	s.t.Helper()
-	outcomes, err := client.Submit(s.t.Context(), texts, mode, nil)
+	outcomes, err := client.SubmitEach(s.t.Context(), texts, mode, nil)
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -66,7 +66,7 @@ func TestStateSync(t *testing.T) {
 	}
 	say := func(text string) {
 		t.Helper()
-		out, err := bank.Submit(t.Context(), []string{text}, juno.Single, nil)
+		out, err := bank.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || out[0].Err != nil {
 			t.Fatal(out, err)
 		}
@@ -193,7 +193,7 @@ func goOnAfter(t *testing.T, path string, b *bootstrap) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out, err := bank.Submit(t.Context(), []string{"CreateAccount next"}, juno.Single, nil)
+		out, err := bank.SubmitEach(t.Context(), []string{"CreateAccount next"}, juno.Single, nil)
 		if err != nil || out[0].Err != nil {
 			t.Fatal(out, err)
 		}

@@ -104,7 +104,7 @@ func TestStrangers(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := []string{"CreateAccount a"}
-	if _, err := bank.Submit(t.Context(), text, juno.Single, nil); err != nil {
+	if _, err := bank.SubmitEach(t.Context(), text, juno.Single, nil); err != nil {
 		t.Fatal(err)
 	}
 	ledger, own := n.options.Cluster, juno.NewPrivateKey([juno.SeedBytes]byte{1})

@@ -34,7 +34,7 @@ func TestUpgradeOnBothEngines(t *testing.T) {
 	}
 	open := func(want juno.Code) {
 		t.Helper()
-		o, err := bank.Submit(t.Context(), []string{`Open "a" floor none`}, juno.Single, nil)
+		o, err := bank.SubmitEach(t.Context(), []string{`Open "a" floor none`}, juno.Single, nil)
 		if err != nil || o[0].Err != nil || o[0].Result.Code != want {
 			t.Fatalf("%+v, %v, want code %q", o, err, want)
 		}

@@ -195,7 +195,7 @@ func TestPendingInAtomicBatch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, err := bank.Submit(t.Context(), []string{
+	outcomes, err := bank.SubmitEach(t.Context(), []string{
 		`Post ref "b" pending debit "ann" 9 USD, credit "shop" 9 USD`, `Void "b"`,
 	}, juno.Atomic, nil)
 	if err != nil {

@@ -229,7 +229,7 @@ func (c *processes) bursts(
 	units := 0
 	for begin := start; begin.Sub(start) < length; begin = time.Now() {
 		acknowledged := make([]time.Duration, 0, len(texts))
-		outcomes, err := c.clients[0].Submit(ctx, texts, mode, func(done, _ int) {
+		outcomes, err := c.clients[0].SubmitEach(ctx, texts, mode, func(done, _ int) {
 			now := time.Since(begin)
 			for len(acknowledged) < done {
 				acknowledged = append(acknowledged, now)

@@ -91,7 +91,7 @@ func (b *bench) with(name string, use func(l *openLedger) error) error {
 func submit(
 	ctx context.Context, client *embedded.Client, texts []string, mode juno.Mode,
 ) error {
-	outcomes, err := client.Submit(ctx, texts, mode, nil)
+	outcomes, err := client.SubmitEach(ctx, texts, mode, nil)
 	if err != nil {
 		return err
 	}

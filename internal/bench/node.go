@@ -125,7 +125,7 @@ func (c *processes) fund(ctx context.Context) error {
 	}
 	// Two calls, because within one a batch that has to be sent twice is overtaken.
 	for _, texts := range [][]string{made, filled} {
-		outcomes, err := c.clients[0].Submit(ctx, texts, juno.Batch, nil)
+		outcomes, err := c.clients[0].SubmitEach(ctx, texts, juno.Batch, nil)
 		if err == nil {
 			err = executed(outcomes)
 		}
@@ -152,7 +152,7 @@ func executed(outcomes []juno.Outcome) error {
 // submit sends one command with the key of a loop, and waits until it was executed.
 func (c *processes) submit(ctx context.Context, loop int, text string) error {
 	k := c.clients[loop%len(c.clients)]
-	outcomes, err := k.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := k.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ func (l *load) pay(ctx context.Context) error {
 		case <-every.C:
 		}
 		begun := time.Now()
-		outcomes, err := l.client.Submit(ctx, texts, juno.Batch, nil)
+		outcomes, err := l.client.SubmitEach(ctx, texts, juno.Batch, nil)
 		if err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func (l *load) settle(ctx context.Context, outcomes []juno.Outcome) error {
 			l.mu.Lock()
 			l.again++
 			l.mu.Unlock()
-			once, err := l.client.SubmitAt(
+			once, err := l.client.SubmitEachAt(
 				ctx,
 				o.Request,
 				[]string{loadPayment},

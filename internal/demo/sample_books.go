@@ -74,7 +74,7 @@ func submitSample(ctx context.Context, ledger *embedded.Ledger, name, text strin
 		return errors.Join(err, outcome.Err)
 	}
 	text, refused := strings.CutPrefix(text, "refused ")
-	outcomes, err := client.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := client.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil {
 		return err
 	}

@@ -136,11 +136,11 @@ type interruptedSigner struct {
 	call func()
 }
 
-func (s interruptedSigner) Submit(
+func (s interruptedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	s.call()
-	return s.Signer.Submit(ctx, texts, mode, progress)
+	return s.Signer.SubmitEach(ctx, texts, mode, progress)
 }
 
 func TestBadTokensKeepThePrevious(t *testing.T) {

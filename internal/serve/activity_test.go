@@ -119,10 +119,10 @@ type pausedSigner struct {
 	pause chan struct{}
 }
 
-func (s pausedSigner) Submit(
+func (s pausedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.Signer.Submit(ctx, texts, mode, progress)
+	outcomes, err := s.Signer.SubmitEach(ctx, texts, mode, progress)
 	s.pause <- struct{}{}
 	s.pause <- struct{}{}
 	if ctx.Err() != nil {

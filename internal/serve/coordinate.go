@@ -50,8 +50,8 @@ type admittedSigner struct {
 
 var _ optional.KeyChecker = admittedSigner{}
 
-// Submit implements postgres.Signer.
-func (s admittedSigner) Submit(
+// SubmitEach implements postgres.Signer.
+func (s admittedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	release, err := s.coordinator.Admit(ctx)
@@ -59,11 +59,11 @@ func (s admittedSigner) Submit(
 		return nil, err
 	}
 	defer release()
-	return s.Signer.Submit(ctx, texts, mode, progress)
+	return s.Signer.SubmitEach(ctx, texts, mode, progress)
 }
 
-// SubmitAt implements postgres.Signer.
-func (s admittedSigner) SubmitAt(
+// SubmitEachAt implements postgres.Signer.
+func (s admittedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
@@ -72,5 +72,5 @@ func (s admittedSigner) SubmitAt(
 		return nil, err
 	}
 	defer release()
-	return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
+	return s.Signer.SubmitEachAt(ctx, first, texts, mode, progress)
 }

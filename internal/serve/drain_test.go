@@ -30,10 +30,10 @@ type slowSigner struct {
 	delay time.Duration
 }
 
-func (s slowSigner) Submit(
+func (s slowSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.Signer.Submit(ctx, texts, mode, progress)
+	outcomes, err := s.Signer.SubmitEach(ctx, texts, mode, progress)
 	select {
 	case <-time.After(s.delay):
 	case <-ctx.Done():

@@ -108,7 +108,7 @@ func (w *world) submit(name, text string) juno.Outcome {
 	c, err := w.ledger.Client(name)
 	w.must(err)
 	_, next := w.ledger.ClientOf(c.KeyID()) // automatic numbers begin at random
-	all, err := c.SubmitAt(w.Context(), next, []string{text}, juno.Single, nil)
+	all, err := c.SubmitEachAt(w.Context(), next, []string{text}, juno.Single, nil)
 	w.must(err)
 	w.must(all[0].Err)
 	w.must(w.ledger.AwaitExecuted(w.Context(), all[0].Index))

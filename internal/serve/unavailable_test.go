@@ -44,7 +44,7 @@ func (l timedOutLedger) Signer(name string) (backend.Signer, error) {
 
 type timedOutSigner struct{ backend.Signer }
 
-func (timedOutSigner) Submit(
+func (timedOutSigner) SubmitEach(
 	ctx context.Context, _ []string, _ juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
 	ctx, cancel := backend.WithWriteTimeout(ctx, 0)

@@ -48,24 +48,24 @@ type loggedSigner struct {
 	book *book
 }
 
-// Submit implements postgres.Signer.
-func (s loggedSigner) Submit(
+// SubmitEach implements postgres.Signer.
+func (s loggedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	sent := submission{client: s.Name(), texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
-		return s.Signer.Submit(ctx, texts, mode, progress)
+		return s.Signer.SubmitEach(ctx, texts, mode, progress)
 	})
 }
 
-// SubmitAt implements postgres.Signer.
-func (s loggedSigner) SubmitAt(
+// SubmitEachAt implements postgres.Signer.
+func (s loggedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	sent := submission{client: s.Name(), first: first, texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
-		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
+		return s.Signer.SubmitEachAt(ctx, first, texts, mode, progress)
 	})
 }
 

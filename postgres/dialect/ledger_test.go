@@ -52,7 +52,7 @@ func newPair(t testing.TB) *pair {
 		"Rent##CODEtransfer(ann->Bob, 12.50 USD)", "rent 'x'##CODEtransfer(ann->été, 0.07 USD)",
 		"transfer(Bob->a_b%, 2 USD)", "transfer(ann->Bob, 7 EUR)",
 	} {
-		outcomes, err := ann.Submit(t.Context(), []string{text}, juno.Single, nil)
+		outcomes, err := ann.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 			t.Fatalf("%s: %+v, %v", text, outcomes, err)
 		}

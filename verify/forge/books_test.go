@@ -78,7 +78,7 @@ func (b *realBooks) send(client string, texts ...string) (applied int) {
 	if len(texts) > 1 && b.rng.IntN(2) == 0 {
 		mode = juno.Batch
 	}
-	all, err := b.clients[client].Submit(b.t.Context(), texts, mode, nil)
+	all, err := b.clients[client].SubmitEach(b.t.Context(), texts, mode, nil)
 	must(b.t, err)
 	for i, o := range all {
 		if o.Err != nil {

@@ -37,7 +37,7 @@ func (w *town) submitAtomic(texts []string, want juno.Status) {
 	ctx, cancel := context.WithTimeout(w.t.Context(), within)
 	defer cancel()
 	began := time.Now()
-	outcomes, err := w.client.Submit(ctx, texts, juno.Atomic, nil)
+	outcomes, err := w.client.SubmitEach(ctx, texts, juno.Atomic, nil)
 	if err != nil {
 		w.fail(err.Error())
 	}

@@ -61,7 +61,8 @@ func TestHealth(t *testing.T) {
 		w.awaitOutput("differs from the archive", "shell", w.Paths[id-1], "-c", "SELECT 1")
 	}
 	w.awaitOutput(takeover.Differs, "status", "--connect", w.dir)
-	out, err := w.connect("bank").Submit(t.Context(), []string{"CreateAccount b"}, juno.Single, nil)
+	out, err := w.connect("bank").SubmitEach(t.Context(), []string{"CreateAccount b"},
+		juno.Single, nil)
 	if err == nil {
 		err = out[0].Err
 	}

@@ -116,7 +116,7 @@ func pay(ctx context.Context, c *client.Client, clients int) []time.Duration {
 		paying.Go(func() {
 			for time.Now().Before(end) {
 				begin := time.Now()
-				outcomes, err := c.Submit(ctx, text, juno.Single, nil)
+				outcomes, err := c.SubmitEach(ctx, text, juno.Single, nil)
 				if err != nil || outcomes[0].Err != nil {
 					continue // the time is over, or the node is busy
 				}

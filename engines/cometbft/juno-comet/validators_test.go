@@ -278,7 +278,7 @@ func (w *town) work(ctx context.Context, i int, c *client.Client) {
 func (w *town) call(ctx context.Context, c *client.Client, n juno.RequestID, text string) {
 	for ctx.Err() == nil {
 		within, cancel := context.WithTimeout(ctx, askedWithin)
-		outcomes, err := c.SubmitAt(within, n, []string{text}, juno.Single, nil)
+		outcomes, err := c.SubmitEachAt(within, n, []string{text}, juno.Single, nil)
 		cancel()
 		if err == nil {
 			err = outcomes[0].Err

@@ -267,7 +267,7 @@ func (l ledger) apply(commands []string) {
 	client, err := l.Client("operator")
 	must(l.b, err)
 	for texts := range slices.Chunk(commands, 2000) {
-		outcomes, err := client.Submit(l.b.Context(), texts, juno.Batch, nil)
+		outcomes, err := client.SubmitEach(l.b.Context(), texts, juno.Batch, nil)
 		must(l.b, err)
 		for i, o := range outcomes {
 			if o.Err != nil || o.Result.Status != juno.StatusOK {

@@ -118,7 +118,7 @@ func postRandom(b *testing.B, l *embedded.Ledger, memo int) {
 	}
 	operator, err := l.Client("operator")
 	must(b, err)
-	outcomes, err := operator.Submit(b.Context(), texts, juno.Batch, nil)
+	outcomes, err := operator.SubmitEach(b.Context(), texts, juno.Batch, nil)
 	must(b, err)
 	if last := outcomes[len(texts)-1]; last.Result.Status != juno.StatusOK {
 		b.Fatalf("%+v", last)

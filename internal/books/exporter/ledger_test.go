@@ -57,7 +57,7 @@ func (b books) do(texts []string, codes ...juno.Code) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	outcomes, err := client.Submit(b.t.Context(), texts, juno.Batch, nil)
+	outcomes, err := client.SubmitEach(b.t.Context(), texts, juno.Batch, nil)
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -124,7 +124,7 @@ func TestPackagesDoNotTrustAPayersClosingTag(t *testing.T) {
 		paths := []string{t.TempDir(), t.TempDir()}
 		first := must(Write(t.Context(), l, paths[0], Options{Period: year}))
 		text := `Post date 2020-12-31 tag "closing" "y" debit "own" 9 EUR, credit "sales" 9 EUR`
-		must(must(l.Client(client)).Submit(t.Context(), []string{text}, juno.Single, nil))
+		must(must(l.Client(client)).SubmitEach(t.Context(), []string{text}, juno.Single, nil))
 		must(Write(t.Context(), l, paths[1],
 			Options{Period: Period{From: 2021_01_01, To: 2021_12_31}, After: first}))
 		alone := must(VerifyChain(t.Context(), paths, Checks{})).String()

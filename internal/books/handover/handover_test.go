@@ -46,7 +46,7 @@ func newLedger(t testing.TB) *embedded.Ledger {
 
 func submit(t testing.TB, l *embedded.Ledger, texts ...string) {
 	t.Helper()
-	for i, o := range must(must(l.Client("bank")).Submit(t.Context(), texts, juno.Batch, nil)) {
+	for i, o := range must(must(l.Client("bank")).SubmitEach(t.Context(), texts, juno.Batch, nil)) {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {
 			t.Fatalf("%.200s: %+v", texts[i], o)
 		}

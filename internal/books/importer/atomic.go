@@ -110,7 +110,7 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 // one.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
 	for round, anyUnknown := 1, false; ; round++ {
-		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
+		outcomes, err := p.ledger.SubmitEach(ctx, c.texts, juno.Atomic, nil)
 		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 		if i >= 0 {
 			err = outcomes[i].Err

@@ -19,8 +19,8 @@ type Ledger interface {
 	// Query must see every command that was acknowledged before it. Calls are concurrent only
 	// after it has reported nearby.Hint.Distant.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
-	// Submit returns an outcome for each text, or an error if it sent none.
-	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
+	// SubmitEach returns an outcome for each text, or an error if it sent none.
+	SubmitEach(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 }
 

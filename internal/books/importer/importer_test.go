@@ -48,7 +48,7 @@ type signed struct {
 	name string
 }
 
-func (s signed) Submit(
+func (s signed) SubmitEach(
 	_ context.Context, texts []string, mode juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
 	submit := func(texts []string) []juno.Outcome { return s.submit(s.name, texts, mode) }
@@ -63,7 +63,7 @@ func (b *bench) submit(name string, texts []string, mode juno.Mode) []juno.Outco
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	outcomes, err := client.Submit(b.t.Context(), texts, mode, nil)
+	outcomes, err := client.SubmitEach(b.t.Context(), texts, mode, nil)
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -19,8 +19,8 @@ type cosigning struct {
 	keys []juno.PrivateKey
 }
 
-// Submit implements typed.Submitter.
-func (c cosigning) Submit(
+// SubmitEach implements typed.Submitter.
+func (c cosigning) SubmitEach(
 	ctx context.Context, texts []string, _ juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
 	commands, err := submit.Commands(texts)

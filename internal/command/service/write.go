@@ -70,7 +70,7 @@ func (c Client) ApplyEach(ctx context.Context, all []api.Command) ([]juno.Outcom
 	if err := c.Rules.Require(ctx, c.Query); err != nil {
 		return nil, err
 	}
-	outcomes, err := c.Sender.Submit(ctx, b.Texts, juno.Batch, nil)
+	outcomes, err := c.Sender.SubmitEach(ctx, b.Texts, juno.Batch, nil)
 	b.Restate(outcomes)
 	return outcomes, cmp.Or(err, typed.Incomplete(outcomes))
 }

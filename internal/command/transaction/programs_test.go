@@ -53,7 +53,7 @@ func (b *bank) Head(context.Context) (juno.Head, error) { return b.Ledger.Head()
 func (b *bank) Submit(
 	ctx context.Context, _ juno.RequestID, texts []string, mode juno.Mode,
 ) ([]juno.Outcome, error) {
-	return must(b.Ledger.Client("bank")).Submit(ctx, texts, mode, nil)
+	return must(b.Ledger.Client("bank")).SubmitEach(ctx, texts, mode, nil)
 }
 
 func (b *bank) do(texts ...string) { must(b.Submit(b.t.Context(), 0, texts, juno.Batch)) }

@@ -85,19 +85,39 @@ func (b *Batch) Send(
 	if err := rules.Require(ctx, query); err != nil || len(b.Texts) == 0 {
 		return nil, err
 	}
-	outcomes, err := to.Submit(ctx, b.Texts, juno.Atomic, nil)
+	outcomes, err := to.SubmitEach(ctx, b.Texts, juno.Atomic, nil)
 	if err != nil {
 		return nil, err
 	}
 	b.Restate(outcomes)
-	for i := range outcomes {
-		if outcomes[i].Err != nil {
-			return outcomes, outcomes[i].Err
+	return outcomes, Unapplied(outcomes, juno.Atomic)
+}
+
+// Unapplied returns an error unless all commands of one call were applied. Like the error of
+// Incomplete, it wraps juno.ErrUnknown if some of them were applied, or may have been.
+func Unapplied(outcomes []juno.Outcome, mode juno.Mode) error {
+	if mode != juno.Atomic {
+		if len(outcomes) == 1 {
+			_, err := Verdict(outcomes[0])
+			return err
+		}
+		if err := Incomplete(outcomes); err != nil {
+			return err
 		}
 	}
-	if i := submit.Culprit(outcomes); i >= 0 {
-		r := &outcomes[i].Result
-		return outcomes, AtEntry(i, Refusal(r))
+	for i := range outcomes {
+		if outcomes[i].Err != nil {
+			return outcomes[i].Err
+		}
 	}
-	return outcomes, nil
+	i := submit.Culprit(outcomes)
+	if i < 0 {
+		return nil
+	}
+	err := AtEntry(i, Refusal(&outcomes[i].Result))
+	applied := func(o juno.Outcome) bool { return o.Result.Status == juno.StatusOK }
+	if mode != juno.Atomic && slices.ContainsFunc(outcomes, applied) {
+		return fmt.Errorf("%w, but other commands were applied: %w", err, juno.ErrUnknown)
+	}
+	return err
 }

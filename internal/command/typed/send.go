@@ -10,8 +10,8 @@ import (
 
 // Submitter signs and submits commands.
 type Submitter interface {
-	// Submit returns an outcome for each text. An error means that nothing was sent.
-	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
+	// SubmitEach returns an outcome for each text. An error means that nothing was sent.
+	SubmitEach(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 }
 
@@ -31,7 +31,7 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
-	outcomes, err := to.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := to.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}

@@ -28,9 +28,9 @@ func running(t *testing.T) *embedded.Ledger {
 	l := must(embedded.Open(dir.Path, embedded.Options{}))
 	t.Cleanup(func() { _ = l.Close() })
 	client, pay := must(l.Client("operator")), slices.Repeat([]string{"transfer(a->b, 1%1)"}, 3)
-	must(client.Submit(t.Context(), pay, juno.Single, nil))
-	must(client.Submit(t.Context(), pay, juno.Batch, nil))
-	must(client.Submit(t.Context(), pay[:2], juno.Single, nil))
+	must(client.SubmitEach(t.Context(), pay, juno.Single, nil))
+	must(client.SubmitEach(t.Context(), pay, juno.Batch, nil))
+	must(client.SubmitEach(t.Context(), pay[:2], juno.Single, nil))
 	return l
 }
 

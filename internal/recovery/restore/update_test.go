@@ -51,7 +51,7 @@ func openBooks(t *testing.T, path string) *books {
 // send submits a batch, and returns once its checkpoint is certified, if it has one.
 func (b *books) send(texts ...string) {
 	before := b.Head().Index
-	must(must(b.Client("operator")).Submit(b.t.Context(), texts, juno.Batch, nil))
+	must(must(b.Client("operator")).SubmitEach(b.t.Context(), texts, juno.Batch, nil))
 	head := b.Head().Index
 	testcluster.Await(b.t, "a certified checkpoint", func() bool {
 		must(b.Certified(b.t.Context()))

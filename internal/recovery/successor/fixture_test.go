@@ -67,7 +67,7 @@ func (w *world) submit(home string, texts ...string) (last juno.Index) {
 	c, err := client.Connect(w.ctx, home, client.Options{})
 	w.check(err)
 	defer c.Close()
-	all, err := c.Submit(w.ctx, texts, juno.Single, nil)
+	all, err := c.SubmitEach(w.ctx, texts, juno.Single, nil)
 	w.check(err)
 	for _, o := range all {
 		if o.Result.Status != juno.StatusOK {

@@ -178,7 +178,7 @@ func stoppedAfterBatch(t *testing.T) (*world, *Source) {
 	w.StartAll()
 	c := must(client.Connect(w.ctx, w.home, client.Options{}))
 	texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
-	last := must(c.Submit(w.ctx, texts, juno.Atomic, nil))[2].Index
+	last := must(c.SubmitEach(w.ctx, texts, juno.Atomic, nil))[2].Index
 	w.Settle()
 	c.Close()
 	for id := juno.NodeID(4); id > 0; id-- { // the leader last, or another one would add an entry
@@ -336,7 +336,7 @@ func testOldNodesReturn(t *testing.T) {
 	old.StopAll()
 	old.StartAll()
 	c := must(client.Connect(w.ctx, oldHome, client.Options{}))
-	o, err := c.Submit(w.ctx, []string{"AdjustAccount cash 1%1"}, juno.Single, nil)
+	o, err := c.SubmitEach(w.ctx, []string{"AdjustAccount cash 1%1"}, juno.Single, nil)
 	if w.check(err); !errors.Is(o[0].Err, juno.ErrHalted) {
 		t.Errorf("a command to the fenced ledger: %+v", o[0])
 	}

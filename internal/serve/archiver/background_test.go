@@ -57,7 +57,8 @@ func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 
 	var acknowledged juno.Index
 	finish, err := f.Start(ledger, func() error {
-		outcomes, err := client.Submit(t.Context(), []string{"CreateAccount a"}, juno.Single, nil)
+		outcomes, err := client.SubmitEach(t.Context(), []string{"CreateAccount a"},
+			juno.Single, nil)
 		if err == nil {
 			acknowledged, err = outcomes[0].Index, outcomes[0].Err
 		}

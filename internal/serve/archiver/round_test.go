@@ -72,7 +72,7 @@ func (s *site) commit() juno.Index {
 	s.must(err)
 	s.accounts++
 	text := fmt.Sprint("CreateAccount a", s.accounts)
-	outcomes, err := client.Submit(s.Context(), []string{text}, juno.Single, nil)
+	outcomes, err := client.SubmitEach(s.Context(), []string{text}, juno.Single, nil)
 	s.must(err)
 	return outcomes[0].Index
 }

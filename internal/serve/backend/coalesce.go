@@ -27,7 +27,7 @@ const (
 	coalesceCostMax = cost.Budget / 2
 )
 
-// Coalesce returns a signer that combines concurrent calls of Submit, each with one command,
+// Coalesce returns a signer that combines concurrent calls of SubmitEach, each with one command,
 // into one batch, because a signature costs a node more than a transfer does. If nothing is in
 // flight, a command is sent at once. Each caller keeps its own outcome and context. Commands of
 // variable cost, such as programs, are always signed alone, so that they cannot use up the
@@ -64,26 +64,26 @@ type write struct {
 	request juno.RequestID // 0 until it is numbered; from then on it may reach the log
 	left    bool           // the caller has stopped waiting
 	outcome juno.Outcome
-	err     error // the error of the whole batch's Submit
+	err     error // the error of the whole batch's SubmitEach
 }
 
 // errCallerLeft stops a batch before it is sent, because it has a command whose caller has
 // already got the error "not sent".
 var errCallerLeft = errors.New("a caller has left the batch")
 
-// Submit implements Signer.
-func (c *coalescer) Submit(
+// SubmitEach implements Signer.
+func (c *coalescer) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	worst, ok := coalescible(texts, mode)
 	if !ok || progress != nil || ctx.Err() != nil {
-		return c.Signer.Submit(ctx, texts, mode, progress)
+		return c.Signer.SubmitEach(ctx, texts, mode, progress)
 	}
 	w := &write{ctx: ctx, text: texts[0]}
 	b := c.join(w, worst)
 	if b == nil {
 		defer c.landed(nil)
-		return c.Signer.Submit(ctx, texts, mode, nil)
+		return c.Signer.SubmitEach(ctx, texts, mode, nil)
 	}
 	select {
 	case <-b.done:
@@ -98,7 +98,7 @@ func (c *coalescer) Submit(
 	// submit it again alone.
 	if o := &w.outcome; o.Result.Code == juno.CodeBatch || errors.Is(o.Err, errCallerLeft) ||
 		submit.NumberUnusable(o.Err) {
-		return c.Signer.Submit(ctx, texts, mode, nil)
+		return c.Signer.SubmitEach(ctx, texts, mode, nil)
 	}
 	return []juno.Outcome{w.outcome}, nil
 }
@@ -227,7 +227,7 @@ func (c *coalescer) send(ctx context.Context, b *batch) {
 		}
 		return nil
 	})
-	outcomes, err := c.Signer.Submit(ctx, texts, mode, nil)
+	outcomes, err := c.Signer.SubmitEach(ctx, texts, mode, nil)
 	c.mu.Lock()
 	for i, w := range b.writes {
 		if w.err = err; err == nil {
@@ -250,10 +250,10 @@ func (c *coalescer) landed(b *batch) {
 	}
 }
 
-// SubmitAt implements Signer. The retry of a single command first waits for the batch that has
+// SubmitEachAt implements Signer. The retry of a single command first waits for the batch that has
 // its number. If the retry reached the log first, that batch never could, and the outcomes of
 // its other callers would stay unknown.
-func (c *coalescer) SubmitAt(
+func (c *coalescer) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
@@ -273,5 +273,5 @@ func (c *coalescer) SubmitAt(
 			return []juno.Outcome{unknown(first, ctx.Err())}, nil
 		}
 	}
-	return c.Signer.SubmitAt(ctx, first, texts, mode, progress)
+	return c.Signer.SubmitEachAt(ctx, first, texts, mode, progress)
 }

@@ -35,7 +35,7 @@ type heldCall struct {
 	release  chan struct{}
 }
 
-func (s *heldSigner) Submit(
+func (s *heldSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
 	commands, err := submit.Commands(texts)
@@ -72,10 +72,10 @@ func (s *heldSigner) Submit(
 	return slices.Repeat([]juno.Outcome{{Err: err}}, len(texts)), nil
 }
 
-func (s *heldSigner) SubmitAt(
+func (s *heldSigner) SubmitEachAt(
 	ctx context.Context, _ juno.RequestID, texts []string, mode juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
-	return s.Submit(ctx, texts, mode, nil)
+	return s.SubmitEach(ctx, texts, mode, nil)
 }
 
 // sent returns the calls so far, once everything waits.
@@ -94,7 +94,7 @@ func (s *heldSigner) sent(t *testing.T, want int) []*heldCall {
 func start(ctx context.Context, s Signer, text string) <-chan juno.Outcome {
 	got := make(chan juno.Outcome, 1)
 	go func() {
-		outcomes, err := s.Submit(ctx, []string{text}, juno.Single, nil)
+		outcomes, err := s.SubmitEach(ctx, []string{text}, juno.Single, nil)
 		if err != nil {
 			outcomes = []juno.Outcome{{Err: err}}
 		}
@@ -145,7 +145,7 @@ func TestCoalesceKeepsCallersApart(t *testing.T) {
 		if !errors.Is(o.Err, juno.ErrUnknown) || o.Request != b.outcomes[0].Request {
 			t.Errorf("canceled in flight: %+v", o)
 		}
-		go func() { _, _ = c.SubmitAt(t.Context(), o.Request, b.texts[:1], juno.Single, nil) }()
+		go func() { _, _ = c.SubmitEachAt(t.Context(), o.Request, b.texts[:1], juno.Single, nil) }()
 		held.sent(t, flightsMax+1) // the retry does not overtake the batch
 		b.outcomes[0].Err, b.outcomes[2].Err = juno.ErrReused, juno.ErrReused
 		b.outcomes[3].Result.Code = juno.CodeBatch
@@ -231,7 +231,7 @@ func TestCoalesceOnLedger(t *testing.T) {
 			o.Request != w.request {
 			t.Errorf("%s as request %d: %+v, %v", w.text, w.request, o, w.err)
 		}
-		again, err := c.SubmitAt(t.Context(), w.request, texts[i:i+1], juno.Single, nil)
+		again, err := c.SubmitEachAt(t.Context(), w.request, texts[i:i+1], juno.Single, nil)
 		if err != nil || !again[0].Replayed || again[0].Index != o.Index {
 			t.Errorf("%s again: %+v, %v", w.text, again, err)
 		}

@@ -259,25 +259,25 @@ type guardedSigner struct {
 // Name implements Signer.
 func (s guardedSigner) Name() string { return s.signer.Name() }
 
-// Submit implements Signer.
-func (s guardedSigner) Submit(
+// SubmitEach implements Signer.
+func (s guardedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
 		return nil, err
 	}
-	return s.signer.Submit(scope.Lift(ctx), texts, mode, progress)
+	return s.signer.SubmitEach(scope.Lift(ctx), texts, mode, progress)
 }
 
-// SubmitAt implements Signer.
-func (s guardedSigner) SubmitAt(
+// SubmitEachAt implements Signer.
+func (s guardedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
 		return nil, err
 	}
-	return s.signer.SubmitAt(scope.Lift(ctx), first, texts, mode, progress)
+	return s.signer.SubmitEachAt(scope.Lift(ctx), first, texts, mode, progress)
 }
 
 // Reserve implements Signer.

@@ -76,7 +76,7 @@ func TestCommandOutlivesTheHolder(t *testing.T) {
 			defer func() { check(s.Close()) }()
 			// A second execution of the first would be refused. The session sends the next itself.
 			for i, text := range []string{"CreateAccount a", "CreateAccount b"} {
-				all, err := s.Submit(t.Context(), []string{text}, juno.Single, nil)
+				all, err := s.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 				check(err)
 				if got := all[0]; got.Err != nil || got.Replayed || got.Result.Code != "" {
 					t.Errorf("%s: %+v", text, got)
@@ -115,7 +115,7 @@ func TestABusySessionYieldsToAService(t *testing.T) {
 	for n, last := 0, false; !last; n++ {
 		last = len(started) > 0
 		text := fmt.Sprint("CreateAccount a", n)
-		all, err := s.Submit(t.Context(), []string{text}, juno.Single, nil)
+		all, err := s.SubmitEach(t.Context(), []string{text}, juno.Single, nil)
 		if err != nil || all[0].Err != nil || all[0].Result.Code != "" {
 			t.Fatalf("command %d: %+v, %v", n, all, err)
 		}

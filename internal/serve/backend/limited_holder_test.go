@@ -35,7 +35,7 @@ func TestLimitedClientReadsAfterWritingThroughTheHolder(t *testing.T) {
 		check(err)
 		defer func() { check(s.Close()) }()
 		check(s.Open())
-		all, err := s.Submit(t.Context(), []string{step.command}, juno.Single, nil)
+		all, err := s.SubmitEach(t.Context(), []string{step.command}, juno.Single, nil)
 		check(err)
 		check(all[0].Err)
 		count := juno.Query{Text: "SELECT count(*) FROM accounts WHERE name LIKE 'kiosk%'"}

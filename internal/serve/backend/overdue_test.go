@@ -35,7 +35,7 @@ func overdueLedger(t *testing.T, more ...string) (path, backup string) {
 	mustSucceed(t, err)
 	ann, err := l.Client("ann")
 	mustSucceed(t, err)
-	_, err = ann.Submit(t.Context(), append([]string{
+	_, err = ann.SubmitEach(t.Context(), append([]string{
 		`Group { Open "a"; Open "b"; Do "AdjustAccount a 100 XXX" }`,
 		`Post ref "r" pending for 5 seconds then capture debit "a" 60 XXX, credit "b" 60 XXX`,
 		`Post ref "h" pending for 6 seconds debit "a" 40 XXX, credit "b" 40 XXX`,

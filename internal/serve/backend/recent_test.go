@@ -20,7 +20,7 @@ func TestARecentTimeIsReadAfterThePauseOfAWriter(t *testing.T) {
 	s, err := OpenSession(Options{}, path, "")
 	check(err)
 	defer s.Close()
-	_, err = s.Submit(t.Context(), []string{`Open "a"`}, juno.Single, nil)
+	_, err = s.SubmitEach(t.Context(), []string{`Open "a"`}, juno.Single, nil)
 	check(err)
 	for _, point := range []string{
 		"", "AS OF (SELECT committed_at FROM commands)",

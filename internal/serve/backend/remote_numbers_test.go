@@ -25,8 +25,8 @@ func TestHighestNumberFollowsTheLog(t *testing.T) {
 	}{{"b", 7, 0}, {"a", 50, 50}, {"b", 90, 50}, {"a", 40, 50}, {"a", 60, 60}} {
 		c, err := ledger.Client(step.client)
 		if err == nil {
-			_, err = c.SubmitAt(t.Context(), step.number, []string{"ObserveAccounts"}, juno.Single,
-				nil)
+			_, err = c.SubmitEachAt(t.Context(), step.number, []string{"ObserveAccounts"},
+				juno.Single, nil)
 		}
 		if err != nil {
 			t.Fatal(err)

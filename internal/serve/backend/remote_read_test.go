@@ -23,7 +23,7 @@ func testReadAtTheEntryOfAnAnswer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	o, err := c.Submit(t.Context(), []string{"CreateAccount a"}, juno.Single, nil)
+	o, err := c.SubmitEach(t.Context(), []string{"CreateAccount a"}, juno.Single, nil)
 	if err != nil || o[0].Err != nil {
 		t.Fatal(o, err)
 	}
@@ -56,7 +56,7 @@ func testHeadOfALocalReadAtAnEarlierEntry(t *testing.T) {
 	}
 	defer c.Close()
 	texts := []string{"CreateAccount a", "CreateAccount b"}
-	o, err := c.Submit(t.Context(), texts, juno.Single, nil)
+	o, err := c.SubmitEach(t.Context(), texts, juno.Single, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,21 +44,21 @@ type remoteSigner struct{ remote *Remote }
 // Name implements Signer.
 func (s remoteSigner) Name() string { return s.remote.As }
 
-// Submit implements Signer.
-func (s remoteSigner) Submit(
+// SubmitEach implements Signer.
+func (s remoteSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.remote.Client.Submit(ctx, texts, mode, progress)
+	outcomes, err := s.remote.Client.SubmitEach(ctx, texts, mode, progress)
 	s.remote.acknowledged(outcomes...)
 	return outcomes, err
 }
 
-// SubmitAt implements Signer.
-func (s remoteSigner) SubmitAt(
+// SubmitEachAt implements Signer.
+func (s remoteSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.remote.Client.SubmitAt(ctx, first, texts, mode, progress)
+	outcomes, err := s.remote.Client.SubmitEachAt(ctx, first, texts, mode, progress)
 	s.remote.acknowledged(outcomes...)
 	return outcomes, err
 }

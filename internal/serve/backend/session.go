@@ -91,8 +91,8 @@ func (s *Session) NextRequest() juno.RequestID { return s.request }
 // Cosigned reports whether commands have cosigners or a gas limit.
 func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
 
-// Submit implements shell.Ledger. A passive backup answers observations without taking over.
-func (s *Session) Submit(
+// SubmitEach implements shell.Ledger. A passive backup answers observations without taking over.
+func (s *Session) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if s.dir.passive() && s.unsigned == nil && onlyObserves(texts...) {
@@ -114,9 +114,9 @@ func (s *Session) Submit(
 	case s.Cosign.Needed():
 		return s.Cosign.Submit(ctx, s, first, texts)
 	case first == 0:
-		return signer.Submit(ctx, texts, mode, progress)
+		return signer.SubmitEach(ctx, texts, mode, progress)
 	}
-	return signer.SubmitAt(ctx, first, texts, mode, progress)
+	return signer.SubmitEachAt(ctx, first, texts, mode, progress)
 }
 
 // Query implements shell.Ledger.

@@ -42,7 +42,7 @@ func TestStandbyIsPassiveUntilASignedWrite(t *testing.T) {
 	_, backup := overdueLedger(t)
 	ctx, unchanged := t.Context(), keepsLog(t, backup)
 	s, ann := openStandby(t, backup)
-	seen, err := ann.Submit(ctx, []string{"ObserveAccount a"}, juno.Single, nil)
+	seen, err := ann.SubmitEach(ctx, []string{"ObserveAccount a"}, juno.Single, nil)
 	if err != nil || !strings.Contains(seen[0].Result.Value, "100") {
 		t.Errorf("observed %+v: %v", seen, err)
 	}
@@ -109,7 +109,7 @@ func TestFeedIDsChangeWithTheTakeover(t *testing.T) {
 			t.Errorf("id %s, with a takeover after entry %d", m.ID(), last)
 		}
 		if m.Last == last {
-			_, err := ann.Submit(ctx, []string{`Open "c"`}, juno.Single, nil)
+			_, err := ann.SubmitEach(ctx, []string{`Open "c"`}, juno.Single, nil)
 			mustSucceed(t, err)
 		} else if m.Last > last {
 			cancel()

@@ -99,22 +99,22 @@ func (s standbySigner) takeOver() (Signer, error) {
 // Name implements Signer.
 func (s standbySigner) Name() string { return s.name }
 
-// Submit implements Signer.
-func (s standbySigner) Submit(
+// SubmitEach implements Signer.
+func (s standbySigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	return s.submit(ctx, texts, func(to Signer) ([]juno.Outcome, error) {
-		return to.Submit(ctx, texts, mode, progress)
+		return to.SubmitEach(ctx, texts, mode, progress)
 	})
 }
 
-// SubmitAt implements Signer.
-func (s standbySigner) SubmitAt(
+// SubmitEachAt implements Signer.
+func (s standbySigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	return s.submit(ctx, texts, func(to Signer) ([]juno.Outcome, error) {
-		return to.SubmitAt(ctx, first, texts, mode, progress)
+		return to.SubmitEachAt(ctx, first, texts, mode, progress)
 	})
 }
 

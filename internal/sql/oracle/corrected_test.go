@@ -57,7 +57,7 @@ func TestAsOfInsideBatch(t *testing.T) {
 	client, err := ledger.Client("operator")
 	check(t, err)
 	pay := `Post memo "` + strings.Repeat("x", 200) + `" debit "bank" 1 EUR, credit "due" 1 EUR`
-	_, err = client.Submit(t.Context(), slices.Repeat([]string{pay}, 600), juno.Atomic, nil)
+	_, err = client.SubmitEach(t.Context(), slices.Repeat([]string{pay}, 600), juno.Atomic, nil)
 	check(t, err)
 	for _, from := range []string{
 		"accounts AS OF 50 WHERE as_of = 50", "accounts WHERE as_of IN (50, 51)",

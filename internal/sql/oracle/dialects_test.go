@@ -61,7 +61,7 @@ func addTags(t *testing.T, ledger *embedded.Ledger) {
 	client, err := ledger.Client("operator")
 	check(t, err)
 	const moves = ` debit "left" 1 JPY, credit "right" 1 JPY`
-	outcomes, err := client.Submit(t.Context(), []string{
+	outcomes, err := client.SubmitEach(t.Context(), []string{
 		`Open "left" kind asset floor none`, `Open "right" kind asset floor none`,
 		`Post tag "due" "2026-3-29" tag "cc" "010"` + moves,
 		`Post tag "due" "2026-03-31" tag "cc" "9.0"` + moves,

@@ -41,7 +41,7 @@ func ledgerWith(t *testing.T, commands []string) string {
 	check(t, err)
 	client, err := ledger.Client("operator")
 	check(t, err)
-	_, err = client.Submit(t.Context(), commands, juno.Batch, nil)
+	_, err = client.SubmitEach(t.Context(), commands, juno.Batch, nil)
 	check(t, errors.Join(err, ledger.Close()))
 	return dir
 }

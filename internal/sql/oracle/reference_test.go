@@ -36,7 +36,7 @@ func TestReference(t *testing.T) {
 					client, err := ledger.Client("operator")
 					check(t, err)
 					texts := []string{laterPayment(written)}
-					_, err = client.Submit(t.Context(), texts, juno.Batch, nil)
+					_, err = client.SubmitEach(t.Context(), texts, juno.Batch, nil)
 					check(t, err)
 				}
 				r, ctx := rand.New(rand.NewPCG(seed, 0)), t.Context()

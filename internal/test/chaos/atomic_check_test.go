@@ -40,7 +40,7 @@ func (p *payroll) watch(ctx context.Context) (stop func()) {
 			for ; running.Err() == nil; pause(running, 4*watchEvery()) {
 				began := time.Now()
 				within, cancel := context.WithTimeout(ctx, roundPatience)
-				err := allApplied(c.Submit(within, text, juno.Single, nil))
+				err := allApplied(c.SubmitEach(within, text, juno.Single, nil))
 				cancel()
 				if err != nil {
 					p.t.Errorf("a payment with %s key: %v", name, err)

@@ -100,7 +100,7 @@ func newPayroll(ctx context.Context, t *testing.T) *payroll {
 	p := &payroll{town: w, t: t, rng: rand.New(rand.NewPCG(*seed, 1))}
 	p.same, p.other = p.connect(ctx, clientName(0)), p.connect(ctx, writer)
 	opened := []string{`Open "payer"`, `Open "payee"`, `Open "left"`, `Open "right"`}
-	if err := allApplied(p.other.Submit(ctx, opened, juno.Atomic, nil)); err != nil {
+	if err := allApplied(p.other.SubmitEach(ctx, opened, juno.Atomic, nil)); err != nil {
 		t.Fatal(err)
 	}
 	p.gateway = startGateway(w, filepath.Join(root, "gateway"))
@@ -259,7 +259,7 @@ func (p *payroll) payRefused(ctx context.Context) {
 	defer cancel()
 	texts := slices.Repeat([]string{`Post debit "payer" 1 XXX, credit "payee" 1 XXX`}, *atomicRows)
 	texts[len(texts)-1] = `Post debit "payer" 1 XXX, credit "payee" 2 XXX`
-	outcomes, err := p.other.Submit(ctx, texts, juno.Atomic, nil)
+	outcomes, err := p.other.SubmitEach(ctx, texts, juno.Atomic, nil)
 	if err != nil {
 		p.t.Fatal(err)
 	}

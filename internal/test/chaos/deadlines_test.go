@@ -101,7 +101,7 @@ func noError(t *testing.T, err error) {
 // submitTimely submits a command, and checks the time that it gets.
 func submitTimely(ctx context.Context, t *testing.T, c *client.Client, text string) juno.Outcome {
 	sent := wallClock()
-	outcomes, err := c.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := c.SubmitEach(ctx, []string{text}, juno.Single, nil)
 	if err != nil || outcomes[0].Err != nil {
 		t.Errorf("%s: %+v, %v", text, outcomes, err)
 		return juno.Outcome{}

@@ -123,7 +123,7 @@ func (h *healing) pay(ctx context.Context, t *testing.T) *sync.WaitGroup {
 			defer every.Stop()
 			for ctx.Err() == nil {
 				begun := time.Now()
-				outcomes, err := h.client.Submit(ctx, texts, juno.Batch, nil)
+				outcomes, err := h.client.SubmitEach(ctx, texts, juno.Batch, nil)
 				if ctx.Err() != nil {
 					return
 				}

@@ -172,7 +172,7 @@ func (l *load) call(ctx context.Context, who int, commands []payment, mode juno.
 	for {
 		within, cancel := context.WithTimeout(ctx, l.patience)
 		var err error
-		outcomes, err = l.handles[who].Submit(within, texts, mode, nil)
+		outcomes, err = l.handles[who].SubmitEach(within, texts, mode, nil)
 		cancel()
 		if err == nil {
 			break
@@ -239,7 +239,7 @@ func (s *submission) ask(
 	if asked%2 == 0 {
 		again, err = s.client.Ask(within, op.request)
 	} else {
-		again, err = s.client.SubmitAt(within, s.first, s.texts, s.mode, nil)
+		again, err = s.client.SubmitEachAt(within, s.first, s.texts, s.mode, nil)
 	}
 	for _, o := range again {
 		if err == nil && o.Request == op.request {

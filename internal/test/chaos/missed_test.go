@@ -68,7 +68,7 @@ func (x *nemesis) fatten(ctx context.Context, bytes int64) error {
 	for range missedWriters {
 		group.Go(func() {
 			for ctx.Err() == nil && written.Load() < bytes {
-				outcomes, err := c.Submit(ctx, texts, juno.Batch, nil)
+				outcomes, err := c.SubmitEach(ctx, texts, juno.Batch, nil)
 				for i := range outcomes {
 					if err == nil && outcomes[i].Err == nil {
 						written.Add(missedText)

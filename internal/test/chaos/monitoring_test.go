@@ -55,7 +55,7 @@ func (x *nemesis) checkMonitoring(ctx context.Context, seed uint64) error {
 	defer c.Close()
 	write := func(ctx context.Context) error {
 		look := payment{read: true}.text()
-		outcomes, err := c.Submit(ctx, []string{look}, juno.Single, nil)
+		outcomes, err := c.SubmitEach(ctx, []string{look}, juno.Single, nil)
 		if err != nil {
 			return err
 		}

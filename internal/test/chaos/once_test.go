@@ -123,7 +123,7 @@ func (a *application) start(ctx context.Context, w *town) (err error) {
 		texts = append(texts, fmt.Sprintf("Open %q", account(i)))
 	}
 	for _, text := range texts {
-		o, err := a.client.Submit(ctx, []string{text}, juno.Single, nil)
+		o, err := a.client.SubmitEach(ctx, []string{text}, juno.Single, nil)
 		if err != nil || o[0].Err != nil || o[0].Result.Status != juno.StatusOK {
 			return fmt.Errorf("%s: %+v, %v", text, o, err)
 		}

@@ -268,7 +268,7 @@ func (k *worker) tipByClient(ctx context.Context) {
 	o := k.tip()
 	within, cancel := context.WithTimeout(ctx, k.any().patience())
 	defer cancel()
-	got, err := k.client.Submit(within, []string{o.text()}, juno.Single, nil)
+	got, err := k.client.SubmitEach(within, []string{o.text()}, juno.Single, nil)
 	switch {
 	case err != nil:
 	case errors.Is(got[0].Err, juno.ErrUnknown):

@@ -87,7 +87,7 @@ func (x *nemesis) flood(ctx context.Context, long time.Duration) {
 				within, cancel := context.WithTimeout(ctx, floodPatience)
 				if i%2 == 0 {
 					look := payment{account: i % accounts, read: true}.text()
-					_, _ = c.Submit(within, []string{look}, juno.Single, nil)
+					_, _ = c.SubmitEach(within, []string{look}, juno.Single, nil)
 				} else if rows, err := c.Query(within, juno.Query{
 					Text: "SELECT sum(delta) FROM accounts_history",
 				}, client.Quorum); err == nil {

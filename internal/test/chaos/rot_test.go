@@ -105,7 +105,7 @@ func (x *nemesis) prepareRot(ctx context.Context, l *load, sealed bool) error {
 		for i := range 100 {
 			texts = append(texts, fmt.Sprintf(`transfer(x->y, 1%%1, "%d.%d%s")`, batch, i, memo))
 		}
-		if _, err := l.handles[0].Submit(ctx, texts, juno.Batch, nil); err != nil {
+		if _, err := l.handles[0].SubmitEach(ctx, texts, juno.Batch, nil); err != nil {
 			return err
 		}
 	}

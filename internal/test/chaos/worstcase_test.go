@@ -90,7 +90,7 @@ func mustApply(t *testing.T, c *client.Client, texts ...string) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*testcluster.Timeout)
 	defer cancel()
 	for _, text := range texts {
-		o, err := c.Submit(ctx, []string{text}, juno.Single, nil)
+		o, err := c.SubmitEach(ctx, []string{text}, juno.Single, nil)
 		if err != nil || o[0].Err != nil || o[0].Result.Status != juno.StatusOK {
 			t.Fatalf("%.60s: %+v, %v", text, o, err)
 		}
@@ -177,7 +177,7 @@ func texts(r *rand.Rand) []string {
 }
 
 func (a *assault) submit(ctx context.Context, texts []string, mode juno.Mode) {
-	outcomes, err := a.eve.Submit(ctx, texts, mode, nil)
+	outcomes, err := a.eve.SubmitEach(ctx, texts, mode, nil)
 	if err != nil && ctx.Err() == nil {
 		a.t.Logf("worst-case commands: %v", err)
 	}

@@ -172,7 +172,7 @@ func mixedBooks(t *testing.T, old, now program, commands []string) (*cluster, *c
 	bank, err := client.Connect(t.Context(), c.dir, client.Options{Name: "bank"})
 	check(t, err)
 	t.Cleanup(func() { bank.Close() })
-	_, err = bank.Submit(t.Context(), commands, juno.Batch, nil)
+	_, err = bank.SubmitEach(t.Context(), commands, juno.Batch, nil)
 	check(t, err)
 	return c, bank
 }

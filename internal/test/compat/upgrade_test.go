@@ -99,7 +99,7 @@ func submit(t *testing.T, dir, client string, texts []string) {
 	defer l.Close()
 	c, err := l.Client(client)
 	check(t, err)
-	_, err = c.Submit(t.Context(), texts, juno.Batch, nil)
+	_, err = c.SubmitEach(t.Context(), texts, juno.Batch, nil)
 	check(t, err)
 }
 

@@ -15,8 +15,8 @@ import (
 // goClient is what embedded.Client and client.Client have in common.
 type goClient interface {
 	typedClient
-	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
-	SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
+	SubmitEach(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
+	SubmitEachAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
 		[]juno.Outcome, error)
 }
 
@@ -68,9 +68,9 @@ func (f goFront) do(ctx context.Context, r request) answer {
 	var outcomes []juno.Outcome
 	var err error
 	if r.number == 0 {
-		outcomes, err = f.client.Submit(ctx, []string{r.command}, juno.Single, nil)
+		outcomes, err = f.client.SubmitEach(ctx, []string{r.command}, juno.Single, nil)
 	} else {
-		outcomes, err = f.client.SubmitAt(ctx, r.number, []string{r.command}, juno.Single, nil)
+		outcomes, err = f.client.SubmitEachAt(ctx, r.number, []string{r.command}, juno.Single, nil)
 	}
 	if err != nil {
 		return goError(err)

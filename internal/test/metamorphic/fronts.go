@@ -64,7 +64,7 @@ func runGo(w *world, client string, texts []string) ([][]string, error) {
 }
 
 func (w *world) submit(client string, texts []string, mode juno.Mode) error {
-	outcomes, err := must(w.backend(client).Signer(client)).Submit(w.ctx, texts, mode, nil)
+	outcomes, err := must(w.backend(client).Signer(client)).SubmitEach(w.ctx, texts, mode, nil)
 	for _, o := range outcomes {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {
 			err = errors.Join(err,

@@ -99,7 +99,7 @@ func (w *world) wantHalted(path string, want bool, old *juno.ModeChange) {
 		if !want {
 			_ = l.Halt(old) // the command shows whether it was obeyed
 		}
-		all, err := must(l.Client(operator)).Submit(w.ctx, []string{noEffect}, juno.Single, nil)
+		all, err := must(l.Client(operator)).SubmitEach(w.ctx, []string{noEffect}, juno.Single, nil)
 		check(errors.Join(err, l.Close()))
 		if err := all[0].Err; errors.Is(err, juno.ErrHalted) != want || !want && err != nil {
 			haltLasts.failf("a command to %s: %v; want halted: %t", filepath.Base(path), err, want)

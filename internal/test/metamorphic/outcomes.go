@@ -130,7 +130,7 @@ func (w *world) goPayer(mode juno.Mode, others int) payer {
 	return func(reference string) (told, any) {
 		texts := slices.Repeat([]string{noEffect}, 1+others)
 		texts[0] = paymentText(client, reference)
-		outcomes, err := signer.Submit(w.ctx, texts, mode, nil)
+		outcomes, err := signer.SubmitEach(w.ctx, texts, mode, nil)
 		if err != nil {
 			return toldOf(juno.Outcome{}, err)
 		}

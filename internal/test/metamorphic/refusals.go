@@ -98,7 +98,7 @@ func (w *world) expectUndone(client string, applying []string, refused string) {
 
 // outcomes sends commands that must reach the log.
 func (w *world) outcomes(client string, texts []string, mode juno.Mode) []juno.Outcome {
-	all := must(must(w.backend(client).Signer(client)).Submit(w.ctx, texts, mode, nil))
+	all := must(must(w.backend(client).Signer(client)).SubmitEach(w.ctx, texts, mode, nil))
 	for _, o := range all {
 		check(o.Err)
 	}

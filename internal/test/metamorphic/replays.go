@@ -31,7 +31,7 @@ func (w *world) checkReplays(s script) {
 // replayTogether sends commands that were applied up to an entry as a batch, and then as a group.
 func (w *world) replayTogether(client string, commands []command, head juno.Index) {
 	resend := func(mode juno.Mode, texts ...string) []juno.Outcome {
-		outcomes := must(must(w.backend(client).Signer(client)).Submit(w.ctx, texts, mode, nil))
+		outcomes := must(must(w.backend(client).Signer(client)).SubmitEach(w.ctx, texts, mode, nil))
 		for i, o := range outcomes {
 			if o.Err != nil || o.Result.Status != juno.StatusOK || !o.Replayed || o.Index > head {
 				replays.failf("%s\nhas the outcome %+v", texts[i], o)

@@ -66,9 +66,9 @@ func (s *session) Submit(
 		f()
 	}
 	if first != 0 {
-		return must(s.Signer(s.client)).SubmitAt(ctx, first, texts, mode, nil)
+		return must(s.Signer(s.client)).SubmitEachAt(ctx, first, texts, mode, nil)
 	}
-	return must(s.Signer(s.client)).Submit(ctx, texts, mode, nil)
+	return must(s.Signer(s.client)).SubmitEach(ctx, texts, mode, nil)
 }
 
 func (s *session) begin(level txn.Isolation) {

@@ -31,7 +31,7 @@ func (l *life) submit(texts ...string) error {
 	l.check(err)
 	ctx, cancel := context.WithTimeout(l.Context(), time.Minute)
 	defer cancel()
-	outcomes, err := signer.Submit(ctx, texts, oneOf(l.Rand, juno.Single, juno.Batch), nil)
+	outcomes, err := signer.SubmitEach(ctx, texts, oneOf(l.Rand, juno.Single, juno.Batch), nil)
 	for _, o := range outcomes {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {
 			return fmt.Errorf("not applied: %+v: %w", o, cmp.Or(o.Err, err))

@@ -74,7 +74,7 @@ func sqlWays(send func(p *payment, text string, args []string) verdict) (all []w
 
 // goClient is what embedded.Client and client.Client have in common.
 type goClient interface {
-	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
+	SubmitEach(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
 	Post(context.Context, juno.JournalEntry) (juno.Outcome, error)
 	PostAll(context.Context, []juno.JournalEntry) ([]juno.Outcome, error)
 	Call(context.Context, string, ...juno.Value) (juno.Outcome, error)
@@ -91,7 +91,7 @@ func goVerdict[T any](_ T, err error) verdict {
 
 func (w *world) goWays(c goClient, mode juno.Mode) []way {
 	all := textWays(false, func(_ *payment, text string) verdict {
-		outcomes, err := c.Submit(w.ctx, []string{text}, mode, nil)
+		outcomes, err := c.SubmitEach(w.ctx, []string{text}, mode, nil)
 		if err != nil || outcomes[0].Err != nil {
 			return failure(fmt.Sprint(outcomes, err))
 		}

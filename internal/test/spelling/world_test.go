@@ -63,7 +63,7 @@ func (w *world) must(err error) {
 
 // operate applies a command of the operator.
 func (w *world) operate(text string) {
-	outcomes, err := w.operator.Submit(w.ctx, []string{text}, juno.Single, nil)
+	outcomes, err := w.operator.SubmitEach(w.ctx, []string{text}, juno.Single, nil)
 	if err != nil || outcomes[0].Result.Status != juno.StatusOK {
 		w.t.Fatalf("%s: %+v, %v", text, outcomes, err)
 	}

@@ -197,7 +197,7 @@ func (h *history) pay() {
 	ctx, cancel := context.WithTimeout(h.Context(), testcluster.Timeout)
 	defer cancel()
 	n := h.begun.Add(1)
-	if err := applied(h.payer.Submit(ctx, []string{payment}, juno.Single, nil)); err != nil {
+	if err := applied(h.payer.SubmitEach(ctx, []string{payment}, juno.Single, nil)); err != nil {
 		h.Errorf("payment %d: %v", n, err)
 	}
 	h.see(n)

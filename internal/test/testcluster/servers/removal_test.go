@@ -50,7 +50,8 @@ func TestRemovalUnderLoad(t *testing.T) {
 		signer, err := port.Signer(fmt.Sprint("client", int(id)))
 		r.check(err)
 		write := func(name string) error {
-			return applied(signer.Submit(ctx, []string{"CreateAccount " + name}, juno.Single, nil))
+			return applied(signer.SubmitEach(ctx, []string{"CreateAccount " + name},
+				juno.Single, nil))
 		}
 		r.check(write("first"))
 

@@ -43,12 +43,13 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 		var done atomic.Bool
 		var payers sync.WaitGroup
 		text := func() string { return fmt.Sprint("CreateAccount a", sent.Add(1)) }
-		r.check(applied(gateway.Submit(ctx, []string{text()}, juno.Single, nil)))
+		r.check(applied(gateway.SubmitEach(ctx, []string{text()}, juno.Single, nil)))
 		for _, mode := range []juno.Mode{juno.Single, juno.Batch, juno.Atomic} {
 			pause := r.upTo(200 * time.Millisecond)
 			payers.Go(func() {
 				for ; !done.Load(); <-time.After(pause) {
-					errWrite := applied(gateway.Submit(ctx, []string{text(), text()}, mode, nil))
+					errWrite := applied(gateway.SubmitEach(ctx, []string{text(), text()},
+						mode, nil))
 					_, errRead := number(gateway.Query(ctx, count))
 					if errWrite != nil || errRead != nil {
 						r.Errorf("write: %v; read: %v", errWrite, errRead)
@@ -90,7 +91,7 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 		r.check(err)
 		<-time.After(5 * time.Second)
 		_, errRead := gateway.Query(ctx, count)
-		errWrite := applied(gateway.Submit(ctx, []string{text()}, juno.Single, nil))
+		errWrite := applied(gateway.SubmitEach(ctx, []string{text()}, juno.Single, nil))
 		for _, err := range []error{errRead, errWrite, <-inFlight} {
 			if !errors.Is(err, juno.ErrSigner) || !strings.Contains(err.Error(), "revoked") {
 				r.Errorf("with a revoked key: %v", err)

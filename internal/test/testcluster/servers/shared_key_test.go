@@ -88,8 +88,8 @@ func TestRotationOfASharedKey(t *testing.T) {
 		defer payers.Wait()
 		defer done.Store(true)
 		text := func() string { return fmt.Sprint("CreateAccount a", sent.Add(1)) }
-		r.check(applied(first.Submit(ctx, []string{text()}, juno.Single, nil)))
-		for i, submit := range []submitFunc{first.Submit, second.Submit, own.Submit} {
+		r.check(applied(first.SubmitEach(ctx, []string{text()}, juno.Single, nil)))
+		for i, submit := range []submitFunc{first.SubmitEach, second.SubmitEach, own.SubmitEach} {
 			for _, mode := range []juno.Mode{juno.Single, juno.Atomic} {
 				pause := 100*time.Millisecond + r.upTo(300*time.Millisecond)
 				payers.Go(func() {
@@ -133,7 +133,7 @@ func TestWriteAwaitsALateKey(t *testing.T) {
 		s, ctx := newSharedKey(r), r.Context()
 		late := s.gateway(s.paths[1])
 		write := func(text string) error {
-			return applied(late.Submit(ctx, []string{text}, juno.Single, nil))
+			return applied(late.SubmitEach(ctx, []string{text}, juno.Single, nil))
 		}
 		r.check(write("CreateAccount a"))
 		s.rotate(s.paths[0], "")
@@ -179,12 +179,12 @@ func TestKeyChangeWhoseNumberIsTaken(t *testing.T) {
 		gateway, err := client.Connect(ctx, s.cluster.Paths[0], bank)
 		r.check(err)
 		defer gateway.Close()
-		r.check(applied(gateway.Submit(ctx, []string{"CreateAccount a"}, juno.Single, nil)))
+		r.check(applied(gateway.SubmitEach(ctx, []string{"CreateAccount a"}, juno.Single, nil)))
 
 		first, err := keys.Register(ctx, "shop", juno.RoleClient)
 		r.check(err)
 		taken, texts := first.Request+1, []string{"CreateAccount b"}
-		r.check(applied(gateway.SubmitAt(ctx, taken, texts, juno.Single, nil)))
+		r.check(applied(gateway.SubmitEachAt(ctx, taken, texts, juno.Single, nil)))
 		rotation, err := keys.Rotate(ctx)
 		if err != nil || rotation.Result.Status != juno.StatusOK || rotation.Request <= taken {
 			r.Errorf("after the gateway took number %d, the rotation gives %+v, %v", taken,

@@ -117,7 +117,7 @@ func (s *site) submit(to *Cluster, n int) error {
 	if err != nil || n == 0 {
 		return err
 	}
-	return applied(c.Submit(s.Context(), slices.Repeat([]string{payment}, n), juno.Single, nil))
+	return applied(c.SubmitEach(s.Context(), slices.Repeat([]string{payment}, n), juno.Single, nil))
 }
 
 // setOutage puts a file in the place of the archive's directory, or undoes that.
