@@ -59,9 +59,10 @@ func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.Balanc
 //
 // If only a pending entry has the reference, the error wraps juno.ErrPending, unless that is a
 // scheduled payment which the ledger has captured at its deadline. A limited client cannot see who
-// else has signed an entry, so it must leave client empty to find incoming payments.
+// else has signed an entry, so it must leave client empty to find incoming payments; naming the
+// payer is an error.
 func (c *Client) Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error) {
-	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0, nil)
+	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0)
 	return entries, err
 }
 

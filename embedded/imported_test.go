@@ -81,7 +81,7 @@ func TestLookupWithoutEarlyEntries(t *testing.T) {
 		node := func(_ context.Context, q juno.Query) (juno.Rows, error) {
 			return l.Query(reader, q)
 		}
-		found, _, err := typed.Lookup(t.Context(), node, c.reference, c.client, 0, nil)
+		found, _, err := typed.Lookup(t.Context(), node, c.reference, c.client, 0)
 		_, missing := sqlquery.AsMissingHistory(err)
 		if len(found) != c.found || missing != c.unknown || err != nil && !missing {
 			t.Errorf("%+v: %d entries, %v", c, len(found), err)

@@ -62,7 +62,7 @@ func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.Balanc
 // captured as scheduled. A limited client sees no other signer, so it finds incoming payments only
 // with an empty client.
 func (c *Client) Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error) {
-	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0, nil)
+	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0)
 	return entries, err
 }
 

@@ -201,7 +201,7 @@ func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
 		return bad("Want the parameter reference", "POST /v1/query reads the table journal.")
 	}
 	found, index, err := typed.Lookup(r.Context(), g.queryOf(w, r), given.Get("reference"),
-		given.Get("client"), at, func(text string) { w.Header().Add(warningHeader, text) })
+		given.Get("client"), at)
 	if err != nil {
 		return err
 	}

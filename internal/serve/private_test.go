@@ -225,7 +225,9 @@ func TestLimitedTokensCannotTellTwoLedgersApart(t *testing.T) {
 	a.want(a.fetch("till", "GET /v1/entries?payload=1&follow=1"), "403\n")
 	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1"), `"credit":"5"`)
 	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1"), `"client":null`)
-	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1&client=bank"), "omit client")
+	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1&client=bank"), "400\n", "omit client")
+	a.want(a.fetch("reader", "GET /v1/journal?reference=unused&client=bank"), `"entries":[]`)
+	a.want(a.fetch("till", "GET /v1/journal?reference=inv-1&client=shop"), `"entries":[]`)
 	a.want(a.exec(a.session("reader"), "SELECT * FROM proofs"), "42501")
 
 	// No route that reads may be missing from the comparison.

@@ -126,10 +126,9 @@ func AmountOf(v juno.Value, err *error) juno.Amount {
 // Lookup returns the entries with a reference in the order of the log, and the index at which they
 // were read. Without a client it returns the entries of all clients. The reference of a group
 // stands for all its entries. The error is juno.ErrPending if only a pending entry has the
-// reference. warn, unless nil, is called if a limited reader names another client and finds
-// nothing, which then proves nothing.
+// reference.
 func Lookup(
-	ctx context.Context, query Query, reference, client string, at juno.Index, warn func(string),
+	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (found []juno.PostedEntry, read juno.Index, err error) {
 	if err := juno.CheckName(reference); err != nil {
 		return nil, 0, invalid("reference", err)
@@ -160,15 +159,32 @@ func Lookup(
 	// A limited reader does not see the references of other clients' pending entries, so look for
 	// such an entry directly.
 	if len(found) == 0 && !pending && limited {
-		pending, err = seesPending(ctx, query, reference, client, read)
-		if client != "" && warn != nil && !isReader(ctx, query, client) {
-			warn("a limited reader cannot see which other client has signed an entry: omit client")
+		if err = checkSignerVisible(ctx, query, "journal", reference, client, read); err == nil {
+			pending, err = seesPending(ctx, query, reference, client, read)
 		}
 	}
 	if len(found) == 0 && pending {
 		err = fmt.Errorf("%q: %w", reference, juno.ErrPending)
 	}
 	return found, read, err
+}
+
+// checkSignerVisible is called when a lookup has found no entry of a client in a table. It returns
+// an error if that proves nothing, because the reader sees an entry with the reference but not who
+// has signed it.
+func checkSignerVisible(
+	ctx context.Context, query Query, table, reference, client string, at juno.Index,
+) error {
+	if client == "" || isReader(ctx, query, client) {
+		return nil
+	}
+	hidden, _, err := query.All(ctx, at, "SELECT 1 FROM "+table+
+		" WHERE reference = ? AND actor IS NULL LIMIT 1", juno.TextValue(reference))
+	if err != nil || len(hidden) == 0 {
+		return err
+	}
+	return invalid("client", errors.New("an entry has the reference, but a limited reader cannot "+
+		"see which other client has signed it: omit client"))
 }
 
 // byReference selects a reference of one client, or of all if that is empty.

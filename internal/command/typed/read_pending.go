@@ -25,8 +25,11 @@ func LookupPending(
 	heads, read, err := query.All(ctx, at, "SELECT actor, holder, state, scheduled, expires_at, "+
 		"memo, tags, log_index, committed_at, ended_index, error_code FROM pending_entries"+
 		byReference+" ORDER BY log_index", args...)
-	if err != nil || len(heads) == 0 {
+	if err != nil {
 		return nil, read, err
+	}
+	if len(heads) == 0 {
+		return nil, read, checkSignerVisible(ctx, query, "pending_entries", reference, client, read)
 	}
 	lines, _, err := query.All(ctx, read, "SELECT actor, account, side, currency, amount, "+
 		"captured, released FROM pending_postings"+byReference, args...)
