@@ -1,5 +1,6 @@
 """Checks psycopg 2."""
 
+import contextlib
 import datetime
 import decimal
 import io
@@ -83,7 +84,8 @@ def copy():
 
 
 def insert():
-    with session(autocommit=True) as conn, conn.cursor() as cur:
+    # "with conn" would begin a transaction despite autocommit, which cannot return log_index.
+    with contextlib.closing(session(autocommit=True)) as conn, conn.cursor() as cur:
         cur.execute(checks.INSERT)
         first = [row[1] for row in cur.fetchall()]
         cur.execute("INSERT INTO transfers (source, target, amount, currency) VALUES (%s, %s, %s, %s)",
