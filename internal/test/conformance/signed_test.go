@@ -115,7 +115,8 @@ func payInEverySpelling(t *testing.T, dir string) {
 	}
 	conn, err := pgconn.Connect(t.Context(), "postgresql://test@"+pg+"/juno?sslmode=disable")
 	check(t, err)
-	for _, text := range append([]string{numbered(block)}, statements...) {
+	const mode = "SET juno.transactions = strict"
+	for _, text := range append([]string{mode, numbered(block)}, statements...) {
 		_, err := conn.Exec(t.Context(), unique(text)).ReadAll()
 		check(t, err)
 	}
