@@ -359,15 +359,13 @@ func (e *Engine) begin(
 		limited: scope.From(ctx).Limited(), shared: q.Shared,
 		fromLog: b.fromLog || p.substitute != nil,
 		transit: b.transit, limits: &e.limits, written: b.written, provisional: b.pending,
+		overdue: b.overdue,
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding = rebuildingError(e.source)
 	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
 		r.warnings.Warn(text)
-	}
-	if b.overdue {
-		r.warnings.Warn(warnDeadlines)
 	}
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err

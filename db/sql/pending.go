@@ -119,6 +119,11 @@ func (r *run) presentOf(t *tableInfo) juno.Index {
 	if t.evidence || t.local {
 		return r.head.Index
 	}
+	// No deadline changes these tables, and a front end reads them before the write that would
+	// record the deadlines.
+	if r.overdue && !r.provisional && (t.name == "settings" || t.name == "currencies") {
+		return r.head.Index
+	}
 	return r.present().Index
 }
 
@@ -130,7 +135,7 @@ func (r *run) isPending(n int64) bool {
 // holdPending keeps the view of the uncommitted entries open for the whole statement, so that their
 // memory is counted only once.
 func (r *run) holdPending() error {
-	if !r.pending {
+	if !r.pending || r.overdue {
 		return nil
 	}
 	_, err := r.view(r.present().Index)

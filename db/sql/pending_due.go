@@ -2,6 +2,7 @@ package sql
 
 import (
 	"context"
+	"fmt"
 
 	"juno"
 	"juno/internal/query"
@@ -17,8 +18,13 @@ import (
 // deadlinesShare divides a statement's memory: the writes of these entries may take an eighth.
 const deadlinesShare = 8
 
-const warnDeadlines = "more deadlines have passed than one query can process, so the later " +
-	"pending entries are shown as pending; any write to the ledger ends them"
+// refuseOverdue is the error for reading the present if those entries could not process all passed
+// deadlines. The other pending entries would still be shown as pending, and their money as held.
+func refuseOverdue(head juno.Index) error {
+	hint := fmt.Sprintf("juno snapshot create DIR records them; AS OF %d reads a table as it was "+
+		"before they passed", head)
+	return refuseAs(stateLimit, hint, "more deadlines have passed than one query can process")
+}
 
 // passDeadlines extends a basis by the entries that process the deadlines up to the time t.
 func (e *Engine) passDeadlines(ctx context.Context, b *basis, t juno.Millis) error {

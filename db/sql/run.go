@@ -33,6 +33,7 @@ type run struct {
 	// provisional is set if the uncommitted entries include the writes of a transaction, whose log
 	// indexes another writer can take. It is false for passed deadlines alone (pending_due.go).
 	provisional bool
+	overdue     bool        // see basis.overdue
 	limited     bool        // its reader has a scope, see access.go
 	settled     juno.Millis // no further entry of this time or before can be committed
 	pinned      bool        // the caller chose the head
@@ -178,6 +179,9 @@ func (r *run) findIndex(n int64) (juno.Index, error) {
 
 // view opens the state at an index, or finds it open. The caller releases it.
 func (r *run) view(at juno.Index) (*openView, error) {
+	if r.overdue && at > r.head.Index {
+		return nil, refuseOverdue(r.head.Index)
+	}
 	oldest := -1
 	for i, v := range r.views {
 		v.last++
