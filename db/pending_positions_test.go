@@ -76,6 +76,17 @@ SELECT reference FROM $t WHERE log_index IS NOT NULL => a;
 SELECT max(log_index) - $i FROM transfers WHERE log_index IS NOT NULL => 0;
 SELECT reference FROM transfers WHERE log_index IS NULL OR log_index = $i ORDER BY 1 => a;b;c;
 SELECT log_index::text, as_of::text FROM transfers WHERE reference = 'b' => |;
+SELECT fixed(log_index - $i, 0), fixed(amount, 1) FROM $t => 0|1.0;|2.0;|3.0;
+SELECT log_index - $i FROM $t EXCEPT SELECT 7 => $refused
+SELECT log_index::text FROM $t INTERSECT SELECT log_index::text FROM journal => $refused
+SELECT n FROM $t, unnest(ARRAY[log_index - $i]) u(n) => $refused
+WITH RECURSIVE r(n) AS (SELECT max(log_index) FROM $t UNION SELECT n - 2 FROM r WHERE n > 3) ` +
+	`SELECT n FROM r => $refused
+WITH RECURSIVE r(n) AS (SELECT $i::bigint UNION SELECT log_index FROM r JOIN transfers ` +
+	`ON log_index = n + 1) SELECT n - $i FROM r => 0;;;
+SELECT count(*) FROM (SELECT log_index - $i FROM $t EXCEPT SELECT 0) s => 2;
+SELECT reference FROM $t, unnest(ARRAY[log_index - $i]) u(n) WHERE n = 1 => b;
+SELECT n FROM $t, unnest(ARRAY[amount]) u(n) => 1;2;3;
 SELECT count(*) FROM transfers WHERE transfer_id = ($i + 1)::text || '.0' => 0;
 SELECT count(DISTINCT transfer_id), count(DISTINCT payment_id) FROM $t => 3|3;
 SELECT reference, log_index - $i FROM $t ORDER BY 2 DESC => c|;b|;a|0;
@@ -110,6 +121,9 @@ func TestProvisionalPositionsInResults(t *testing.T) {
 	cases := strings.ReplaceAll(outputCases, "$t",
 		"(SELECT * FROM transfers WHERE log_index >= $i) t")
 	cases = strings.ReplaceAll(cases, "$i", fmt.Sprint(at))
+	cases = strings.ReplaceAll(cases, "$refused", "error: "+
+		"a result is computed from log indexes that are not known before COMMIT "+
+		"(run the query before the transaction's first write, or after COMMIT)")
 	for _, dialect := range bothDialects {
 		ask := func(text string) string {
 			r := sqlquery.Request{Query: juno.Query{Text: text}, Writes: &w}

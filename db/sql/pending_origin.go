@@ -3,6 +3,7 @@ package sql
 import (
 	"cmp"
 
+	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -121,7 +122,26 @@ func (o *origins) ofColumn(s *tree.Source, i int) origin {
 	if t := o.tableOf(s); t != nil && t.isProvisional(t.column(s.Columns[i].Name)) {
 		return isIndex
 	}
+	// The rows of a function such as unnest or json_each are computed from its arguments.
+	for _, a := range inputsOf(s) {
+		if o.ofExpr(a, nil) != independent {
+			return computed
+		}
+	}
 	return independent
+}
+
+// inputsOf returns the arguments of a function in FROM, unless they only select rows of the ledger.
+func inputsOf(s *tree.Source) []*tree.Expr {
+	if s.Call != nil {
+		return []*tree.Expr{s.Call}
+	}
+	if len(s.Args) > 0 {
+		if t := schema.Ledger(s.Table.Name); t != nil && t.Flags&schema.Foreign != 0 {
+			return s.Args
+		}
+	}
+	return nil
 }
 
 // tableOf returns the table of the ledger that a source reads, or nil.
@@ -148,7 +168,7 @@ func isExtreme(e *tree.Expr) bool {
 
 // passesValue reports whether the value of the i-th operand is taken to show in the value of an
 // expression. Operands that only select or count are not, like the index in balance(account,
-// log_index). Nor are the operands of any other function that reads the ledger, including fixed.
+// log_index). Of the functions that read the ledger, only fixed and hopper can return an operand.
 func passesValue(e *tree.Expr, i int) bool {
 	isElse := i == len(e.Args)-1
 	// The operands of OpCase are pairs of a condition and a result, and then the ELSE. OpSwitch has
@@ -159,7 +179,10 @@ func passesValue(e *tree.Expr, i int) bool {
 	case tree.OpSwitch:
 		return i > 0 && i%2 == 0 || isElse
 	case tree.OpCall:
-		return e.Func.Name != "count" && e.Func.Flags&types.ReadsLedger == 0
+		if e.Func.Flags&types.ReadsLedger != 0 {
+			return e.Func.Name == "fixed" || e.Func.Name == "hopper"
+		}
+		return e.Func.Name != "count"
 	}
 	return e.Op != tree.OpGrouping
 }

@@ -15,7 +15,8 @@ import (
 // The statement itself keeps computing with the indexes, and an added outer SELECT masks its
 // results. An index is recognized there by its value, which is after the head. A computed value,
 // such as log_index * 2, is not. So the query that computes it gets an additional column with its
-// masked copy, here mask_index(log_index) * 2, and the outer SELECT shows that column.
+// masked copy, here mask_index(log_index) * 2, and the outer SELECT shows that column. Where no such
+// column can be added, the statement is refused, since its result would differ after the commit.
 
 var (
 	// maskIndex returns NULL for a provisional index, and any other integer unchanged.
@@ -45,6 +46,7 @@ type masker struct {
 	ownRows
 	copies  map[*tree.Expr]*tree.Expr
 	columns map[output]int // the position of the masked copy in its query
+	failed  bool           // some result has no masked copy
 }
 
 // maskProvisional rewrites a statement that reads uncommitted entries.
@@ -66,6 +68,10 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	outer := selectFrom(s.Query)
 	for i, e := range outer.Select.Results {
 		outer.Select.Results[i] = m.masked(e, nil)
+	}
+	if m.failed {
+		return refuseAs("0A000", "run the query before the transaction's first write, or after "+
+			"COMMIT", "a result is computed from log indexes that are not known before COMMIT")
 	}
 	s.Query = outer
 	return nil
@@ -92,12 +98,11 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 	switch e.Op {
 	case tree.OpColumn:
 		q := queryOf(e.Source)
-		// If the subquery cannot get a masked copy, an integer is masked by its value alone.
-		if !takesColumns(q, e.Source.CTE) {
-			if e.Type == types.Int8 {
-				return maskByValue(e)
-			}
-			return e
+		// A function in FROM cannot get a masked copy, and neither can some set operations. If the
+		// latter only pass indexes on, their values suffice to mask them.
+		if q == nil || !takesColumns(q, e.Source.CTE) {
+			m.failed = m.failed || q == nil || e.Type != types.Int8 || m.computes(q, e.Index)
+			return maskByValue(e)
 		}
 		// Refer to the subquery's masked copy instead, and let the source list the columns that the
 		// subquery has gained.
@@ -121,10 +126,21 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 	switch {
 	case e.Op == tree.OpCoalesce:
 		return m.maskCoalesce(e, c.Args)
+	case e.Op == tree.OpCall && e.Func.Name == "hopper":
+		m.failed = true // a program may return something other than NULL for a masked argument
 	case e.Aggregate != nil && !collects(e.Func):
 		return unlessMasked(e, e.Args, c.Args)
 	}
 	return &c
+}
+
+// computes reports whether some SELECT or VALUES of a query computes its i-th result from
+// provisional indexes, rather than passing on either such indexes or other values.
+func (m *masker) computes(q *tree.Query, i int) bool {
+	if op := q.SetOp; op != nil {
+		return m.computes(op.Left, i) || op.Op == "UNION" && m.computes(op.Right, i)
+	}
+	return m.ofOutput(q, i) == computed
 }
 
 // maskCoalesce returns the masked copy of COALESCE(a, b), whose masked arguments are given. It is
