@@ -154,12 +154,14 @@ func TestLockThatIsNotTakenWarns(t *testing.T) {
 	// A cursor that goes back runs its query again, as one does after a pause.
 	const rerun = "DECLARE c CURSOR FOR SELECT name FROM accounts FOR UPDATE; FETCH 2 c; " +
 		"FETCH FIRST c"
+	const inJuno = "SET STATEMENT dialect = 'juno' FOR "
 	for text, want := range map[string]string{
 		lockBob:                                "",
 		"SELECT name FROM accounts FOR UPDATE": "",
 		rerun:                                  "",
-		"LOCK TABLE accounts NOWAIT":           transaction.TableNotLocked,
-		"SELECT 1 FROM currencies FOR UPDATE":  rows,
+		inJuno + "SELECT name FROM main.accounts FOR UPDATE":     "",
+		"LOCK TABLE accounts NOWAIT":                             transaction.TableNotLocked,
+		"SELECT 1 FROM currencies FOR UPDATE":                    rows,
 		"SELECT count(*) FROM accounts FOR UPDATE":               rows,
 		"SELECT 1 FROM transfers FOR UPDATE":                     rows,
 		"SELECT * FROM (SELECT name FROM accounts FOR UPDATE) a": rows,

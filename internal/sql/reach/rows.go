@@ -101,7 +101,8 @@ func (r *Rows) tableOf(from *parse.Source) string {
 	case from.Table == nil || from.AsOf != nil || len(from.Columns) > 0,
 		from.Schema == nil && slices.ContainsFunc(r.parsed.Query.With, isCTE):
 		return ""
-	case from.Schema == nil || strings.EqualFold(from.Schema.Text, "public"):
+	case from.Schema == nil || strings.EqualFold(from.Schema.Text, "public"),
+		r.parsed.Profile.SQLiteTokens && strings.EqualFold(from.Schema.Text, "main"):
 		return strings.ToLower(from.Table.Text)
 	}
 	return strings.ToLower(from.Schema.Text + "." + from.Table.Text)
