@@ -116,6 +116,28 @@ func TestDateWithTwoReadingsIsNotWritten(t *testing.T) {
 		"5\n…")
 }
 
+func TestWarningStopsAWholeTransaction(t *testing.T) {
+	conn, _ := warned(t)
+	const (
+		pay = "INSERT INTO transfers (source, target, amount, currency, memo) " +
+			"SELECT 'alice', 'bob', 1, 'USD', 'doubt' FROM currencies WHERE name = 'USD'"
+		doubtful = pay + " OR name = NULL"
+		accepted = "SET STATEMENT warnings = 'accept' FOR " + doubtful
+	)
+	for _, step := range []struct{ text, want, payments string }{
+		{doubtful, "22000…", "0"},
+		{pay + "; " + doubtful, "…22000…", "0"},
+		{"BEGIN; " + accepted + "; " + doubtful, "…22000…", "0"},
+		{"/* payout */ " + accepted, "INSERT 0 1\n", "1"},
+		{"BEGIN; " + accepted + "; " + pay, "BEGIN\nINSERT 0 1\nINSERT 0 1\n", "3"},
+	} {
+		wantAnswer(t, conn, step.text, step.want)
+		simple(t, conn, "COMMIT")
+		wantAnswer(t, conn, "SELECT count(*) FROM transfers WHERE memo = 'doubt'",
+			step.payments+"\n…")
+	}
+}
+
 func TestUnlockedRowsAreWritten(t *testing.T) {
 	conn, warnings := warned(t)
 	wantAnswer(t, conn, "INSERT INTO transfers (source, target, amount, currency) "+
