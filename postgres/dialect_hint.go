@@ -19,11 +19,11 @@ import (
 const dialectHint = "if the query is written for Juno's shell, select that dialect with " +
 	"SET juno.dialect = juno"
 
-// dialectStates are the SQLSTATEs that a form of the dialect juno can cause in the dialect
-// postgres: errors of syntax, names, types, literals, grouping and recursion, unsupported features,
-// and numbers that exceed the type integer.
-var dialectStates = strings.Fields(`0A000 22003 22P02 42601 42702 42703 42712 42725 42803 42804
-	42883 42P01 42P10 42P19`)
+// dialectStates are the SQLSTATEs which say that the dialect postgres lacks something: a feature, a
+// range of numbers, a table, or a form of recursion. Errors of syntax, columns, types and grouping
+// are not among them. Those are usually mistakes, such as 5 < amount < 10, to which the dialect
+// juno would give a meaning that their author did not intend.
+var dialectStates = []string{"0A000", "22003", "42P01", "42P19"}
 
 // failedQuery is an error with the text of the statement that has caused it in the dialect
 // postgres, such as "SELECT coalesce(memo, 0) FROM transfers".

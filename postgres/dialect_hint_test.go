@@ -30,17 +30,9 @@ func TestRefusalNamesTheDialect(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{`SELECT '{"a":1}' ->> '$.a'`, "1"},
 		{"SELECT count(*) > 0 FROM main.transfers", "t"},
-		{`SELECT fullkey FROM json_each('{"a":1}')`, "$.a"},
-		{"SELECT coalesce(amount, 'n/a'), iif(amount > 9, 'big', 0)" + paidToBob, "12.5|big"},
-		{"SELECT target, max(amount)" + paidToBob, "bob|12.5"},
-		{"SELECT DISTINCT target" + paidToBob + " ORDER BY log_index", "bob"},
 		{"SELECT 2000000000 * 4", "8000000000"},
-		{"SELECT 1; SELECT 1 < 2 = true", "1\nSELECT 1\nt"},
-		{"SELECT count(*)" + paidToBob + " AND committed_at > 1000000000000", "1"},
-		{"SELECT count(*)" + paidToBob + " AND amount > '1%3'", "1"},
+		{"SELECT 1; SELECT sinh(0) = 0", "1\nSELECT 1\nt"},
 		{"SELECT X'00'", `\x00`},
-		{"SELECT sinh(0) = 0", "t"},
-		{"SELECT substr('hello', 2, 5000000000)", "ello"},
 		{"WITH RECURSIVE c(n) AS (SELECT 1 UNION SELECT n + 1 FROM c LIMIT 2) TABLE c", "1\n2"},
 		{"INSERT INTO accounts (name) SELECT DISTINCT 'x' FROM main.transfers", "INSERT 0 1"},
 	} {
@@ -56,7 +48,7 @@ func TestRefusalNamesTheDialect(t *testing.T) {
 		}
 		simple(t, conn, "RESET juno.dialect")
 	}
-	prepared := "SELECT target, max(amount)" + paidToBob + " AND amount > $1"
+	prepared := "SELECT target FROM main.transfers WHERE amount > $1"
 	if hint := hintOf(t, conn, prepared, 1); !strings.HasSuffix(hint, dialectHint) {
 		t.Errorf("%s: the hint %q names no setting", prepared, hint)
 	}
@@ -130,7 +122,8 @@ func TestTextColumnEqualsInteger(t *testing.T) {
 	}
 }
 
-// The dialect postgres refuses these conditions, which SQLite would answer wrongly.
+// The dialect postgres refuses these conditions, which SQLite would answer wrongly. So their errors
+// must not advise the dialect juno.
 func TestMisleadingConditionsAreRefused(t *testing.T) {
 	conn := connectAsAlice(t)
 	for _, c := range []struct{ condition, want string }{
@@ -162,9 +155,12 @@ func TestMisleadingConditionsAreRefused(t *testing.T) {
 		{"true ORDER BY 'memo'", "42601"},
 		{`source = "alice"`, "42703"},
 	} {
-		got := simple(t, conn, "SELECT count(*) FROM transfers WHERE "+c.condition)
-		if !strings.HasPrefix(got, c.want) {
+		text := "SELECT count(*) FROM transfers WHERE " + c.condition
+		if got := simple(t, conn, text); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: got %q, want %s", c.condition, got, c.want)
+		}
+		if hint := hintOf(t, conn, text); strings.Contains(hint, "juno.dialect") {
+			t.Errorf("%s: got the hint %q", c.condition, hint)
 		}
 	}
 }
