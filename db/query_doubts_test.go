@@ -108,7 +108,7 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '7:00'", compared},
 		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '07:00'", ""},
 		{"1 FROM journal WHERE to_char(date, 'YYYY-MM') >= '2026-01-01'", compared},
-		{"1 FROM journal WHERE substr(committed_at, 1, 16) >= '2026-12-28 09:00'", compared},
+		{"1 FROM journal WHERE substr(committed_at, 1, 16) >= '2026-12-28 09:00'", "T before"},
 		{"1 FROM journal WHERE substr(committed_at, 1, 10) >= '2026-12-28'", ""},
 		{"to_char(date, 'YYYY-MM'), strftime('%w', date) FROM journal ORDER BY 1, 2", ""},
 
@@ -124,9 +124,16 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"1 FROM journal WHERE committed_at::text >= current_date || ' 09:00'": compared,
-		"reference, max(amount), min(amount)" + dollars:                       "any one row",
-		"reference, max(amount)" + dollars:                                    "",
+		"1 FROM journal WHERE committed_at::text >= current_date || ' 09:00'":      "T before",
+		"1 FROM journal WHERE committed_at::text < '2026-03-31 17:00'":             "T before",
+		"1 FROM journal WHERE committed_at::text < '2026-03-31T17:00'":             "",
+		"1 FROM journal WHERE committed_at::text < date('now', '-1 day') || 'T17'": "",
+		"DISTINCT iif(n > 1, n::text, n) FROM generate_series(1, 20000) s(n)":      "too many",
+		"DISTINCT iif(n > 1, 'x' || n, n) FROM generate_series(1, 20000) s(n)":     "",
+		"max(k) FROM (SELECT 10 AS k UNION ALL VALUES ('x'), ('9'))":               "texts that",
+		"max(k::numeric) FROM (SELECT '9' AS k UNION ALL SELECT 10)":               "",
+		"reference, max(amount), min(amount)" + dollars:                            "any one row",
+		"reference, max(amount)" + dollars:                                         "",
 	} {
 		got := doubtOf(t, e, "SELECT "+text)
 		if !strings.Contains(got, want) || want == "" && got != "" {
@@ -157,21 +164,21 @@ func TestEveryAmountHasACurrency(t *testing.T) {
 	}
 }
 
-func TestLeadingZerosOfANameWarn(t *testing.T) {
-	const warning = "010 is compared as the text '10': write '010'"
+func TestLeadingZerosOfANameAreRefused(t *testing.T) {
+	const refusal = "the number 010 is compared with a text, and would lose its leading zeros"
 	wantDoubts(t, twoCurrencies(t), "juno postgres", [][2]string{
-		{"name FROM accounts WHERE name = 010", warning},
-		{"name FROM accounts WHERE 010 <> name", warning},
-		{"account FROM postings WHERE account IN (1200, 010)", warning},
+		{"name FROM accounts WHERE name = 010", refusal},
+		{"name FROM accounts WHERE 010 <> name", refusal},
+		{"account FROM postings WHERE account IN (1200, 010)", refusal},
 		{"name FROM accounts WHERE name IN (0, 10)", ""},
 		{"name FROM accounts WHERE name = '010'", ""},
 		{"account FROM postings WHERE log_index = 010", ""},
 	})
 }
 
-func TestBareDateWarns(t *testing.T) {
+func TestEndOfDayNeedsNoWarning(t *testing.T) {
 	wantDoubts(t, twoCurrencies(t), "juno postgres", [][2]string{
-		{"name FROM accounts AS OF ('2024-01-01'::date)", "a date means the end of its day"},
+		{"name FROM accounts AS OF ('2024-01-01'::date)", ""},
 		{"name FROM accounts AS OF DATE '2024-01-01'", ""},
 	})
 }

@@ -363,7 +363,6 @@ func (e *Engine) begin(
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding = rebuildingError(e.source)
-	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
 		r.warnings.Warn(text)
 	}

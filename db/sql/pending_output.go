@@ -15,8 +15,8 @@ import (
 // The statement itself keeps computing with the indexes, and an added outer SELECT masks its
 // results. An index is recognized there by its value, which is after the head. A computed value,
 // such as log_index * 2, is not. So the query that computes it gets an additional column with its
-// masked copy, here mask_index(log_index) * 2, and the outer SELECT shows that column. Where no such
-// column can be added, the statement is refused, since its result would differ after the commit.
+// masked copy, here mask_index(log_index) * 2, and the outer SELECT shows that column. Where that
+// column cannot be added, the statement is refused, since its result could differ after the commit.
 
 var (
 	// maskIndex returns NULL for a provisional index, and any other integer unchanged.

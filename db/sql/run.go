@@ -1,7 +1,6 @@
 package sql
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -71,11 +70,10 @@ type run struct {
 	// accounts remembers what a join looks up again and again.
 	accounts accountReads
 
-	env       types.Env
-	warnings  types.Warnings     // collects the warnings that cast doubt on the rows
-	harmless  types.Warnings     // collects the others, which thus cannot crowd those out
-	indexHint string             // see tree.Statement
-	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
+	env      types.Env
+	warnings types.Warnings     // collects the warnings that cast doubt on the rows
+	harmless types.Warnings     // collects the others, which thus cannot crowd those out
+	session  *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }
 
 // openView is an open view with its reference count. It stays open while unused, in case the
@@ -159,13 +157,11 @@ func (r *run) findIndex(n int64) (juno.Index, error) {
 		return 0, refuse("without AS OF a statement sees the writes of its transaction",
 			"index %d is not committed yet: %s", n, r.held())
 	case n > int64(r.head.Index):
-		return 0, refuse(r.indexHint, "index %d does not exist yet: %s", n, r.held())
+		return 0, refuse("", "index %d does not exist yet: %s", n, r.held())
 	case n > 0 && n < int64(r.low) && r.rebuilding != nil:
 		return 0, r.lacks()
 	case n < int64(r.low):
-		refusal := query.NoStateAtIndex(n, r.held())
-		refusal.Hint = cmp.Or(r.indexHint, refusal.Hint)
-		return 0, refusal
+		return 0, query.NoStateAtIndex(n, r.held())
 	}
 	if n == int64(r.head.Index) {
 		return r.head.Index, nil

@@ -54,8 +54,6 @@ func TestImpossibleLiterals(t *testing.T) {
 		}
 	}
 	for condition, want := range map[string]string{
-		"tags->'bill' = 'T-110'":          "write ->>",
-		"tags->'bill' = '17'":             "write ->>",
 		`tags->'bill' = '"T-110"'`:        "",
 		"currency LIKE 'usd'":             "",
 		"currency REGEXP '^us'":           "never matches '^us'",
@@ -66,6 +64,12 @@ func TestImpossibleLiterals(t *testing.T) {
 		"currency COLLATE NOCASE = 'eur'": "",
 	} {
 		wantWarning(t, e, "SELECT 1 FROM accounts WHERE "+condition, want)
+	}
+	for _, test := range []string{"= 'T-110'", "<> 'T-110'", "= '17'", `IN ('"a"', 'b')`} {
+		got, err := ask(e, "SELECT 1 FROM accounts WHERE tags->'bill' "+test)
+		if !strings.Contains(fmt.Sprint(err), "write ->>") {
+			t.Errorf("JSON %s: %q, %v; want an error", test, got, err)
+		}
 	}
 }
 
@@ -141,6 +145,8 @@ func TestAsOfByType(t *testing.T) {
 		{"(s)", "append ::date"},
 		{" AS OF 2026-12-31", "write a date in quotes"},
 		{" AS OF 31-12-2026", "write a date in quotes"},
+		{" AS OF 31-03-26", "write a date in quotes"}, // the ledger has the entry 2
+		{", (SELECT balance('A', 31-03-26) AS b) b", "write a date in quotes"},
 		{", transactions", "journal has the entries"},
 		{" JOIN journal j ON j.amount > 0", "JOIN postings USING"},
 		{" JOIN postings ON debit > 0", "CASE side"},
@@ -161,7 +167,6 @@ func TestAsOfByType(t *testing.T) {
 			}
 		}
 	}
-	wantWarning(t, e, "SELECT 1 FROM accounts AS OF 31-03-26", "is arithmetic")
 	wantWarning(t, e, "SELECT balance('A', 2026/12/31 - 3)", "")
 	got, err := ask(e, from+" AS OF ? WHERE name = 'A'", juno.Args(juno.TextValue("2026-01-01"))...)
 	if got != end || err != nil {

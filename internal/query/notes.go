@@ -61,12 +61,6 @@ func (r Rows) Notes() (all []Note) {
 	return append(all, r.WarningNotes()...)
 }
 
-// BareDateWarning returns the warning for a date that follows AS OF without DATE or TIMESTAMP.
-// Such a date means the end of its day from rules version 4 on, and its start before. end says
-// which applies.
-func BareDateWarning(end bool) string {
-	if end {
-		return "under this ledger's rules version, a date means the end of its day"
-	}
-	return "under this ledger's rules version, a date means the start of its day"
-}
+// BareDateWarning is for a date that follows AS OF without DATE or TIMESTAMP, under a rules version
+// before 4. Under later ones such a date means the end of its day, like any other date there.
+const BareDateWarning = "under this ledger's rules version, a date means the start of its day"

@@ -15,7 +15,7 @@ import (
 const AsOfSetting = "juno.as_of"
 
 // AsOf converts a value of AsOfSetting, such as 1200 or 2026-03-31, to a log index. Warn is called
-// for a date without a time of day.
+// for a date that the ledger's rules version takes for the start of its day.
 type AsOf struct {
 	Query  Query
 	Rules  *Rules
@@ -51,11 +51,11 @@ func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
 		if err != nil {
 			return 0, err
 		}
-		end := rules >= juno.RulesAtomic
-		if end {
+		if rules >= juno.RulesAtomic {
 			q.Text = "SELECT index_at(end_of_day(?))"
+		} else {
+			a.Warn(query.BareDateWarning, "Give juno.as_of a time of day.")
 		}
-		a.Warn(query.BareDateWarning(end), "Give juno.as_of a time of day.")
 	}
 	rows, err := a.Query(ctx, q)
 	if err != nil {

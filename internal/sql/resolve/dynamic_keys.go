@@ -15,7 +15,8 @@ import (
 //
 // Sort keys are only watched. Texts and numbers have no common order, so sorting both gives a
 // warning. So does sorting numbers that are stored as texts, as in tags, if the order of the texts
-// may differ from their numeric order.
+// may differ from their numeric order. In min and max, a number beside a text that spells one is an
+// error: the maximum of 10 and '9' would be '9', although '9' < 10.
 
 const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
@@ -83,8 +84,24 @@ func (r *resolver) watchKeys(all *parts) {
 func (r *resolver) wrapExtreme(e *tree.Expr) {
 	r.watchTimeOrder(e.Args[0])
 	if a := e.Args[0]; r.mayBeNumber(a) || isStoredAs(a, "", "reference") {
+		if a.Type == types.Dynamic {
+			a = r.keyWrapper("extreme key", extremeKey)(a)
+		}
 		e.Args[0] = r.ordering()(a)
 	}
+}
+
+// extremeKey returns the argument of min or max unchanged. It fails once its place has had a number
+// and a text that spells one.
+func extremeKey(c *types.Call, args []types.Value) (types.Value, error) {
+	v, place := args[0], args[1].Int
+	if v.Class == types.Blob || v.Class == types.String && !spellsNumber(v) ||
+		!mixesClasses(c, place, v) {
+		return v, nil
+	}
+	err := types.Errorf(stateMismatch, "min or max meets both numbers and texts that spell numbers")
+	err.Hint = "cast them to numeric"
+	return v, err
 }
 
 // wrapQueryOrder watches the terms of a query's ORDER BY that may hold numbers as texts. A term
@@ -202,10 +219,16 @@ func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
 	}
 }
 
+// mixesClasses reports whether a place has had both a text and a number.
+func mixesClasses(c *types.Call, place int64, v types.Value) bool {
+	isText := types.Boolean(v.Class == types.String)
+	first, _ := c.First(place, isText)
+	return first != isText
+}
+
 // warnOfClasses warns once a place has had a text and a number.
 func warnOfClasses(c *types.Call, place int64, v types.Value, warning string) {
-	isText := types.Boolean(v.Class == types.String)
-	if first, _ := c.First(place, isText); first != isText {
+	if mixesClasses(c, place, v) {
 		c.Warnings.Warn(warning)
 	}
 }
@@ -243,8 +266,7 @@ func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
 	// '10' both print as 10.
 	printed, _ := printNumber(c, args)
 	// -place remembers whether this key has had texts or numbers. Seeing both gives the warning,
-	// but a text counts only if it spells a number in an unusual way, such as '010' or '1.50', or
-	// if there is no memory left for its first form.
+	// but a text counts only if it spells a number in an unusual way, such as '010' or '1.50'.
 	if v.Class != types.String {
 		warnOfClasses(c, -place, v, groupedByType)
 	} else if d, ok := parseNumber(v.Text); !ok {
@@ -255,8 +277,12 @@ func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
 		return v, nil
 	}
 	first, ok := c.First(place, v, printed)
-	if !ok {
-		warnOfClasses(c, -place, v, groupedByType)
+	// Without memory for its first form, a value could end up in two groups.
+	if !ok && mixesClasses(c, -place, v) {
+		err := types.Errorf("54000", "a key has too many distinct values that are partly numbers "+
+			"and partly texts")
+		err.Hint = "cast them to one type"
+		return v, err
 	}
 	if (first.Class == types.String) == (v.Class == types.String) {
 		return v, nil

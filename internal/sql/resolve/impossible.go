@@ -15,7 +15,7 @@ import (
 // warning is left to the execution, which knows the arguments.
 
 // watchEquality lists the domain test for an equality of the first value with the others, as in =
-// and IN. It also warns of x -> 'key' = 'text', which compares JSON with a plain text.
+// and IN. It also refuses x -> 'key' = 'text', which compares JSON with a plain text.
 func (r *resolver) watchEquality(operator string, values []value) {
 	if !testsEquality(operator) || len(values) < 2 {
 		return
@@ -35,8 +35,8 @@ func (r *resolver) watchEquality(operator string, values []value) {
 			// warning.
 			r.out.Sentinels = append(r.out.Sentinels, v.Value.Text)
 		case isCallOf(e, "->") && e.Type != types.JSONB && !mayBeJSONOf(e.Args[0], v.Value):
-			r.warn("-> returns JSON, in which a text has quotation marks: " +
-				"write ->> to compare the text")
+			r.fail("22P02", v.start(), "write ->> to compare the text",
+				"-> returns JSON, in which a text has quotation marks")
 		}
 	}
 }

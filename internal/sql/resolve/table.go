@@ -308,11 +308,12 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 	day := a.Day || !a.Time && moment == types.Date
 	// The releases disagree only about a fixed value of the type date that follows AS OF without
 	// DATE or TIMESTAMP. Since the rules version RulesAtomic it means the end of the day, and
-	// before that the start.
+	// before that the start. Any other date after AS OF means the end, so the start surprises.
 	if !a.Time && v.Type == types.Date && r.isFixed(v.Expr) {
-		day = r.followsRules(juno.RulesAtomic)
-		r.warn(query.BareDateWarning(day) +
-			": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
+		if day = r.followsRules(juno.RulesAtomic); !day {
+			r.warn(query.BareDateWarning +
+				": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
+		}
 	}
 	return r.indexAt(v, day, e.Start)
 }
@@ -396,7 +397,7 @@ func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
 // logIndex converts a value to a log index, and refuses one that cannot be an index. timeHint is
 // the hint of the error if the value may have been meant as a time.
 func (r *resolver) logIndex(v value, timeHint string) value {
-	r.warnOfUnquotedDate(v)
+	r.refuseUnquotedDate(v)
 	hint := ""
 	switch {
 	case r.isOpen(v):
@@ -425,19 +426,18 @@ func (r *resolver) logIndex(v value, timeHint string) value {
 var unquotedDate = regexp.MustCompile(
 	`^\(*(\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/]\d\d?[-/]\d{2,4})\)*$`)
 
-// warnOfUnquotedDate warns of a log index that is written like a date. It is not an error, because
-// 2026-12-31 is also a subtraction whose result, 1983, is a valid index.
-func (r *resolver) warnOfUnquotedDate(v value) {
+// refuseUnquotedDate refuses a log index that is written like a date. As a subtraction, 2026-12-31
+// would read the unrelated entry 1983.
+func (r *resolver) refuseUnquotedDate(v value) {
 	if written := r.written(v.src); unquotedDate.MatchString(written) {
-		r.out.IndexHint = written + " is arithmetic that gives a log index: " +
-			"write a date in quotes, as '2026-03-31'"
-		r.warn(r.out.IndexHint)
+		r.fail(stateMismatch, v.start(), "write a date in quotes, as '2026-03-31'",
+			"%s is arithmetic that gives a log index, and not a date", written)
 	}
 }
 
 // checkBalanceIndex explains a currency or a date in the place of the log index of balance().
 func (r *resolver) checkBalanceIndex(v value) {
-	r.warnOfUnquotedDate(v)
+	r.refuseUnquotedDate(v)
 	if v.isLiteral() && juno.ValidCurrency(v.Value.Text) {
 		r.fail("22P02", v.start(), "write balance(account, last_index(), "+r.written(v.src)+")",
 			"balance takes a log index before the currency")

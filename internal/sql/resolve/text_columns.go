@@ -1,7 +1,6 @@
 package resolve
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -168,19 +167,19 @@ func (r *resolver) adaptToNames(operator string, values []value) {
 func (r *resolver) printIntegers(values []value) {
 	for i, v := range values {
 		if r.adaptsToText(v) || r.LooseTypes && isInteger(v.Type) {
-			r.watchLeadingZeros(v)
+			r.checkLeadingZeros(v)
 			values[i] = r.force(v, types.Text)
 		}
 	}
 }
 
-// watchLeadingZeros warns of an integer that is written with leading zeros, as in reference = 007.
-// It is compared as '7', which is probably not meant.
-func (r *resolver) watchLeadingZeros(v value) {
+// checkLeadingZeros refuses an integer that is written with leading zeros, as in reference = 007.
+// It would be compared as '7', and so find another row than the one that is meant.
+func (r *resolver) checkLeadingZeros(v value) {
 	written := r.written(v.src)
 	if len(written) > 1 && written[0] == '0' && strings.Trim(written, "0123456789") == "" {
-		printed := cmp.Or(strings.TrimLeft(written, "0"), "0")
-		r.warn(written + " is compared as the text '" + printed + "': write '" + written + "'")
+		r.fail(stateMismatch, v.start(), "write '"+written+"'",
+			"the number %s is compared with a text, and would lose its leading zeros", written)
 	}
 }
 

@@ -21,6 +21,9 @@ var (
 	prefixFunctions = []string{"substr", "substring", "left"}
 	// namedFields matches the fields of to_char that print words.
 	namedFields = regexp.MustCompile(`MON|DAY|DY`)
+	// spacedHour matches the space before the hour in '2026-03-31 17:00', in a format for it, or at
+	// the end of a text to which the hour is appended. It does not match that of '-1 day'.
+	spacedHour = regexp.MustCompile(`(?i) (\d|HH|%[HRT]|$)`)
 )
 
 // printedAs returns the format with which an expression prints a time, as written and as a layout.
@@ -64,9 +67,12 @@ func (r *resolver) watchTimeBound(e *tree.Expr) {
 	for i, a := range e.Args {
 		bound := e.Args[1-i]
 		// A time that Juno's dialect casts to a text has a T before the hour, which sorts after the
-		// space in a bound such as '2026-03-31 17:00'.
-		if a.Type == types.Text && r.isCastInstant(a) && r.hasSpace(bound) {
-			r.warnOfTimeOrder("%Y-%m-%dT%H:%M:%fZ")
+		// space in a bound such as '2026-03-31 17:00'. PostgreSQL would print a space, so this
+		// result would be neither its own nor the one that is meant.
+		if a.Type == types.Text && r.isCastInstant(a) && r.hasSpacedHour(bound) {
+			r.fail(stateMismatch, e.Offset, "compare the time itself, without casting it to a text",
+				"the text of a time has a T before the hour, and is compared with one that has a "+
+					"space")
 		}
 		if !isCallOf(origin(a), "to_char") {
 			continue
@@ -98,9 +104,9 @@ func (r *resolver) isCastInstant(e *tree.Expr) bool {
 	return e.Type == types.Timestamptz
 }
 
-// hasSpace reports whether a bound is built from a constant with a space, as '2026-03-31 17:00'.
-func (r *resolver) hasSpace(bound *tree.Expr) bool {
+// hasSpacedHour reports whether a bound is built from a constant that matches spacedHour.
+func (r *resolver) hasSpacedHour(bound *tree.Expr) bool {
 	return r.contains(bound, func(e *tree.Expr) bool {
-		return e.Op == tree.OpConst && strings.Contains(e.Value.Text, " ")
+		return e.Op == tree.OpConst && spacedHour.MatchString(e.Value.Text)
 	})
 }

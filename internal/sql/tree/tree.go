@@ -41,9 +41,6 @@ type Statement struct {
 	AnyRow, ExtremeRow bool
 	// Warnings apply to every execution.
 	Warnings []string
-	// IndexHint, unless empty, is the hint of the error for a log index that the ledger does not
-	// have. It is set if the index is written like a date without quotes.
-	IndexHint string
 	// CurrencyWarning, unless it is empty, applies if the ledger has several currencies.
 	CurrencyWarning string
 	// DomainTests are checked by each execution, which warns of a value that can never match.
